@@ -20,8 +20,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The help of commands for students whose course doesn't teach all parts of Paxos: other
- * words, from a file beside this class. A command or an option without words there isn't shown.
+ * The help of commands for students whose course doesn't teach all parts of Paxos: other words,
+ * from a file beside this class. A command or an option without words there isn't shown.
  *
  * @param taught the course's labs; empty for everybody else
  */
