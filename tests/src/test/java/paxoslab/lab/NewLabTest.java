@@ -239,7 +239,7 @@ class NewLabTest {
     Path notes = lock.folder().resolve("Notes.java");
     Files.write(notes, ("class Notes {} // " + title).getBytes(latin));
     assertThat(NewLab.write("line", root, root)).isNotEmpty();
-    assertThatThrownBy(() -> InstalledLab.load(lock.folder(), root))
+    assertThatThrownBy(() -> LabLoader.load(lock.folder(), root))
         .hasMessage(notes + " is not UTF-8; save it as UTF-8");
     // Lessons of one's own always could have such comments.
     assertThat(HarnessCompiler.compile("lessons/src", lock.folder(), List.of(notes)))
@@ -254,7 +254,7 @@ class NewLabTest {
     Path hidden = Files.createDirectories(away.resolve(".history"));
     Files.writeString(hidden.resolve("LockLab_1.java"), "a copy that is out of date");
 
-    assertThat(InstalledLab.load(lock.folder(), root).classes()).hasSameSizeAs(lock.classes());
+    assertThat(LabLoader.load(lock.folder(), root).classes()).hasSameSizeAs(lock.classes());
   }
 
   @Test

@@ -1,0 +1,226 @@
+package paxoslab.lab;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import paxoslab.api.Request;
+import paxoslab.history.Model;
+import paxoslab.intake.Digest;
+import paxoslab.lab.HarnessCompiler.Loader;
+import paxoslab.solution.CompiledBefore;
+import paxoslab.solution.LabKit;
+import paxoslab.solution.SolutionException;
+import paxoslab.solution.SolutionRole;
+import paxoslab.wire.Words;
+
+/** Compiles the folder of a lab, and refuses a declaration that the engine can't play. */
+final class LabLoader {
+  /** The folders whose sources are no part of the lab itself. */
+  private static final List<String> SOLUTIONS = List.of(InstalledLab.STUB, InstalledLab.REFERENCE);
+
+  private LabLoader() {}
+
+  /**
+   * Compiles a lab and reads its declaration.
+   *
+   * @param kept the folder where its classes are kept for the next time, if it exists
+   * @throws SolutionException if it doesn't compile, or lacks a part
+   */
+  static InstalledLab load(Path folder, Path kept) {
+    return load(folder, kept, "");
+  }
+
+  /**
+   * The same in a course.
+   *
+   * @param on by what the course has the lab's servers agree: {@link Role#PAXOS} or another lab; ""
+   *     if it leaves that to the lab
+   */
+  static InstalledLab load(Path folder, Path kept, String on) {
+    String name = folder.getFileName().toString();
+    String shown = Labs.FOLDER + "/" + name;
+    List<Path> sources =
+        HarnessCompiler.sources(folder).stream()
+            .filter(file -> !SOLUTIONS.contains(folder.relativize(file).getName(0).toString()))
+            .toList();
+    if (sources.isEmpty()) {
+      throw new SolutionException(shown + " has no Java file; ./lab new NAME writes a whole lab");
+    }
+    String digest = Digest.ofTexts(texts(folder, sources));
+    Map<String, byte[]> compiled =
+        HarnessCompiler.build()
+            .map(
+                build ->
+                    CompiledBefore.classes(
+                        kept.resolve("compiled-lab-" + name),
+                        build + " " + digest,
+                        () -> HarnessCompiler.compile(shown, folder, sources)))
+            .orElseGet(() -> HarnessCompiler.compile(shown, folder, sources));
+    Loader loader = new Loader(compiled);
+    List<Class<?>> classes = loader.all();
+    Lab lab = declaration(shown, classes);
+    // An author may have left them out, whatever the annotations say.
+    if (Stream.of(
+            lab.servers(),
+            lab.client(),
+            lab.model(),
+            lab.words(),
+            lab.leaders(),
+            lab.columns(),
+            lab.parts())
+        .anyMatch(Objects::isNull)) {
+      throw new SolutionException(shown + ": no method of the lab's class may return null");
+    }
+    Map<String, byte[]> api = new LinkedHashMap<>();
+    compiled.forEach(
+        (type, bytes) -> {
+          if (type.startsWith(name + "." + InstalledLab.API + ".")) {
+            api.put(type, bytes);
+          }
+        });
+    List<SolutionRole> servers =
+        lab.servers().stream().map(role -> role(shown, role, api, true)).toList();
+    if (servers.isEmpty()) {
+      throw new SolutionException(shown + ": servers() is empty; a lab needs a kind of server");
+    }
+    LabKit kit = new LabKit(name, servers, List.of(role(shown, lab.client(), api, false)), api);
+    String other = below(lab, on);
+    InstalledLab below =
+        other.isEmpty() ? null : carrier(shown, folder.resolveSibling(other), kept);
+    if (below != null) {
+      loader.add(below.kit().api());
+      kit = kit.on(below.kit());
+    }
+    Model model = new LabModel(shown, lab.model(), lab.client().type());
+    DeclaredLaws.check(shown, lab);
+    Sentences.check(shown, lab);
+    lab.words().forEach((type, sentence) -> Words.add(type.getSimpleName(), sentence));
+    return new InstalledLab(
+        name,
+        InstalledLab.title(folder, name),
+        folder,
+        kit,
+        model,
+        lab.client().type(),
+        classes,
+        lab,
+        Set.of(),
+        below);
+  }
+
+  /** The other lab by whose servers those of this one agree; "" if it is Paxos, or none. */
+  private static String below(Lab lab, String on) {
+    List<Role> replicated = lab.servers().stream().filter(role -> role.replicas() > 0).toList();
+    return replicated.stream()
+        .map(role -> on.isEmpty() ? role.below() : on)
+        .filter(below -> !below.equals(Role.PAXOS))
+        .max(String::compareTo)
+        .orElse("");
+  }
+
+  /** A lab whose servers can agree for those of other labs. */
+  private static InstalledLab carrier(String shown, Path folder, Path kept) {
+    String name = folder.getFileName().toString();
+    if (!Files.isDirectory(folder.resolve(InstalledLab.API))) {
+      throw new SolutionException(
+          "%s stands on lab %s, which isn't in the folder %s".formatted(shown, name, Labs.FOLDER));
+    }
+    InstalledLab other = load(folder, kept);
+    if (Stream.of(other.client().getMethods())
+        .noneMatch(
+            method ->
+                method.getReturnType() == String.class
+                    && List.of(method.getParameterTypes()).equals(List.of(String.class)))) {
+      throw new SolutionException(
+          "%s can't stand on lab %s, whose clients have no operation that takes a text and returns one"
+              .formatted(shown, name));
+    }
+    return other;
+  }
+
+  private static Map<String, String> texts(Path folder, List<Path> sources) {
+    Map<String, String> texts = new TreeMap<>();
+    for (Path source : sources) {
+      try {
+        texts.put(folder.relativize(source).toString(), Files.readString(source));
+      } catch (CharacterCodingException e) {
+        throw new SolutionException(source + " is not UTF-8; save it as UTF-8");
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return texts;
+  }
+
+  private static Lab declaration(String shown, List<Class<?>> classes) {
+    List<Class<?>> labs =
+        classes.stream()
+            .filter(type -> Lab.class.isAssignableFrom(type))
+            .filter(type -> !Modifier.isAbstract(type.getModifiers()))
+            .toList();
+    if (labs.size() != 1) {
+      throw new SolutionException(
+          "%s: %d classes implement paxoslab.lab.Lab; a lab has one".formatted(shown, labs.size()));
+    }
+    try {
+      Constructor<?> constructor = labs.get(0).getDeclaredConstructor();
+      constructor.setAccessible(true);
+      return (Lab) constructor.newInstance();
+    } catch (NoSuchMethodException e) {
+      throw new SolutionException(
+          "%s: %s needs a constructor without parameters"
+              .formatted(shown, labs.get(0).getSimpleName()));
+    } catch (ReflectiveOperationException | ExceptionInInitializerError e) {
+      throw new SolutionException(
+          "%s: %s can't be made: %s".formatted(shown, labs.get(0).getSimpleName(), e.getCause()));
+    }
+  }
+
+  private static SolutionRole role(
+      String shown, Role role, Map<String, byte[]> api, boolean serves) {
+    Class<?> type = role.type();
+    if (!type.isInterface() || !api.containsKey(type.getName())) {
+      throw new SolutionException(
+          "%s: %s of %s is no interface of the folder %s"
+              .formatted(shown, type.getSimpleName(), role.className(), InstalledLab.API));
+    }
+    MessageTypes messages = new MessageTypes(shown);
+    for (Method method : type.getMethods()) {
+      if (serves && !isHandler(method)) {
+        throw new SolutionException(
+            "%s: %s.%s is no handler; it needs one parameter, a Request<REPLY>, and returns REPLY"
+                .formatted(shown, type.getSimpleName(), method.getName()));
+      } else if (serves) {
+        messages.require(method.getParameterTypes()[0]);
+        messages.require(method.getReturnType());
+      }
+    }
+    return SolutionRole.ofLab(role.className(), type, role.count(), role.replicas());
+  }
+
+  private static boolean isHandler(Method method) {
+    return method.getParameterCount() == 1
+        && method.getParameterTypes()[0].isRecord()
+        && method.getReturnType().isRecord()
+        && Stream.of(method.getParameterTypes()[0].getGenericInterfaces())
+            .anyMatch(
+                type ->
+                    type.getTypeName()
+                        .equals(
+                            "%s<%s>"
+                                .formatted(
+                                    Request.class.getName(), method.getReturnType().getName())));
+  }
+}
