@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.trace.TraceEvent.Send;
 
 /**
@@ -103,6 +104,12 @@ public class RunIndex {
         .flatMap(send -> about(send, Reply.class))
         .filter(reply -> reply.cause() == arrival)
         .findFirst();
+  }
+
+  /** True if a peer that stops here starts again later: it has crashed, and wasn't killed. */
+  public final boolean comesBack(TraceEvent stop) {
+    return all(events.subList(atOrBefore(stop.id()) + 1, events.size()), Restart.class)
+        .anyMatch(back -> back.peer() == stop.peer());
   }
 
   /** The events of one type, in order. */

@@ -195,6 +195,25 @@ class EventTextTest {
   }
 
   @Test
+  void peerThatComesBackHasCrashedAndOnlyItsLastStopKillsIt() {
+    List<TraceEvent> events =
+        List.of(
+            new TraceEvent.Kill(0, 0, 1),
+            new TraceEvent.Kill(1, 0, 2),
+            new TraceEvent.Restart(2, 0, 1, false),
+            new TraceEvent.Kill(3, 0, 1));
+    Trace empty = run.trace();
+    EventText text =
+        new EventText(
+            new TraceIndex(new Trace(empty.header(), empty.choices(), events, List.of())));
+
+    assertThat(events)
+        .map(text::sentence)
+        .containsExactly(
+            "p1 crashes", "p2 is killed", "p1 starts again without its memory", "p1 is killed");
+  }
+
+  @Test
   void instanceIsNamedUnlessItIsTheFirst() {
     assertThat(
             alone(

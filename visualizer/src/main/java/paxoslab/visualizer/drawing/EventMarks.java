@@ -233,7 +233,7 @@ final class EventMarks extends Marks {
     } else if (timeline.table().beginsElection(i)) {
       return "election timeout";
     } else if (e instanceof TraceEvent.Kill) {
-      return "killed";
+      return stopped(e, timeline);
     } else if (e instanceof TraceEvent.Restart r) {
       return r.memory()
           ? "is back"
@@ -250,6 +250,11 @@ final class EventMarks extends Marks {
       return plan.look().isForClass() ? "" : n.text();
     }
     return fully ? aside(e) : "";
+  }
+
+  /** The word for a peer's stop. */
+  static String stopped(TraceEvent stop, Timeline timeline) {
+    return timeline.run().comesBack(stop) ? "crashed" : "killed";
   }
 
   /** All that a peer gives up waiting for at one time, such as {@code no reply from p1, p2}. */

@@ -57,6 +57,10 @@ record RowWords(String text, int ink) {
             lane,
             event -> event instanceof TraceEvent.Kill || event instanceof TraceEvent.Restart)
         .filter(event -> !(event instanceof TraceEvent.Restart back && back.memory()))
-        .map(event -> event instanceof TraceEvent.Kill ? "killed" : "is back");
+        .map(
+            event ->
+                event instanceof TraceEvent.Kill
+                    ? EventMarks.stopped(event, plan.timeline())
+                    : "is back");
   }
 }

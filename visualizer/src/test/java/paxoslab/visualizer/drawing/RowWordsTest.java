@@ -60,8 +60,8 @@ class RowWordsTest {
   @Test
   void afterACrashThereIsTheDiskAloneUntilThePeerAnswers() throws IOException {
     Trace run = gallery("17-all-crash");
-    assertThat(texts(run, 50)).doesNotContain("killed, disk only");
-    assertThat(texts(run, 57)).contains("killed, disk only");
-    assertThat(texts(run, 114)).doesNotContain("killed, disk only").contains("is back, disk only");
+    assertThat(texts(run, 50)).doesNotContain("crashed, disk only");
+    assertThat(texts(run, 57)).contains("crashed, disk only");
+    assertThat(texts(run, 114)).doesNotContain("crashed, disk only").contains("is back, disk only");
   }
 }
