@@ -14,14 +14,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
+import paxoslab.solution.StaffPeers;
 import paxoslab.store.Part;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The help of commands for students whose course doesn't teach all parts of Paxos: other words,
- * from a file beside this class. A command or an option without words there isn't shown.
+ * The help of commands for students whose course names its labs: other words, from a file beside
+ * this class. A command or an option without words there isn't shown.
  *
  * @param taught the course's labs; empty for everybody else
  */
@@ -30,17 +31,18 @@ record CourseHelp(Path root, List<LabContents> taught) {
 
   private static final String HEAD = "== ";
 
-  /** An example that is about one part of Paxos. */
-  private static final Pattern PART = Pattern.compile("--part ([ABD])\\b");
+  /** The labs in which no server comes back. */
+  private static final List<String> WITHOUT_DISK = List.of("A", "B", "counter", "backup");
+
+  /** An example that is about one lab. */
+  private static final Pattern LAB = Pattern.compile("\\./lab .*--(?:part|lab) (\\w+)");
+
+  private static final Pattern PAGE = Pattern.compile("docs/[\\w/-]+\\.md");
 
   static CourseHelp in(Path root) {
-    if (Files.exists(root.resolve("reference-solution"))) {
-      return new CourseHelp(root, List.of());
-    }
     try {
-      CourseHelp help = new CourseHelp(root, TaughtLabs.in(root));
-      boolean whole = List.of(Part.values()).stream().allMatch(help::teaches);
-      return whole ? new CourseHelp(root, List.of()) : help;
+      boolean staff = Files.exists(root.resolve("reference-solution"));
+      return new CourseHelp(root, staff ? List.of() : TaughtLabs.named(root));
     } catch (IOException | CourseException e) {
       // The command itself will say what is wrong with the course's file.
       return new CourseHelp(root, List.of());
@@ -48,7 +50,11 @@ record CourseHelp(Path root, List<LabContents> taught) {
   }
 
   private boolean teaches(Part part) {
-    return taught.stream().anyMatch(lab -> lab.name().equals(part.name()));
+    return teaches(part.name());
+  }
+
+  private boolean teaches(String name) {
+    return taught.stream().anyMatch(lab -> lab.name().equals(name));
   }
 
   void fit(CommandLine line) {
@@ -65,9 +71,24 @@ record CourseHelp(Path root, List<LabContents> taught) {
                 put(command.getCommandSpec(), names.length == 1 ? null : names[1], text);
               }
             });
+    if (!Files.exists(root.resolve(StaffPeers.PATH))) {
+      hide(line, "test", "--paxos");
+      hide(line, "replay", "--paxos");
+    }
+    if (taught.stream().allMatch(lab -> WITHOUT_DISK.contains(lab.name()))) {
+      hide(line, "explore", "--crashes");
+    }
     CommandLine run = line.getSubcommands().get("run");
     if (run != null && !teaches(Part.B)) {
       run.getCommandSpec().usageMessage().hidden(true);
+    }
+  }
+
+  private static void hide(CommandLine line, String command, String option) {
+    // Only the command that was called may be there.
+    CommandLine its = line.getSubcommands().get(command);
+    if (its != null) {
+      put(its.getCommandSpec(), option, "");
     }
   }
 
@@ -109,24 +130,24 @@ record CourseHelp(Path root, List<LabContents> taught) {
     return words;
   }
 
-  /** Examples with lessons that the course has. */
-  String fitted(String examples) {
+  /** Examples with lessons that the course has, and no line on a lab or a page that it lacks. */
+  String fitted(String footer) {
     if (taught.isEmpty()) {
-      return examples;
-    } else if (teaches(Part.A)) {
-      return examples
-          .lines()
-          .filter(
-              line ->
-                  PART.matcher(line)
-                      .results()
-                      .allMatch(part -> teaches(Part.valueOf(part.group(1)))))
-          .collect(Collectors.joining("\n"));
+      return footer;
     }
     try {
-      return CourseExamples.of(CourseFile.in(root).labs().get(0)).in(examples);
+      String examples =
+          teaches(Part.A)
+              ? footer
+              : CourseExamples.of(CourseFile.in(root).labs().get(0)).in(footer);
+      return examples.lines().filter(this::isThere).collect(Collectors.joining("\n"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private boolean isThere(String line) {
+    return LAB.matcher(line).results().allMatch(lab -> teaches(lab.group(1)))
+        && PAGE.matcher(line).results().allMatch(page -> Files.exists(root.resolve(page.group())));
   }
 }

@@ -136,8 +136,8 @@ final class ExploreCommand extends LabCommand {
   @Option(
       names = "--crashes",
       description =
-          "Let peers crash after any message or write and come back with their disks, as in part D;"
-              + " with --lab, the servers that the lab's lessons crash.")
+          "Let servers crash after any message or write, and come back with their disks. Those that"
+              + " a lab's lessons never restart are spared.")
   private boolean crashes;
 
   @Option(

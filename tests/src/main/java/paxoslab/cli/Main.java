@@ -46,7 +46,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "",
       "Examples:",
       "  ./lab demo                          see what the lab does",
-      "  ./lab test                          grade your peer in lab-skeleton",
+      "  ./lab test                          grade your code in lab-skeleton",
       "  ./lab test --only B02 --seeds 100   play one lesson with 100 seeds",
       "  ./lab help test                     explain a command",
       "",

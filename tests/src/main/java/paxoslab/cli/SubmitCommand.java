@@ -29,8 +29,8 @@ import picocli.CommandLine.Option;
       "  ./lab submit --lab counter       pack your solution of one lab of several",
       "  ./lab submit --out ada.zip       choose the file's name",
       "",
-      "The archive holds the sources of package paxoslab.student: PaxosPeer.java, the",
-      "classes of part B, and any classes that you added; at most 200 files and 2 MB.",
+      "The archive holds the sources of the lab's package: the classes that you were",
+      "given, and any that you added; at most 200 files and 2 MB.",
       "The same sources always give the same bytes.",
       "Exit status: 0 packed (whatever the score), 2 the grader would refuse it, or",
       "the command could not run."

@@ -23,13 +23,16 @@ public final class TaughtLabs {
    * @throws CourseException if that file is no rubric
    */
   public static List<LabContents> in(Path root) throws IOException {
+    List<LabContents> named = named(root);
+    return named.isEmpty() ? LabContents.all(root) : named;
+  }
+
+  /** The same, but none if the course names none. */
+  static List<LabContents> named(Path root) throws IOException {
     List<LabContents> all = LabContents.all(root);
     Path file = root.resolve(CourseFile.NAME);
     Set<String> named =
         Files.isRegularFile(file) ? CourseLabs.in(file).weights().keySet() : Set.of();
-    if (named.isEmpty()) {
-      return all;
-    }
     List<LabContents> taught = new ArrayList<>();
     for (String name : named) {
       all.stream()

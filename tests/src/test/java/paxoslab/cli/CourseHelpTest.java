@@ -59,6 +59,20 @@ class CourseHelpTest {
   }
 
   @Test
+  void studentsOfPaxosAloneReadNothingOfOtherLabs() throws IOException {
+    Files.writeString(root.resolve("course.json"), "{\"labs\": \"A\"}");
+
+    for (String command : COMMANDS) {
+      if (lab.commandLine().getSubcommands().containsKey(command)) {
+        assertThat(help(command, "--help"))
+            .as(command)
+            .doesNotContainIgnoringCase(
+                "part B", "part D", "raft", "counter", "--crashes", "docs/");
+      }
+    }
+  }
+
+  @Test
   void withoutACourseHelpIsAsItWas() {
     assertThat(help("test", "--help")).contains("A: Paxos; B: the store on top of it");
     assertThat(help("--help")).contains("Run your store");
