@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import paxoslab.junit.HonestServer;
+import paxoslab.junit.OwnLessons;
 import paxoslab.lab.HarnessCompiler;
 import paxoslab.lab.HarnessCompiler.Loader;
 import paxoslab.lab.InstalledLab;
@@ -39,7 +40,9 @@ public final class StudentLabs {
       }
       for (String path : ProjectFiles.found(lab.folder())) {
         String part = path.substring(0, Math.max(0, path.indexOf('/')));
-        if (!STAFF.contains(part)
+        if (part.equals(InstalledLab.OWN_LESSONS)) {
+          files.put(OwnLessons.SOURCES + path.substring(part.length()), content(lab, path));
+        } else if (!STAFF.contains(part)
             && !honest.containsKey(lab.name() + "/" + path.replaceFirst("java$", "class"))) {
           byte[] content = content(lab, path);
           files.put(folder + path, content);

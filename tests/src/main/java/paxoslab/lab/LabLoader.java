@@ -28,7 +28,8 @@ import paxoslab.wire.Words;
 /** Compiles the folder of a lab, and refuses a declaration that the engine can't play. */
 final class LabLoader {
   /** The folders whose sources are no part of the lab itself. */
-  private static final List<String> SOLUTIONS = List.of(InstalledLab.STUB, InstalledLab.REFERENCE);
+  private static final List<String> SOLUTIONS =
+      List.of(InstalledLab.STUB, InstalledLab.REFERENCE, InstalledLab.OWN_LESSONS);
 
   private LabLoader() {}
 

@@ -1,5 +1,6 @@
 package paxoslab.docs;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -20,10 +21,16 @@ import paxoslab.junit.Client;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.LessonResult;
 import paxoslab.junit.LessonRunner;
+import paxoslab.junit.Nightly;
 import paxoslab.junit.OwnLessons;
 import paxoslab.junit.RunOptions;
 import paxoslab.junit.Store;
+import paxoslab.lab.HarnessCompiler;
+import paxoslab.lab.InstalledLab;
+import paxoslab.lab.Labs;
 import paxoslab.sim.Message;
+import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionFinder;
 
 /** The lessons that pages show can be played as they are printed. */
 class LessonExamplesTest {
@@ -34,17 +41,17 @@ class LessonExamplesTest {
   /** Writes an example beside the lesson that every student gets. */
   private void write(Markdown.Block example) throws IOException {
     Files.createDirectories(root.resolve(MINE).getParent());
-    Files.copy(PagesTest.ROOT.resolve(MINE), root.resolve(MINE));
+    Files.copy(PagesTest.ROOT.resolve(MINE), root.resolve(MINE), REPLACE_EXISTING);
     String text = example.text();
     String name = text.replaceFirst("(?s).*?\nclass (\\w+).*", "$1");
     Files.writeString(root.resolve(MINE).resolveSibling(name + ".java"), text);
   }
 
-  private void assertAllPass(int count) {
+  private void assertAllPass(int count, Solution solution) {
     List<LessonMethod> lessons = OwnLessons.of(root);
     assertThat(lessons).hasSize(count);
     try (CarrierPool pool = new CarrierPool()) {
-      LessonRunner runner = new LessonRunner(GoodPeer.solution(), pool);
+      LessonRunner runner = new LessonRunner(solution, pool);
       for (LessonMethod lesson : lessons) {
         LessonResult result = runner.run(lesson, RunOptions.defaults());
         assertThat(result.passed()).as(lesson.id() + " " + result.firstFailure()).isTrue();
@@ -58,18 +65,34 @@ class LessonExamplesTest {
         Markdown.read(PagesTest.ROOT.resolve("handout.md")).block("java", "@Lesson");
     assertThat(shown.text()).isEqualTo(Files.readString(PagesTest.ROOT.resolve(MINE)));
     write(shown);
-    assertAllPass(1);
+    assertAllPass(1, GoodPeer.solution());
+  }
+
+  @Nightly
+  @Test
+  void staffsRaftPassesTheLessonsThatItsStudentsGet() throws IOException {
+    Files.createSymbolicLink(root.resolve(Labs.FOLDER), PagesTest.ROOT.resolve(Labs.FOLDER));
+    InstalledLab raft = Labs.find("raft", root);
+    Files.createDirectories(root.resolve(MINE).getParent());
+    for (Path file : HarnessCompiler.sources(raft.folder().resolve(InstalledLab.OWN_LESSONS))) {
+      Files.copy(file, root.resolve(MINE).resolveSibling(file.getFileName()));
+    }
+
+    assertAllPass(2, SolutionFinder.compile(raft.sources(InstalledLab.REFERENCE, root), root));
   }
 
   @Test
   void recipeForInstructorsWorks() throws IOException {
     write(Markdown.read(PagesTest.ROOT.resolve("CONTRIBUTING.md")).block("java", "@Lesson"));
-    assertAllPass(2);
+    assertAllPass(2, GoodPeer.solution());
   }
 
   @Test
   void pageOnLessonsHasAnExampleOfEachPart() throws IOException {
-    write(Markdown.read(PagesTest.ROOT.resolve("docs/lessons.md")).block("java", "@Lesson"));
+    for (Markdown.Block one :
+        Markdown.read(PagesTest.ROOT.resolve("docs/lessons.md")).blocks("java")) {
+      write(one);
+    }
     List<LessonMethod> lessons = OwnLessons.of(root);
     assertThat(lessons).filteredOn(LessonMethod::isStore).hasSize(1);
     try (CarrierPool pool = new CarrierPool()) {
