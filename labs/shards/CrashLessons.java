@@ -8,7 +8,7 @@ import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
 import shards.api.ShardedStore;
 
-/** Servers that come back have only their disks, and need a peer of part D. */
+/** Servers that come back have only their disks, so the log below them must be on disk too. */
 @Topic(value = "Crashes, for more", stage = 5)
 class CrashLessons {
   @Lesson(id = "W17", points = 3, title = "Servers crash and come back, one by one")

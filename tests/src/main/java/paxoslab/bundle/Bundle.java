@@ -41,7 +41,7 @@ public record Bundle(
 
   private static final String LABS = Labs.FOLDER + "/";
 
-  private static final String PEER = STUB + "PaxosPeer.java";
+  static final String PEER = STUB + "PaxosPeer.java";
 
   /**
    * Reads the staff's tree, and packs the running lab.
@@ -71,10 +71,7 @@ public record Bundle(
     boolean otherLabs = others.keySet().stream().anyMatch(path -> path.startsWith(LABS));
     StudentProject project =
         new StudentProject(
-            Files.readAllBytes(root.resolve(StudentProject.POM)),
-            jars,
-            !untaught.has(PEER),
-            otherLabs);
+            Files.readAllBytes(root.resolve(StudentProject.POM)), jars, untaught, otherLabs);
     for (String path : ProjectFiles.of(root)) {
       if (StudentTree.holds(path) && !untaught.has(path)) {
         byte[] content = Files.readAllBytes(root.resolve(path));

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import paxoslab.solution.SolutionFinder;
 
 /**
  * The student's folder as Maven and editors see it: one module, whose dependencies are the jars in
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
 final class StudentProject {
   static final String POM = "pom.xml";
 
+  private static final String STORE = SolutionFinder.SKELETON_SOURCES + "/KvServer.java";
   private static final String NAME = "paxos-lab";
   private static final Pattern VERSION =
       Pattern.compile("<artifactId>" + NAME + "</artifactId>\\s*<version>([\\w.-]+)</version>");
@@ -78,19 +80,18 @@ final class StudentProject {
 
   private final String staffPom;
   private final LabJars jars;
-  private final boolean paxos;
+  private final Untaught untaught;
   private final boolean otherLabs;
 
   /**
    * A project.
    *
-   * @param paxos true if students write Paxos, whose lessons JUnit can play by itself
-   * @param otherLabs true if they write for other labs
+   * @param otherLabs true if students write for other labs than Paxos
    */
-  StudentProject(byte[] staffPom, LabJars jars, boolean paxos, boolean otherLabs) {
+  StudentProject(byte[] staffPom, LabJars jars, Untaught untaught, boolean otherLabs) {
     this.staffPom = new String(staffPom, StandardCharsets.UTF_8);
     this.jars = jars;
-    this.paxos = paxos;
+    this.untaught = untaught;
     this.otherLabs = otherLabs;
   }
 
@@ -137,7 +138,7 @@ final class StudentProject {
   }
 
   private String filled(String template) throws IOException {
-    String profiles = text("student/profiles.xml");
+    String profiles = profiles();
     Map<String, Function<String, Optional<String>>> known =
         Map.of(
             "version", name -> first(VERSION, staffPom),
@@ -146,7 +147,7 @@ final class StudentProject {
             "tests",
                 name ->
                     Optional.of(otherLabs ? "**/CourseLessons.java" : "**/graded/*Lessons.java"),
-            "profiles", name -> Optional.of(paxos ? profiles : ""),
+            "profiles", name -> Optional.of(profiles),
             "dependencies", name -> Optional.of(dependencies()));
     StringBuilder filled = new StringBuilder();
     Matcher place = PLACE.matcher(template);
@@ -160,6 +161,15 @@ final class StudentProject {
       place.appendReplacement(filled, Matcher.quoteReplacement(value));
     }
     return place.appendTail(filled).toString();
+  }
+
+  /** JUnit can play the lessons of Paxos and of its store by itself. */
+  private String profiles() throws IOException {
+    if (untaught.has(Bundle.PEER)) {
+      return "";
+    }
+    String store = untaught.has(STORE) ? "" : text("student/profile-store.xml");
+    return "\n  <profiles>\n" + text("student/profile-replay.xml") + store + "  </profiles>\n";
   }
 
   private static String text(String resource) throws IOException {

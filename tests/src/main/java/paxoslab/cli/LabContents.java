@@ -39,6 +39,10 @@ public record LabContents(
   private static final List<String> ORDER =
       List.of("counter", "backup", "A", "B", "D", "raft", "snapshots", "kv", "shards");
 
+  /** Pages for programs that read the lab's files. Each of them describes all labs at once. */
+  private static final List<String> FORMATS =
+      List.of("docs/history-format.md", "docs/results.md", "docs/trace-format.md");
+
   private static final List<LabContents> PARTS =
       List.of(
           new LabContents(
@@ -51,11 +55,8 @@ public record LabContents(
                   "docs/checks.md",
                   "docs/editors.md#Lessons as JUnit tests",
                   "docs/gallery/README.md",
-                  "docs/history-format.md",
                   "docs/images/checks/",
                   "docs/lessons.md",
-                  "docs/results.md",
-                  "docs/trace-format.md",
                   "lessons/src/MyLessons.java",
                   STUDENTS + "PaxosPeer.java",
                   STUDENTS + "package-info.java"),
@@ -74,6 +75,7 @@ public record LabContents(
                   "docs/handout/run-it.md",
                   "docs/handout/store.md",
                   "docs/images/checks/kv-",
+                  "docs/lessons.md#Store",
                   STUDENTS + "Kv"),
               List.of(RUNS + "13-", RUNS + "14-", RUNS + "15-", RUNS + "16-")),
           new LabContents(
@@ -113,9 +115,9 @@ public record LabContents(
         List.of(folder + "gallery/"));
   }
 
-  /** How the paths of all that belongs to it begin. */
+  /** How the paths begin of all that a course without this lab leaves out. */
   public List<String> begins() {
-    return Stream.concat(files.stream(), gallery.stream()).toList();
+    return Stream.of(files, gallery, FORMATS).flatMap(List::stream).toList();
   }
 
   /** Its runs for class, in their order. */

@@ -31,7 +31,7 @@ class StudentProjectTest {
     return new StudentProject(
         Files.readAllBytes(ROOT.resolve("pom.xml")),
         new LabJars("lab-1", files, new TreeMap<>()),
-        paxos,
+        paxos ? Untaught.NOTHING : new Untaught(List.of(Bundle.PEER)),
         otherLabs);
   }
 

@@ -8,16 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.StaffTree;
+import paxoslab.junit.Nightly;
 
 /** What a course doesn't teach isn't in its students' folder. */
 class CourseBundleTest {
   /** The protocol, but neither the product's name nor its packages. */
-  private static final Pattern PAXOS = Pattern.compile("(?i)paxos(?!lab|-lab| lab)");
+  private static final String PAXOS = "paxos(?!lab|-lab| lab)";
 
   private static final Pattern LINK = Pattern.compile("]\\((?!https?:|#)([^)#\\s]+)");
   private static final String STUBS = "lab-skeleton/src/main/java/paxoslab/student/";
@@ -55,9 +57,10 @@ class CourseBundleTest {
     assertThat(files.keySet())
         .contains("labs/raft/rules.md", "labs/counter/rules.md", ExampleLesson.FILE)
         .doesNotContain("docs/checks.md", STUBS + "PaxosPeer.java", STUBS + "KvServer.java");
-    files.forEach(
-        (path, text) ->
-            assertThat(PAXOS.matcher(path + "\n" + text).find()).as(path + " names it").isFalse());
+    assertThat(files.keySet())
+        .filteredOn(path -> path.endsWith("MyRaftLessons.java"))
+        .containsExactly("lessons/src/MyRaftLessons.java");
+    assertNothingNames(files, PAXOS + "|part [A-D]\\b");
   }
 
   @Test
@@ -70,5 +73,30 @@ class CourseBundleTest {
         .doesNotContain("docs/handout/store.md", STUBS + "KvServer.java");
     assertThat(files.get("docs/checks.md")).contains("## stable\n").doesNotContain("## kv-once");
     assertThat(files.get("handout.md")).contains("## 4.").doesNotContain("[15 Part D");
+    assertNothingNames(
+        files, "kv-|\\bKv|\\ba store|store\\.\\w|part [BCD]\\b|\\braft|--lab counter");
+  }
+
+  @Nightly
+  @Test
+  void courseOfTheFirstLabAloneNamesNoOther() throws IOException {
+    assertNothingNames(
+        bundle("counter"),
+        PAXOS + "|\\braft|backup|shard|ballot|\\bp[0-2]\\b|\\bpeers\\.|part [A-D]\\b");
+  }
+
+  @Nightly
+  @Test
+  void courseOnPaxosWithAStoreOnItNamesNoRaft() throws IOException {
+    assertNothingNames(bundle("A D kv shards"), "your\\s+raft|part B\\b|KvServer");
+  }
+
+  private static void assertNothingNames(Map<String, String> files, String words) {
+    Pattern foreign = Pattern.compile(words, Pattern.CASE_INSENSITIVE);
+    files.forEach(
+        (path, text) -> {
+          String read = path.endsWith(".png") ? path : path + "\n" + text;
+          assertThat(foreign.matcher(read).results().map(MatchResult::group)).as(path).isEmpty();
+        });
   }
 }

@@ -45,7 +45,7 @@ final class Snippets {
       import paxoslab.api.*;
       class Snippet {
         List<String> peers; int me; Env env; int seq; int n; Object value;
-        Request<?> request;
+        String address; Request<?> request;
       """;
 
   private Snippets() {}

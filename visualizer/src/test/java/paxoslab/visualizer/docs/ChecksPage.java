@@ -34,11 +34,6 @@ final class ChecksPage {
       - **bound**: a limit that the lesson sets; the lesson fails.
       - **advice**: legal, but slow or fragile; it is printed and costs no points.
 
-      The lab checks the rules from `ballot-fresh` to `sends-forgotten`, and `kv-answered`, over the
-      trace, event by event (`paxoslab.check.Checks`), and `kv-once` and `kv-linearizable` at the
-      end of a run. The code that runs the peers checks all other rules, `no-telepathy`,
-      `decides-after-heal`, `rpc-budget` and `min-progress` included.
-
       **No false alarms.** A peer that never sends a ballot to itself may be calling its own
       handler. The lab then doesn't know the peer's own vote, and takes it into account only in the
       peer's favour. A handler that waits may answer after later requests: its reply must agree with
@@ -48,7 +43,7 @@ final class ChecksPage {
       forgotten.
 
       Each rule has a section below the table. **The pictures** show short runs that break only that
-      rule. Time runs from left to right, and each peer has a line (a client's is dashed). A heavy
+      rule. Time runs from left to right, and each peer has a line. A heavy
       arrow is a request, a light one a reply, and a cross marks a lost message. The triangle marks
       the event at which the rule is broken, and numbered rings mark the events that prove it. The
       peers in the pictures ask their own acceptors without a message, which is legal and saves

@@ -1,5 +1,3 @@
-
-  <profiles>
     <profile>
       <!-- To replay one recorded run, only the lessons matter: mvn test -Dlab.trace=FILE. -->
       <id>replay</id>
@@ -13,17 +11,3 @@
         <lab.tests>%regex[.*/(graded|store)/.*Lessons.class]</lab.tests>
       </properties>
     </profile>
-    <profile>
-      <!-- Part B of the lab instead of part A: mvn test -Dlab.part=B. -->
-      <id>part-b</id>
-      <activation>
-        <property>
-          <name>lab.part</name>
-          <value>B</value>
-        </property>
-      </activation>
-      <properties>
-        <lab.tests>**/store/*Lessons.java</lab.tests>
-      </properties>
-    </profile>
-  </profiles>
