@@ -19,14 +19,19 @@ import paxoslab.course.Comparison;
 import paxoslab.course.CourseException;
 import paxoslab.course.CoursePeople;
 import paxoslab.course.CourseRubric;
+import paxoslab.course.CourseTables;
+import paxoslab.course.CourseTables.Use;
 import paxoslab.course.Grade;
 import paxoslab.course.HeldLab;
 import paxoslab.course.HeldLab.Content;
 import paxoslab.course.LabPlan;
+import paxoslab.course.PointChange;
 import paxoslab.course.ResultFolder;
+import paxoslab.course.Roster;
 import paxoslab.course.RosterFile;
 import paxoslab.course.Student;
 import paxoslab.course.Submission;
+import paxoslab.course.Worksheet;
 import paxoslab.gradebook.CourseBook;
 import paxoslab.gradebook.CourseTotal;
 import paxoslab.junit.LessonMethod;
@@ -121,15 +126,21 @@ final class CourseGrading implements Closeable {
       @Nullable RosterFile given,
       Set<String> again)
       throws IOException, InterruptedException {
+    Path changes = results.root().resolve(PointChange.FILE);
+    if (Files.exists(changes)) {
+      throw new CourseException(
+          "%s doesn't count, because each lab has its own; move its rows into %s/LAB/%s"
+              .formatted(changes, LABS, PointChange.FILE));
+    }
     CoursePeople people = people(results);
     Map<Assignment, LabPlan> plans = plans(submissions, people, handedIn, given, again);
     for (Map.Entry<Assignment, LabPlan> plan : plans.entrySet()) {
-      lab(plan.getKey()).check(plan.getValue().submissions());
+      lab(plan.getKey()).check(plan.getValue().students(), people);
     }
     people.keep(results);
     memory.keepRubric(options.rubricFile());
+    List<Use> uses = uses(people);
     Map<Assignment, GradeReport.Written> grades = new LinkedHashMap<>();
-    int status = Main.PASSED;
     for (Map.Entry<Assignment, LabPlan> each : plans.entrySet()) {
       Assignment lab = each.getKey();
       LabPlan plan = each.getValue();
@@ -148,13 +159,10 @@ final class CourseGrading implements Closeable {
             "%s came again after the due date, so earlier grades stay; --lab %s grades them again"
                 .formatted(Numbers.counted(plan.late().size(), "submission"), lab.name()));
       }
-      GradeReport.Written written =
-          lab(lab).write(LabGrading.names(plan.submissions()), plan.students());
-      grades.put(lab, written);
-      status = Math.max(status, written.status());
+      grades.put(
+          lab, write(lab, LabGrading.names(plan.submissions()), plan.students(), people, uses));
     }
-    writeTotal(people, grades);
-    return PeopleReport.print(settings.surroundings(), results, people, status);
+    return writeTotal(people, grades, uses);
   }
 
   /** Combines folders that other machines graded the same course into. */
@@ -163,33 +171,59 @@ final class CourseGrading implements Closeable {
     for (ResultFolder part : parts) {
       people.add(people(part));
     }
-    String table = given == null ? "" : people.add(given);
-    Map<Assignment, GradeReport.Written> grades = new LinkedHashMap<>();
-    int status = Main.PASSED;
-    for (Map.Entry<Assignment, LabGrading> each : labs.entrySet()) {
+    if (given != null) {
+      people.list(given);
+    }
+    Map<Assignment, List<String>> merged = new LinkedHashMap<>();
+    Map<Assignment, Roster> students = new HashMap<>();
+    for (Assignment lab : labs.keySet()) {
       List<ResultFolder> its =
-          parts.stream()
-              .map(part -> below(part, each.getKey()))
-              .filter(ResultFolder::exists)
-              .toList();
+          parts.stream().map(part -> below(part, lab)).filter(ResultFolder::exists).toList();
       if (!its.isEmpty()) {
-        settings.print("\n" + title(each.getKey()));
-        List<String> names = each.getValue().merge(its);
-        String lab = each.getKey().name();
+        List<String> names = lab(lab).merge(its);
         List<Student> handedIn = names.stream().map(Student::of).toList();
-        people.handedIn(lab, handedIn, table);
-        GradeReport.Written written =
-            each.getValue()
-                .write(names, each.getValue().students(people, lab, given, handedIn).now());
-        grades.put(each.getKey(), written);
-        status = Math.max(status, written.status());
+        merged.put(lab, names);
+        students.put(lab, lab(lab).students(people, given, handedIn, List.of()).now());
       }
     }
     memory.adopt(parts);
     memory.keepRubric(options.rubricFile());
     people.keep(results);
-    writeTotal(people, grades);
-    return PeopleReport.print(settings.surroundings(), results, people, status);
+    List<Use> uses = uses(people);
+    Map<Assignment, GradeReport.Written> grades = new LinkedHashMap<>();
+    for (Map.Entry<Assignment, List<String>> each : merged.entrySet()) {
+      Assignment lab = each.getKey();
+      settings.print("\n" + title(lab));
+      grades.put(
+          lab, write(lab, each.getValue(), students.getOrDefault(lab, Roster.EMPTY), people, uses));
+    }
+    return writeTotal(people, grades, uses);
+  }
+
+  /** The platforms' assignments, each with the points that it gets. */
+  private List<Use> uses(CoursePeople people) throws IOException {
+    Map<String, String> names = new LinkedHashMap<>();
+    labs.forEach((lab, grading) -> names.put(lab.name(), grading.rubric.assignment()));
+    BigDecimal most =
+        labs.keySet().stream().map(this::weight).reduce(BigDecimal.ZERO, BigDecimal::add);
+    return new CourseTables(people, rubric().assignment(), names, most)
+        .uses(memory.worksheets.all());
+  }
+
+  private GradeReport.Written write(
+      Assignment lab,
+      List<String> submissions,
+      Roster students,
+      CoursePeople people,
+      List<Use> uses)
+      throws IOException {
+    CourseBook.removeStale(results, lab(lab).results, uses);
+    List<Worksheet> own =
+        uses.stream()
+            .filter(use -> use.labs().equals(List.of(lab.name())))
+            .map(Use::sheet)
+            .toList();
+    return lab(lab).write(submissions, students, people, own);
   }
 
   private LabGrading lab(Assignment lab) {
@@ -216,7 +250,9 @@ final class CourseGrading implements Closeable {
       Set<String> again)
       throws IOException {
     Map<Assignment, List<Submission>> held = held(submissions);
-    String table = given == null ? "" : people.add(given);
+    if (given != null) {
+      people.list(given);
+    }
     Map<Assignment, LabPlan> plans = new LinkedHashMap<>();
     for (Assignment lab : labs.keySet()) {
       LabGrading grading = lab(lab);
@@ -225,8 +261,6 @@ final class CourseGrading implements Closeable {
         Set<String> names = new HashSet<>(LabGrading.names(its));
         List<Student> students =
             handedIn.stream().filter(one -> names.contains(one.submission())).toList();
-        people.found(lab.name(), grading.results.names());
-        people.handedIn(lab.name(), students, table);
         plans.put(
             lab,
             LabPlan.of(
@@ -234,7 +268,7 @@ final class CourseGrading implements Closeable {
                 grading.rubric,
                 grading.results,
                 its,
-                grading.students(people, lab.name(), given, students),
+                grading.students(people, given, students, again),
                 options.isNamed() ? null : again));
       }
     }
@@ -273,7 +307,9 @@ final class CourseGrading implements Closeable {
     return held;
   }
 
-  private void writeTotal(CoursePeople people, Map<Assignment, GradeReport.Written> grades)
+  /** Writes the course's own forms; returns the exit status. */
+  private int writeTotal(
+      CoursePeople people, Map<Assignment, GradeReport.Written> grades, List<Use> uses)
       throws IOException {
     Map<Integer, Map<Assignment, Grade>> all = new LinkedHashMap<>();
     grades.forEach(
@@ -298,16 +334,15 @@ final class CourseGrading implements Closeable {
     Set<Grade> later = new HashSet<>();
     grades.values().forEach(one -> later.addAll(one.later()));
     CourseBook book =
-        new CourseBook(
-            results,
-            rubric().assignment(),
-            total,
-            later,
-            memory.worksheets(rubric()),
-            people::person);
+        new CourseBook(results, rubric().assignment(), total, later, uses, people::person);
     List<Grade> every = grades.values().stream().flatMap(one -> one.grades().stream()).toList();
+    CourseBook.removeStale(results, results, uses);
     new CourseReport(settings.surroundings(), total)
         .print(GradeReport.sandboxes(every), book.write());
+    new UploadReport(settings.surroundings(), results, total, uses).print(memory.worksheets.all());
+    int status =
+        grades.values().stream().mapToInt(GradeReport.Written::status).max().orElse(Main.PASSED);
+    return PeopleReport.print(settings.surroundings(), results, people, status);
   }
 
   /** The day on which a lab is due; empty if that is over, or if there is none. */

@@ -5,15 +5,13 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CoursePeople;
-import paxoslab.course.CourseRubric;
+import paxoslab.course.KeptWorksheets;
 import paxoslab.course.PointChange;
 import paxoslab.course.ResultFolder;
 import paxoslab.course.Roster;
@@ -41,6 +39,7 @@ final class CourseMemory {
   private final ResultFolder results;
   private final Path rubric;
   private final Path roster;
+  final KeptWorksheets worksheets;
 
   /**
    * Opens the memory of a folder.
@@ -51,6 +50,7 @@ final class CourseMemory {
     this.results = results;
     rubric = results.root().resolve(".rubric-" + graded + ".json");
     roster = results.root().resolve(".roster.csv");
+    worksheets = new KeptWorksheets(results);
   }
 
   /** Uses the rubric of the last run, or of a merge's parts, if the user named none. */
@@ -111,13 +111,7 @@ final class CourseMemory {
    * @param labs the folder of each lab by its name in the list, in the course's order
    */
   CoursePeople people(Map<String, ResultFolder> labs) throws IOException {
-    List<Worksheet> sheets = new ArrayList<>();
-    for (Worksheet.Platform platform : Worksheet.Platform.values()) {
-      if (Files.isRegularFile(kept(platform))) {
-        Worksheet.read(kept(platform)).ifPresent(sheets::add);
-      }
-    }
-    return CoursePeople.in(results, labs, sheets);
+    return CoursePeople.in(results, labs, worksheets.all());
   }
 
   /** The roster that the last run wrote. */
@@ -129,23 +123,6 @@ final class CourseMemory {
     if (!students.students().isEmpty()) {
       WholeFile.writeSafely(roster, students.csv());
     }
-  }
-
-  /** Keeps a platform's own table, which this run and the next ones fill in. */
-  void keep(Worksheet worksheet) throws IOException {
-    Path file = Path.of(worksheet.table().file());
-    WholeFile.writeSafely(kept(worksheet.platform()), Files.readAllBytes(file));
-  }
-
-  /** The platforms' tables that were given once. */
-  List<Worksheet> worksheets(CourseRubric course) throws IOException {
-    List<Worksheet> all = new ArrayList<>();
-    for (Worksheet.Platform platform : Worksheet.Platform.values()) {
-      if (Files.isRegularFile(kept(platform))) {
-        Worksheet.read(kept(platform)).ifPresent(sheet -> all.add(sheet.of(course.assignment())));
-      }
-    }
-    return all;
   }
 
   /**
@@ -195,19 +172,15 @@ final class CourseMemory {
       if (Files.isRegularFile(theirs)) {
         all = all.and(Roster.written(theirs));
       }
-      for (Worksheet.Platform platform : Worksheet.Platform.values()) {
-        Path sheet = part.root().resolve(kept(platform).getFileName());
-        if (Files.isRegularFile(sheet) && !Files.exists(kept(platform))) {
-          WholeFile.writeSafely(kept(platform), Files.readAllBytes(sheet));
+      if (worksheets.all().isEmpty()) {
+        List<Worksheet> sheets = new KeptWorksheets(part).all();
+        for (int i = sheets.size() - 1; i >= 0; i--) {
+          worksheets.keep(sheets.get(i));
         }
       }
     }
     if (!Files.exists(roster)) {
       keep(all);
     }
-  }
-
-  private Path kept(Worksheet.Platform platform) {
-    return results.root().resolve("." + platform.name().toLowerCase(Locale.ROOT) + ".csv");
   }
 }

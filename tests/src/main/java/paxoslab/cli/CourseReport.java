@@ -1,17 +1,9 @@
 package paxoslab.cli;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import paxoslab.course.CourseTables;
-import paxoslab.course.ResultFolder;
 import paxoslab.course.Student;
 import paxoslab.gradebook.CourseTotal;
 
@@ -19,21 +11,13 @@ import paxoslab.gradebook.CourseTotal;
 record CourseReport(Surroundings surroundings, CourseTotal total) {
   private static final int MOST_ROWS = 40;
 
-  /** The files of a lab that a platform takes. */
-  private static final String[] UPLOADS = {
-    "moodle.csv", "moodle-feedback.zip", "canvas.csv", "canvas-feedback.zip"
-  };
-
-  /** The name of a submission from Moodle, which ends in a number. */
-  private static final Pattern MOODLES = Pattern.compile("(?s).+_\\d+");
-
   /**
    * Prints it.
    *
    * @param notes sentences on the whole course
    * @param written the forms of the whole course
    */
-  void print(List<String> notes, List<Path> written) throws IOException {
+  void print(List<String> notes, List<Path> written) {
     List<CourseTotal.Row> rows = total.rows().stream().filter(row -> !row.isEmpty()).toList();
     List<List<String>> lines = new ArrayList<>();
     // What a lab counts stands below its name, so that a term's labs fit side by side.
@@ -83,51 +67,6 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
     written.stream()
         .filter(path -> GradeReport.upload(path).isEmpty())
         .forEach(path -> surroundings.out().println("  " + surroundings.named(path)));
-    ResultFolder course = new ResultFolder(written.get(0).resolveSibling("").toAbsolutePath());
-    tellUploads(course, written);
-    GradeWarnings.tellZeros(surroundings, CourseTables.in(course).keepTotal());
-  }
-
-  /** Lists the files for platforms by the place where they go, as each is for one assignment. */
-  private void tellUploads(ResultFolder course, List<Path> ofTotal) {
-    Map<String, List<String>> uploads = new LinkedHashMap<>();
-    List<String> missing = new ArrayList<>();
-    for (int i = 0; i < total.labs().size(); i++) {
-      int lab = i;
-      String name = total.labs().get(lab).name();
-      Path folder = course.root().resolve(CourseGrading.LABS).resolve(name);
-      List<Path> its = Stream.of(UPLOADS).map(folder::resolve).filter(Files::exists).toList();
-      its.forEach(path -> add(uploads, name, path));
-      boolean isMoodles =
-          total.rows().stream()
-              .map(row -> row.grades().get(lab))
-              .anyMatch(grade -> grade != null && MOODLES.matcher(grade.name()).matches());
-      if (its.isEmpty() && isMoodles) {
-        missing.add(name);
-      }
-    }
-    ofTotal.forEach(path -> add(uploads, "total", path));
-    uploads.forEach(
-        (menu, paths) -> {
-          surroundings.out().println("  " + menu);
-          paths.forEach(surroundings.out()::println);
-        });
-    if (!missing.isEmpty() && uploads.toString().contains("moodle.csv")) {
-      surroundings
-          .out()
-          .println(
-              "  Moodle's worksheet is missing for %s; name it with --roster to have it filled in"
-                  .formatted(String.join(", ", missing)));
-    }
-  }
-
-  private void add(Map<String, List<String>> uploads, String purpose, Path path) {
-    GradeReport.upload(path)
-        .ifPresent(
-            menu ->
-                uploads
-                    .computeIfAbsent(menu, m -> new ArrayList<>())
-                    .add("    %-8s  %s".formatted(purpose, surroundings.named(path))));
   }
 
   /** The name; of namesakes with what tells them apart. */

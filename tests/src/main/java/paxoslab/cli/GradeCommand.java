@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.Comparison;
 import paxoslab.course.CourseException;
 import paxoslab.course.CoursePeople;
-import paxoslab.course.CourseRubric;
 import paxoslab.course.CourseZone;
 import paxoslab.course.LabStudents;
 import paxoslab.course.ResultFolder;
+import paxoslab.course.Roster;
 import paxoslab.course.RosterFile;
 import paxoslab.course.Shard;
 import paxoslab.course.Student;
@@ -114,7 +114,8 @@ final class GradeCommand extends LabCommand {
       names = "--regrade",
       paramLabel = "NAME",
       split = ",",
-      description = "Grade these again even if they already have results.")
+      description =
+          "Grade these again even if they already have results. Of several submissions of one student, the one named here counts.")
   private List<String> regrade = List.of();
 
   @Option(
@@ -146,11 +147,11 @@ final class GradeCommand extends LabCommand {
 
   @Mixin private CourseOptions options = new CourseOptions();
 
+  /** Moodle's worksheet has at least so many columns that a roster hasn't. */
+  private static final int UNUSED_IN_A_WORKSHEET = 4;
+
   /** The known data of the students of this run's submissions. */
   private final List<Student> handedIn = new ArrayList<>();
-
-  /** The name of the lab in the list of people of a folder that has no other. */
-  private static final String ONLY_LAB = "";
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -203,9 +204,9 @@ final class GradeCommand extends LabCommand {
       CourseZone zone = course.rubric().zone();
       List<Submission> submissions = merge ? List.of() : submissions(results, zone);
       RosterFile given = roster(zone);
-      Optional<Worksheet> worksheet = worksheet(course.rubric());
+      Optional<Worksheet> worksheet = worksheet();
       if (worksheet.isPresent()) {
-        course.memory.keep(worksheet.get());
+        course.memory.worksheets.keep(worksheet.get());
       }
       return merge
           ? course.merge(parts(), given)
@@ -219,38 +220,44 @@ final class GradeCommand extends LabCommand {
     Comparison.Before old = compare == null ? null : Comparison.Before.in(file(compare));
     List<ResultFolder> parts = merge ? parts() : List.of();
     try (LabGrading grading = new LabGrading(settings, options, results, old, parts, false)) {
-      Optional<Worksheet> worksheet = worksheet(grading.rubric);
-      if (merge) {
-        parts.stream().filter(ResultFolder::isWithoutHiddenFiles).forEach(this::tellHiddenFiles);
-        CoursePeople people = people(grading, parts);
-        List<String> names = grading.merge(parts);
-        if (worksheet.isPresent()) {
-          grading.memory.keep(worksheet.get());
-        }
-        RosterFile given = roster(grading.rubric.zone());
-        names.forEach(name -> handedIn.add(Student.of(name)));
-        LabStudents students = lookUp(grading, people, given);
-        people.keep(results);
-        int status = grading.write(names, students.now()).status();
-        return PeopleReport.print(surroundings(), results, people, status);
+      // A table that can't be filled in is refused before anything changes.
+      Optional<Worksheet> worksheet = worksheet().map(one -> one.of(grading.rubric.assignment()));
+      parts.stream().filter(ResultFolder::isWithoutHiddenFiles).forEach(this::tellHiddenFiles);
+      List<Submission> found = List.of();
+      if (!merge) {
+        var unused = grading.job();
+        found = submissions(results, grading.rubric.zone());
       }
-      var unused = grading.job();
-      List<Submission> found = submissions(results, grading.rubric.zone());
       CoursePeople people = people(grading, parts);
-      LabStudents students = lookUp(grading, people, roster(grading.rubric.zone()));
-      List<Submission> submissions = people.placed(ONLY_LAB, found);
-      List<String> names = LabGrading.names(submissions);
-      grading.check(submissions);
+      List<String> merged = merge ? grading.merge(parts) : List.of();
+      merged.forEach(name -> handedIn.add(Student.of(name)));
+      RosterFile given = roster(grading.rubric.zone());
+      if (given != null) {
+        people.list(given);
+      }
+      LabStudents lookedUp = grading.students(people, given, handedIn, regrade);
+      List<Submission> submissions = people.placed(grading.name(), found);
+      Roster students = lookedUp.now();
+      if (!merge) {
+        grading.check(students, people);
+      }
       if (worksheet.isPresent()) {
-        grading.memory.keep(worksheet.get());
+        grading.memory.worksheets.keep(worksheet.get());
       }
       people.keep(results);
       Set<String> again = new HashSet<>();
-      regrade.forEach(name -> again.add(people.place(ONLY_LAB, name)));
-      if (!grading.grade(submissions, again)) {
+      regrade.forEach(name -> again.add(people.place(grading.name(), name)));
+      if (!merge && !grading.grade(submissions, again)) {
         return Main.INTERRUPTED;
       }
-      int status = grading.write(names, students.now()).status();
+      Set<Worksheet.Platform> platforms = new HashSet<>();
+      List<Worksheet> newest =
+          grading.memory.worksheets.all().stream()
+              .filter(sheet -> platforms.add(sheet.platform()))
+              .map(sheet -> sheet.of(grading.rubric.assignment()))
+              .toList();
+      List<String> names = merge ? merged : LabGrading.names(submissions);
+      int status = grading.write(names, students, people, newest).status();
       if (!after.isEmpty()) {
         List<Path> all = new ArrayList<>(after.stream().map(this::file).toList());
         all.add(results.root());
@@ -264,27 +271,18 @@ final class GradeCommand extends LabCommand {
   /** The people of a folder with one lab. */
   private static CoursePeople people(LabGrading grading, List<ResultFolder> parts)
       throws IOException {
-    CoursePeople people = grading.memory.people(Map.of(ONLY_LAB, grading.results));
+    CoursePeople people = grading.memory.people(Map.of(grading.name(), grading.results));
     for (ResultFolder part : parts) {
-      people.add(new CourseMemory(part, "").people(Map.of(ONLY_LAB, part)));
+      people.add(new CourseMemory(part, "").people(Map.of(grading.name(), part)));
     }
     return people;
   }
 
-  private LabStudents lookUp(LabGrading grading, CoursePeople people, @Nullable RosterFile given)
-      throws IOException {
-    people.found(ONLY_LAB, grading.results.names());
-    people.handedIn(ONLY_LAB, handedIn, given == null ? "" : people.add(given));
-    return grading.students(people, ONLY_LAB, given, handedIn);
-  }
-
-  /**
-   * The platform's own table, if that is the roster; one that can't be filled in is refused now.
-   */
-  private Optional<Worksheet> worksheet(CourseRubric rubric) throws IOException {
+  /** The platform's own table, if that is the roster. */
+  private Optional<Worksheet> worksheet() throws IOException {
     return roster == null || !Files.isRegularFile(file(roster))
         ? Optional.empty()
-        : Worksheet.read(file(roster)).map(sheet -> sheet.of(rubric.assignment()));
+        : Worksheet.read(file(roster));
   }
 
   private Set<Form> forms() {
@@ -354,12 +352,12 @@ final class GradeCommand extends LabCommand {
     if (!read.unused().isEmpty()) {
       out().println(roster + ": not used: " + String.join(", ", read.unused()));
     }
-    boolean isMoodles =
-        Worksheet.read(file(roster))
-            .filter(sheet -> sheet.platform() == Worksheet.Platform.MOODLE)
-            .isPresent();
+    boolean isMoodles = worksheet().filter(Worksheet::isMoodles).isPresent();
     if (isMoodles && !zone.notice().isEmpty()) {
       out().println(zone.notice());
+    } else if (read.unused().size() >= UNUSED_IN_A_WORKSHEET
+        && handedIn.stream().anyMatch(Student::isFromMoodle)) {
+      tell(roster + " isn't filled in; if it is Moodle's worksheet, give it as it was exported");
     }
     String encoding = RosterFile.encodingNote(file(roster));
     if (!encoding.isEmpty()) {

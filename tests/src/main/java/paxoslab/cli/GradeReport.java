@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.Basis;
 import paxoslab.course.Comparison;
 import paxoslab.course.CourseRubric;
-import paxoslab.course.CourseTables;
 import paxoslab.course.Grade;
 import paxoslab.course.GradeResult;
 import paxoslab.course.GradeResult.Status;
@@ -29,9 +27,9 @@ import paxoslab.course.PointChange;
 import paxoslab.course.ResultFolder;
 import paxoslab.course.Roster;
 import paxoslab.course.ScoreHistory;
+import paxoslab.course.Student;
 import paxoslab.course.Submission;
 import paxoslab.course.Worksheet;
-import paxoslab.course.Worksheet.Platform;
 import paxoslab.gradebook.Form;
 import paxoslab.gradebook.Gradebook;
 
@@ -82,44 +80,32 @@ record GradeReport(
   Written write(
       List<String> submissions,
       Roster roster,
+      Map<Student, List<PointChange>> changes,
       Comparison.@Nullable Before old,
       Optional<ResultFolder> replaced)
       throws IOException {
     List<GradeResult> all = results.all();
-    List<PointChange> changes =
-        PointChange.in(results, all.stream().map(GradeResult::submission).toList());
     List<Grade> students =
         all.stream()
             .flatMap(
                 result ->
                     roster.students(result.submission()).stream()
-                        .map(student -> Grade.of(result, student, rubric, changes)))
+                        .map(
+                            student ->
+                                Grade.of(
+                                    result,
+                                    student,
+                                    rubric,
+                                    changes.getOrDefault(student, List.of()))))
             .toList();
     Instant closes =
         rubric.closes(
             Stream.concat(roster.students().stream(), students.stream().map(Grade::student))
                 .toList());
     ScoreHistory history = ScoreHistory.of(results, replaced.orElse(null));
-    List<Worksheet> sheets = worksheets;
-    List<Grade> numbered = students;
-    Set<Form> wanted = forms;
-    if (inCourse) {
-      CourseTables tables = CourseTables.above(results);
-      Optional<Worksheet> own = tables.of(results);
-      sheets =
-          Stream.concat(
-                  worksheets.stream().filter(sheet -> sheet.platform() != Platform.MOODLE),
-                  own.stream())
-              .toList();
-      if (own.isPresent()) {
-        numbered = tables.numbered(students, own.get());
-        wanted = EnumSet.copyOf(forms);
-        wanted.add(Form.MOODLE);
-      }
-    }
-    Gradebook book = new Gradebook(results, rubric, now, publish, closes, sheets);
-    List<Path> written = book.write(wanted, numbered);
-    history.add(students, now, System.getProperty("user.name"));
+    Gradebook book = new Gradebook(results, rubric, now, publish, closes, worksheets);
+    List<Path> written = book.write(forms, students);
+    history.add(students, rubric.zone().at(now), System.getProperty("user.name"));
     if (old == null) {
       tellOtherDates(Comparison.between(new Comparison.Before(all, history.last()), students));
     } else {
@@ -139,20 +125,21 @@ record GradeReport(
       note("Is it a folder of submissions? Name it with --in to grade each entry.");
     }
     List<String> damaged = results.damaged();
-    GradeWarnings warnings = new GradeWarnings(surroundings, rubric, wanted, now, publish);
+    GradeWarnings warnings = new GradeWarnings(surroundings, rubric, forms, now, publish);
     if (!inCourse) {
       sandboxes(grades).forEach(this::note);
       warnings.tellMissing(roster, every, damaged);
     }
-    warnings.tell(numbered, sheets, closes);
-    for (Worksheet sheet : grades.isEmpty() ? List.<Worksheet>of() : sheets) {
-      Path filled = results.root().resolve(Form.of(sheet.platform()) + ".csv");
-      GradeWarnings.tellZeros(
-          surroundings, Worksheet.read(filled).map(sheet::newZeros).orElse(List.of()));
+    // A course says this once for each lab, and not again whenever another lab is graded.
+    if (!inCourse || !grades.isEmpty()) {
+      warnings.tell(students, worksheets, closes);
     }
     for (Path path : inCourse ? List.<Path>of() : written) {
       note(surroundings.named(path));
       upload(path).ifPresent(menu -> note("  " + menu));
+      for (Worksheet sheet : worksheets) {
+        zeros(sheet, path).ifPresent(line -> note("  " + line));
+      }
       if (path.endsWith("grades.csv")
           && !forms.contains(Form.EXCEL)
           && hasMoreThanAscii(students)) {
@@ -204,8 +191,11 @@ record GradeReport(
 
   /** The way to upload a form to its platform. */
   static Optional<String> upload(Path file) {
+    // The files of several labs together have their names in between.
     return Optional.ofNullable(
-        switch (file.getFileName().toString()) {
+        switch (file.getFileName()
+            .toString()
+            .replaceFirst("^moodle-.*\\+.*?(?=-feedback|\\.)", "moodle")) {
           case "moodle.csv" ->
               "in Moodle: Upload grading worksheet; tick \"Allow updating records\"";
           case "moodle-feedback.zip" -> "in Moodle: Upload multiple feedback files in a zip";
@@ -213,6 +203,15 @@ record GradeReport(
           case "canvas-feedback.zip" -> "in Canvas: the assignment, Re-Upload Submissions";
           default -> null;
         });
+  }
+
+  /** The grades that Moodle's import may leave out, if a file is this worksheet filled in. */
+  static Optional<String> zeros(Worksheet sheet, Path file) throws IOException {
+    boolean isTable = upload(file).isPresent() && file.toString().endsWith(".csv");
+    return (isTable ? Worksheet.read(file) : Optional.<Worksheet>empty())
+        .map(filled -> String.join("; ", sheet.newZeros(filled)))
+        .filter(names -> !names.isEmpty())
+        .map(names -> "Moodle can skip a grade of 0, so check there: " + GradeProgress.line(names));
   }
 
   private static String summary(List<Grade> grades) {

@@ -99,18 +99,6 @@ record GradeWarnings(
     }
   }
 
-  /** Warns of grades that Moodle's import may leave out. */
-  static void tellZeros(Surroundings surroundings, List<String> students) {
-    if (!students.isEmpty()) {
-      surroundings
-          .err()
-          .println(
-              "lab grade: Moodle's import can leave out a grade of 0; check these students there"
-                  + " after the upload: "
-                  + students.stream().map(GradeProgress::shown).collect(Collectors.joining("; ")));
-    }
-  }
-
   /** Warns that Canvas's table names the members of a group, and its download only one of them. */
   private void tellGroups(List<Grade> grades) {
     Map<String, List<Student>> members =
@@ -150,8 +138,8 @@ record GradeWarnings(
         rubric.late().percentPerDay() > 0 || rubric.late().mostDays() < Integer.MAX_VALUE;
     if (costs && without > 0) {
       warn(
-          "no submission time is known of %d of %d, who don't count as late; add a column"
-              + " \"submitted\" to a --roster",
+          "no submission time is known of %d of %d, who don't count as late; name Moodle's"
+              + " worksheet of this download as --roster, or a table with a column \"submitted\"",
           without, grades.size());
     }
   }

@@ -4,11 +4,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Basis;
 import paxoslab.course.Comparison;
@@ -56,7 +56,6 @@ final class LabGrading implements Closeable {
   private final Settings settings;
   private final CourseOptions options;
   final ResultFolder results;
-  private final Set<Form> forms;
   final CourseMemory memory;
   final CourseRubric rubric;
   private final Comparison.@Nullable Before compared;
@@ -88,8 +87,6 @@ final class LabGrading implements Closeable {
     this.results = results;
     this.compared = compared;
     Gradebook.requireNoOthers(results, settings.forms());
-    forms = EnumSet.copyOf(settings.forms());
-    forms.addAll(Gradebook.written(results));
     memory = new CourseMemory(results, options.assignment().name());
     memory.chooseRubric(options, parts, settings.surroundings().out());
     memory.stage().ifPresent(options::takeStage);
@@ -112,32 +109,39 @@ final class LabGrading implements Closeable {
   }
 
   /**
-   * Takes the folder, and makes sure that nothing in it keeps these submissions from being graded
-   * and written.
+   * Takes the folder, and makes sure that nothing in it keeps these students' submissions from
+   * being graded and written.
    */
-  void check(List<Submission> submissions) throws IOException {
+  void check(Roster students, CoursePeople people) throws IOException {
     lock = results.lock();
     results.requireOnly(job().graded());
     results.requireNoFewer(ids(job().lessons()), ids(options.known()));
     if (job().secret() == null) {
       results.requireNoSecret();
     }
-    Set<String> all = new TreeSet<>(results.names());
-    all.addAll(names(submissions));
-    var unused = PointChange.in(results, all);
+    var unused = PointChange.in(results, students, people, name());
+  }
+
+  /** The lab's name in the list of people; none in a folder that has no other. */
+  String name() {
+    return inCourse ? options.assignment().name() : "";
   }
 
   /**
-   * The students of this lab.
+   * Looks up the students of this lab.
    *
-   * @param lab its name in the list of people
    * @param given the table that the user named now; null for none
    * @param handedIn the students of this run's submissions
+   * @param chosen submissions that count, should their students have handed in several
    */
   LabStudents students(
-      CoursePeople people, String lab, @Nullable RosterFile given, List<Student> handedIn)
+      CoursePeople people,
+      @Nullable RosterFile given,
+      List<Student> handedIn,
+      Collection<String> chosen)
       throws IOException {
-    return new LabStudents(people, lab, given, handedIn, memory.roster());
+    people.handedIn(name(), results, handedIn, given, chosen);
+    return new LabStudents(people, name(), given, handedIn, memory.roster());
   }
 
   /**
@@ -164,7 +168,7 @@ final class LabGrading implements Closeable {
       if (done > 0) {
         settings.print(done + " of " + submissions.size() + " are already graded");
       }
-      report(List.of()).tellWhyAgain(open, job());
+      report(settings.forms(), List.of()).tellWhyAgain(open, job());
       try (Interruption ctrlC = new Interruption(round::stop, PATIENCE_SECONDS)) {
         boolean all = round.grade(open, Math.min(settings.jobs(), Math.max(1, open.size())));
         replaced = round.replaced().or(() -> replaced);
@@ -210,7 +214,7 @@ final class LabGrading implements Closeable {
     }
   }
 
-  private GradeReport report(List<Worksheet> worksheets) {
+  private GradeReport report(Set<Form> forms, List<Worksheet> worksheets) {
     return new GradeReport(
         settings.surroundings(),
         results,
@@ -226,12 +230,21 @@ final class LabGrading implements Closeable {
    * Writes all forms, and prints a summary.
    *
    * @param submissions the names of those that this run was about
+   * @param worksheets the platforms' tables for this lab, one of each at most
    */
-  GradeReport.Written write(List<String> submissions, Roster students) throws IOException {
+  GradeReport.Written write(
+      List<String> submissions, Roster students, CoursePeople people, List<Worksheet> worksheets)
+      throws IOException {
     memory.keep(students);
-    List<Worksheet> worksheets = memory.worksheets(rubric);
-    worksheets.forEach(sheet -> forms.add(Form.of(sheet.platform())));
-    return report(worksheets).write(submissions, students, compared, replaced);
+    Set<Form> forms = EnumSet.copyOf(settings.forms());
+    forms.addAll(Gradebook.written(results));
+    Roster numbered = students;
+    for (Worksheet sheet : worksheets) {
+      forms.add(Form.of(sheet.platform()));
+      numbered = sheet.isMoodles() ? students.numbered(sheet, people) : numbered;
+    }
+    var changes = PointChange.in(results, numbered, people, name());
+    return report(forms, worksheets).write(submissions, numbered, changes, compared, replaced);
   }
 
   /** Combines results of several folders in this one; returns their names. */

@@ -5,7 +5,7 @@ import java.util.List;
 import paxoslab.course.CoursePeople;
 import paxoslab.course.ResultFolder;
 
-/** Tells the staff whom the lab can't tell apart, and where to answer. */
+/** Tells the staff whose grade waits for a decision, and how to make it. */
 final class PeopleReport {
   private static final int MOST_NAMED = 5;
 
@@ -20,20 +20,27 @@ final class PeopleReport {
   static int print(
       Surroundings surroundings, ResultFolder results, CoursePeople people, int status) {
     List<String> open = people.open();
-    if (open.isEmpty()) {
-      return status;
+    List<String> twice = people.twice();
+    print(
+        surroundings.out(),
+        "The lab can't tell some students apart, so they have no grade yet. Write yes or no into%n%s, and run this command again:"
+            .formatted(surroundings.named(people.file(results))),
+        open);
+    print(
+        surroundings.out(),
+        "Some students have several submissions, so they have no grade yet. Run this command again%nwith --regrade and the name of the one that counts:"
+            .formatted(),
+        twice);
+    return open.isEmpty() && twice.isEmpty() ? status : Math.max(status, Main.FAILED);
+  }
+
+  private static void print(PrintWriter out, String head, List<String> lines) {
+    if (!lines.isEmpty()) {
+      out.printf("%n%s%n", head);
     }
-    PrintWriter out = surroundings.out();
-    out.printf(
-        "%nThe lab can't tell some students apart, so they have no grade yet. Write yes or no"
-            + " into%n%s, and run this command again:%n",
-        surroundings.named(people.file(results)));
-    open.stream()
-        .limit(MOST_NAMED)
-        .forEach(question -> out.println("  " + GradeProgress.line(question)));
-    if (open.size() > MOST_NAMED) {
-      out.println("  and " + (open.size() - MOST_NAMED) + " more");
+    lines.stream().limit(MOST_NAMED).forEach(line -> out.println("  " + GradeProgress.line(line)));
+    if (lines.size() > MOST_NAMED) {
+      out.println("  and " + (lines.size() - MOST_NAMED) + " more");
     }
-    return Math.max(status, Main.FAILED);
   }
 }

@@ -13,9 +13,11 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseWorks.Work;
 import paxoslab.course.SamePerson.Question;
 import paxoslab.trace.WholeFile;
@@ -36,19 +38,22 @@ public final class CoursePeople {
   /**
    * The content of the file.
    *
-   * @param newest the newest table of each lab
+   * @param last the table that was given last
    */
   private record Kept(
       String format,
       int version,
       List<PersonLine> lines,
       Map<String, List<Integer>> tables,
-      Map<String, String> newest,
+      @Nullable String last,
       List<Work> works,
       List<Question> answers) {}
 
   private final KnownPeople known = new KnownPeople();
   private final CourseWorks works = new CourseWorks(known);
+
+  /** The table that was given last. */
+  private String last = "";
 
   /**
    * Opens the list of a folder, or makes it from what an earlier lab has written there.
@@ -83,7 +88,7 @@ public final class CoursePeople {
     kept.lines.forEach(people.known::add);
     people.known.tables.putAll(kept.tables);
     people.known.answers.addAll(kept.answers);
-    people.works.newest.putAll(kept.newest);
+    people.last = Objects.requireNonNullElse(kept.last, "");
     kept.works.forEach(people.works::put);
     return people;
   }
@@ -96,56 +101,60 @@ public final class CoursePeople {
     Path file = results.root().resolve(FILE);
     List<Work> all = new ArrayList<>(works.all());
     all.sort(Comparator.comparing(Work::lab).thenComparing(Work::folder));
-    Kept kept =
-        new Kept(FORMAT, VERSION, known.lines, known.tables, works.newest, all, known.answers);
+    Kept kept = new Kept(FORMAT, VERSION, known.lines, known.tables, last, all, known.answers);
     WholeFile.writeSafely(file, (new Gson().toJson(kept) + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Adds the table that was given for a run; returns its name in the list. */
-  public String add(RosterFile file) {
-    String table = table(file.rows(), file.isLasting());
-    works.newest.put(CourseWorks.LAST, table);
-    return table;
+  /** Adds the table that was given for a run: its people are the course's, in its order. */
+  public void list(RosterFile file) {
+    last = known.table(file);
   }
 
-  private String table(List<Listed> rows, boolean isLasting) {
-    return known.table(
-        rows.stream().map(row -> known.add(PersonLine.row(row, isLasting))).toList());
-  }
-
-  /** The people of some other table, whose rows are added to the list. */
+  /** Adds rows from some other table; returns their people. */
   public List<Integer> people(List<Student> rows) {
-    return people(table(rows.stream().map(row -> new Listed(row, List.of())).toList(), false));
+    return people(RosterFile.of(rows));
   }
 
-  /** The people of a table, in its order. */
-  List<Integer> people(String table) {
-    return known.rows(table).stream().map(known.same()::of).toList();
+  /** Adds a table; returns its people, in its order. */
+  List<Integer> people(RosterFile file) {
+    return known.rows(known.table(file)).stream().map(known.same()::of).toList();
   }
 
   /** The people of the table that was given last. */
-  List<Integer> listed() {
-    return people(works.newest.getOrDefault(CourseWorks.LAST, ""));
+  Set<Integer> listed() {
+    return known.people(known.rows(last));
   }
 
   /** Adds another folder's list, as when results of several machines are merged. */
   public void add(CoursePeople other) {
-    works.add(other.works, known.add(other.known));
+    KnownPeople.Added added = known.add(other.known);
+    last = last.isEmpty() ? added.tables().getOrDefault(other.last, "") : last;
+    works.add(other.works, added);
   }
 
   /**
    * Looks up who handed in the submissions of a lab.
    *
+   * @param results the lab's folder, in which the staff may have added or deleted results
    * @param handedIn the students as the download names them, one at least for each submission
-   * @param table the table that was given with them; empty if there is none
+   * @param given the table that was given with them; null if there is none
+   * @param chosen submissions that count, should their students have handed in several
    */
-  public void handedIn(String lab, List<Student> handedIn, String table) {
-    works.handedIn(lab, handedIn, table);
+  public void handedIn(
+      String lab,
+      ResultFolder results,
+      List<Student> handedIn,
+      @Nullable RosterFile given,
+      Collection<String> chosen)
+      throws IOException {
+    works.found(lab, results.names(), null);
+    works.handedIn(lab, handedIn, given);
+    chosen.forEach(folder -> works.choose(lab, folder));
   }
 
-  /** Adds results that somebody has copied into a lab's folder. */
-  public void found(String lab, List<String> results) {
-    works.found(lab, results);
+  /** The people who have ever had this name, address, login or number. */
+  Set<Integer> named(String text) {
+    return known.named(text);
   }
 
   CourseWorks works() {
@@ -197,7 +206,7 @@ public final class CoursePeople {
   }
 
   /** Staff know an address better than a platform's number. */
-  private String inWords(int person) {
+  String inWords(int person) {
     Student is = student(person);
     return is.email().isEmpty() ? is.inFull() : "%s (%s)".formatted(is.name(), is.email());
   }
@@ -216,6 +225,17 @@ public final class CoursePeople {
     return questions().stream()
         .map(two -> "%s: the same person as %s?".formatted(line(two.one()), line(two.other())))
         .toList();
+  }
+
+  /** The students who have several submissions for a lab in one download, with their names. */
+  public List<String> twice() {
+    Set<String> lines = new TreeSet<>();
+    for (String lab : works.all().stream().map(Work::lab).distinct().toList()) {
+      works
+          .rivals(lab)
+          .forEach((who, its) -> lines.add(inWords(who) + ": " + String.join(" or ", its)));
+    }
+    return List.copyOf(lines);
   }
 
   /** The file with the questions. */
@@ -249,7 +269,8 @@ public final class CoursePeople {
 
   /** The students of a single table and a single download. */
   Roster lookUp(RosterFile file, List<Student> handedIn) {
-    handedIn("", handedIn, add(file));
+    list(file);
+    works.handedIn("", handedIn, file);
     handedIn.forEach(one -> works.place("", one.submission(), one.submission()));
     return new LabStudents(this, "", file, handedIn, Roster.EMPTY).now();
   }

@@ -1,129 +1,128 @@
 package paxoslab.course;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import paxoslab.course.CourseWorks.Work;
 
 /**
- * Moodle's tables of a course. Each assignment has one, with numbers of its own. The table that was
- * given last lies in the course's folder; that of a lab moves into the lab's, and that of the total
- * stays.
+ * Decides which points each assignment of a platform gets. Moodle has a worksheet for each, with
+ * numbers of its own; Canvas has a column for each.
  *
- * @param course the course's folder
+ * @param course the course's name in gradebooks
+ * @param labs the name of each lab in gradebooks, in the course's order
+ * @param most the most points in the total
  */
-public record CourseTables(Path course, CoursePeople people) {
-  private static final String GIVEN = ".moodle.csv";
+public record CourseTables(
+    CoursePeople people, String course, Map<String, String> labs, BigDecimal most) {
+  /** Words in an assignment's name that don't tell which lab it is. */
+  private static final String FILLERS =
+      "\\b(lab|part|assignment|project|homework|paxos)\\d*\\b|\\d";
 
-  /** The total's table, which that of the next lab replaces for a while. */
-  private static final String TOTAL = ".moodle-total.csv";
+  /**
+   * An assignment to fill in.
+   *
+   * @param labs the labs whose points it gets; none for the total
+   */
+  public record Use(Worksheet sheet, List<String> labs) {
+    public boolean isTotal() {
+      return labs.isEmpty();
+    }
 
-  private static final String FILLED = "moodle.csv";
+    /** Such as {@code counter}, {@code B+D} or {@code total}. */
+    public String purpose() {
+      return isTotal() ? "total" : String.join("+", labs);
+    }
 
-  /** The tables in a course's folder. */
-  public static CourseTables in(ResultFolder course) throws IOException {
-    return new CourseTables(course.root(), CoursePeople.in(course, Map.of(), List.of()));
-  }
-
-  /** The tables of the course to which the results of a lab belong. */
-  public static CourseTables above(ResultFolder lab) throws IOException {
-    return in(new ResultFolder(lab.root().resolve("../..").normalize()));
+    /** The filled table, from the course's folder and without its ending. */
+    public String file() {
+      String platform = sheet.platform().name().toLowerCase(Locale.ROOT);
+      return labs.size() == 1
+          ? "labs/" + purpose() + "/" + platform
+          : isTotal() ? platform : platform + "-" + purpose();
+    }
   }
 
   /**
-   * The table of a lab.
+   * The assignments in some tables; of several for one purpose, the newest. The total comes last.
    *
-   * @param lab the folder of its results
+   * @param sheets the tables, the newest first
    */
-  public Optional<Worksheet> of(ResultFolder lab) throws IOException {
-    Path own = lab.root().resolve(GIVEN);
-    Optional<Worksheet> given = read(course.resolve(GIVEN));
-    String name = String.valueOf(lab.root().getFileName());
-    if (given.isPresent() && name.equals(lab(given.get()))) {
-      Files.move(course.resolve(GIVEN), own, StandardCopyOption.REPLACE_EXISTING);
-      if (Files.isRegularFile(course.resolve(TOTAL))) {
-        Files.copy(course.resolve(TOTAL), course.resolve(GIVEN));
-      }
-    }
-    return read(own).map(Worksheet::withShares);
-  }
-
-  private static Optional<Worksheet> read(Path file) throws IOException {
-    return Files.isRegularFile(file) ? Worksheet.read(file) : Optional.empty();
+  public List<Use> uses(List<Worksheet> sheets) {
+    List<Use> uses = new ArrayList<>();
+    sheets.forEach(sheet -> uses.addAll(sheet.isMoodles() ? inMoodle(sheet) : inCanvas(sheet)));
+    Set<String> files = new HashSet<>();
+    List<String> order = List.copyOf(labs.keySet());
+    return uses.stream()
+        .filter(use -> files.add(use.file()))
+        .sorted(
+            Comparator.comparing(
+                use -> use.isTotal() ? order.size() : order.indexOf(use.labs.get(0))))
+        .toList();
   }
 
   /**
-   * The lab of which most submissions have a table's numbers. Students often hand in the whole
-   * project, in which few have changed an earlier lab.
-   *
-   * @return an empty text for the total: nobody hands in there, or several labs equally
+   * A worksheet is for the labs that were handed in with it. Students often hand in the whole
+   * project, in which a few have changed an earlier lab or begun the next one.
    */
-  private String lab(Worksheet sheet) {
-    Set<String> numbers = sheet.people().stream().map(Student::number).collect(Collectors.toSet());
-    Map<String, Integer> counts = new HashMap<>();
-    for (Work work : people.works().all()) {
-      if (!work.place().isEmpty()
-          && numbers.contains(work.folder().replaceFirst("(?s)^.*_(?=\\d+$)", ""))) {
-        counts.merge(work.lab(), 1, Integer::sum);
-      }
+  private List<Use> inMoodle(Worksheet sheet) {
+    Map<String, Integer> all = counts(people.works().all());
+    Map<String, Integer> here = counts(people.works().in(sheet.numbers()));
+    if (here.isEmpty()) {
+      return sheet.hasSubmissions() ? List.of() : List.of(new Use(sheet, List.of()));
     }
-    int most = counts.values().stream().mapToInt(count -> count).max().orElse(0);
-    List<String> labs =
-        counts.entrySet().stream()
-            .filter(lab -> lab.getValue() == most)
-            .map(Map.Entry::getKey)
+    int best = Collections.max(here.values());
+    List<String> many =
+        labs.keySet().stream().filter(lab -> 2 * here.getOrDefault(lab, 0) > best).toList();
+    List<String> own =
+        many.stream()
+            .filter(lab -> 2 * here.getOrDefault(lab, 0) > all.getOrDefault(lab, 0))
             .toList();
-    return labs.size() == 1 ? labs.get(0) : "";
+    return own.size() == labs.size()
+        ? List.of(new Use(sheet, List.of()))
+        : List.of(new Use(sheet.withShares(), own.isEmpty() ? many : own));
   }
 
-  /** Grades of students who have the numbers of a table, whatever others they had in between. */
-  public List<Grade> numbered(List<Grade> grades, Worksheet sheet) {
-    Map<Integer, String> numbers = new HashMap<>();
-    sheet.people().forEach(listed -> numbers.put(people.person(listed), listed.id()));
-    numbers.remove(CoursePeople.NOBODY);
-    return grades.stream().map(grade -> numbered(grade, numbers)).toList();
+  /** How many of some submissions have a result, by lab. */
+  private Map<String, Integer> counts(List<Work> works) {
+    Map<String, Integer> counts = new HashMap<>();
+    works.stream()
+        .filter(work -> !work.place().isEmpty() && labs.containsKey(work.lab()))
+        .forEach(work -> counts.merge(work.lab(), 1, Integer::sum));
+    return counts;
   }
 
-  private static Grade numbered(Grade grade, Map<Integer, String> numbers) {
-    Student is = grade.student();
-    Student numbered =
-        new Student(
-            is.submission(),
-            is.name(),
-            is.email(),
-            numbers.getOrDefault(is.person(), is.id()),
-            is.sisId(),
-            is.login(),
-            is.section(),
-            is.submitted(),
-            is.due(),
-            is.lateDays(),
-            is.replyTo(),
-            is.person(),
-            is.doubt());
-    return new Grade(
-        grade.result(), numbered, grade.due(), grade.daysLate(), grade.inTime(), grade.changes());
+  /** Only a column's name tells whose it is; the grades of a quiz must not be replaced. */
+  private List<Use> inCanvas(Worksheet sheet) {
+    List<Use> uses = new ArrayList<>();
+    labs.forEach(
+        (lab, assignment) ->
+            Optional.of(assignment)
+                .filter(own -> !own.equals(course))
+                .flatMap(sheet::called)
+                .or(() -> sheet.only(column -> isNamedAfter(column, lab)))
+                .ifPresent(
+                    column -> uses.add(new Use(sheet.at(column).withShares(), List.of(lab)))));
+    sheet
+        .called(course)
+        .or(() -> sheet.only(column -> isNamedAfter(column, "total")))
+        .or(() -> sheet.likely(course).filter(one -> sheet.at(one).maximum().compareTo(most) == 0))
+        .filter(column -> uses.stream().noneMatch(use -> use.sheet.column().equals(column)))
+        .ifPresent(column -> uses.add(new Use(sheet.at(column), List.of())));
+    return uses;
   }
 
-  /**
-   * Keeps the total's table for later runs.
-   *
-   * @return the students to whom it gives a new 0, which Moodle may not take
-   */
-  public List<String> keepTotal() throws IOException {
-    Optional<Worksheet> given = read(course.resolve(GIVEN));
-    Optional<Worksheet> filled = read(course.resolve(FILLED));
-    if (given.isEmpty() || filled.isEmpty()) {
-      return List.of();
-    }
-    Files.copy(course.resolve(GIVEN), course.resolve(TOTAL), StandardCopyOption.REPLACE_EXISTING);
-    return given.get().newZeros(filled.get());
+  /** True for {@code Lab 1: Counter (12)} and {@code counter}, or {@code Paxos, part A (13)}. */
+  private static boolean isNamedAfter(String column, String lab) {
+    String rest = Worksheet.title(column).toLowerCase(Locale.ROOT).replaceAll(FILLERS, "");
+    return RosterColumn.plain(rest).equals(RosterColumn.plain(lab));
   }
 }

@@ -1,6 +1,9 @@
 package paxoslab.course;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -9,13 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import paxoslab.course.RosterFile.Source;
 
 /** Who handed in what, in all labs of a course. */
 final class CourseWorks {
-  /** The key in {@link #newest} of the table that was given last, for whatever lab. */
-  static final String LAST = "*";
-
   /**
    * Something that was handed in.
    *
@@ -23,21 +25,31 @@ final class CourseWorks {
    * @param place the name of its result: that of the person's first submission
    * @param run counts the downloads of the lab; of several in one it isn't clear which one counts
    * @param by lines of those who did it
+   * @param sheet the name of Moodle's worksheet that came with it; null if none did
+   * @param isChosen true if the staff prefer it to another one in the same download
    */
-  record Work(String lab, String folder, String place, int run, List<Integer> by) {
+  record Work(
+      String lab,
+      String folder,
+      String place,
+      int run,
+      List<Integer> by,
+      @Nullable String sheet,
+      boolean isChosen) {
     Work at(String result) {
-      return new Work(lab, folder, result, run, by);
+      return new Work(lab, folder, result, run, by, sheet, isChosen);
     }
 
-    Work by(List<Integer> others) {
-      return new Work(lab, folder, place, run, others);
+    Work by(List<Integer> others, @Nullable String itsSheet) {
+      return new Work(lab, folder, place, run, others, itsSheet, isChosen);
+    }
+
+    Work in(int itsRun, boolean counts) {
+      return new Work(lab, folder, place, itsRun, by, sheet, counts);
     }
   }
 
   private final KnownPeople known;
-
-  /** The newest table of each lab. */
-  final Map<String, String> newest = new TreeMap<>();
 
   /** By lab and folder. */
   private final Map<List<String>, Work> works = new LinkedHashMap<>();
@@ -58,12 +70,11 @@ final class CourseWorks {
 
   /** Adds those of another list, whose lines are in this one now. */
   void add(CourseWorks other, KnownPeople.Added added) {
-    other.newest.forEach(
-        (lab, table) -> newest.putIfAbsent(lab, added.tables().getOrDefault(table, "")));
     for (Work work : other.all()) {
       // Each machine has the whole download, and grades a part of it.
       String place = work.place.isEmpty() ? place(work.lab, work.folder) : work.place;
-      put(work.at(place).by(work.by.stream().map(added.lines()::get).toList()));
+      List<Integer> by = work.by.stream().map(added.lines()::get).toList();
+      put(work.at(place).by(by, added.tables().get(work.sheet)));
     }
   }
 
@@ -71,52 +82,45 @@ final class CourseWorks {
    * Looks up who handed in the submissions of a lab.
    *
    * @param handedIn the students as the download names them, one at least for each submission
-   * @param table the table that was given with them; empty if there is none
+   * @param given the table that was given with them; null if there is none
    */
-  void handedIn(String lab, List<Student> handedIn, String table) {
-    List<Integer> rows = isOf(lab, handedIn, table) ? known.rows(table) : List.of();
-    if (!rows.isEmpty()) {
-      newest.put(lab, table);
-    }
-    TableRows stated = new TableRows(rows);
-    Set<String> groups = groups();
+  void handedIn(String lab, List<Student> handedIn, @Nullable RosterFile given) {
+    String table = given != null && isOf(lab, handedIn, given) ? known.table(given) : "";
+    boolean isSheet = given != null && given.source() == Source.MOODLE && !table.isEmpty();
+    Set<String> groups = groups(known.lines);
     Map<String, List<Student>> folders = new LinkedHashMap<>();
     handedIn.forEach(
         one -> folders.computeIfAbsent(one.submission(), f -> new ArrayList<>()).add(one));
+    TableRows stated = new TableRows(known.rows(table), folders.keySet());
     int run = run(lab, folders.keySet());
     for (Work old : works(lab)) {
       List<Integer> by = stated.by(old.folder, "", old.by);
       if (!folders.containsKey(old.folder) && !by.isEmpty()) {
-        works.put(List.of(lab, old.folder), old.by(by));
+        works.put(List.of(lab, old.folder), old.by(by, old.sheet));
       }
     }
     Set<Integer> download = new LinkedHashSet<>();
     folders.forEach(
         (folder, students) -> {
-          Work old = works.get(List.of(lab, folder));
-          List<Integer> by =
-              stated.by(folder, students.get(0).name(), old == null ? List.of() : old.by);
+          Work none = new Work(lab, folder, "", run, List.of(), null, false);
+          Work old = works.getOrDefault(List.of(lab, folder), none);
+          List<Integer> by = stated.by(folder, students.get(0).name(), old.by);
           if (by.isEmpty()) {
-            by = old == null ? team(folder) : old.by;
+            by = old.by.isEmpty() ? team(folder) : old.by;
           }
           if (by.isEmpty()) {
-            by =
-                students.stream()
-                    .map(PersonLine::handedIn)
-                    .map(line -> known.add(alone(line, groups)))
-                    .toList();
+            by = students.stream().map(one -> known.add(alone(one, groups))).toList();
           }
           by.stream().filter(line -> !known.lines.get(line).isRow()).forEach(download::add);
-          put(new Work(lab, folder, old == null ? "" : old.place, run, by));
+          put(old.in(run, old.isChosen).by(by, isSheet ? table : old.sheet));
         });
-    if (!download.isEmpty()) {
-      // Who has another number in the lab's own table is somebody else.
-      List<Integer> own = known.rows(newest.getOrDefault(lab, ""));
-      Set<String> numbers = numbers(own);
-      if (download.stream().anyMatch(line -> numbers.contains(known.lines.get(line).number()))) {
-        download.addAll(own);
-      }
-      String unused = known.table(List.copyOf(download));
+    known.table(List.copyOf(download));
+    // Who has another number in the download's own table is somebody else.
+    Set<String> numbers = numbers(known.rows(table));
+    download.removeIf(line -> known.lines.get(line).number().isEmpty());
+    if (!Collections.disjoint(numbers, numbers(download))) {
+      download.addAll(known.rows(table));
+      known.table(List.copyOf(download));
     }
   }
 
@@ -128,14 +132,33 @@ final class CourseWorks {
     return its.containsAll(folders) ? last : last + 1;
   }
 
-  /** Adds results that somebody has copied into a lab's folder. */
-  void found(String lab, List<String> results) {
-    Set<String> known = new HashSet<>();
-    works(lab).forEach(work -> known.addAll(List.of(work.place, work.folder)));
-    List<Student> others =
-        results.stream().filter(name -> !known.contains(name)).map(Student::of).toList();
-    handedIn(lab, others, "");
-    others.forEach(one -> place(lab, one.submission(), one.submission()));
+  /**
+   * Follows a lab's folder, in which somebody may have added or deleted results.
+   *
+   * @param table tells whose the added ones are; null if there is none
+   */
+  void found(String lab, List<String> results, @Nullable RosterFile table) {
+    Set<String> there = new HashSet<>(results);
+    Set<String> others = new LinkedHashSet<>(results);
+    for (Work work : works(lab)) {
+      others.remove(work.place);
+      others.remove(work.folder);
+      place(lab, work.folder, there.contains(work.place) ? work.place : "");
+    }
+    handedIn(lab, others.stream().map(Student::of).toList(), table);
+    others.forEach(name -> place(lab, name, name));
+  }
+
+  /** Prefers a submission to the others that its students have in the same download. */
+  void choose(String lab, String folder) {
+    Work its = works.get(List.of(lab, folder));
+    Set<Integer> who = by(lab, folder);
+    List<Work> all =
+        works(lab).stream()
+            .filter(work -> its != null && work.run == its.run)
+            .filter(work -> !Collections.disjoint(who, known.people(work.by)))
+            .toList();
+    all.forEach(work -> put(work.in(work.run, all.size() > 1 && work.equals(its))));
   }
 
   /** Who handed in what, as the rows of a table say. */
@@ -147,7 +170,10 @@ final class CourseWorks {
     final Map<String, List<Integer>> submissions = new HashMap<>();
     final Map<String, List<Integer>> groups = new HashMap<>();
 
-    TableRows(List<Integer> rows) {
+    final Set<String> folders;
+
+    TableRows(List<Integer> rows, Set<String> folders) {
+      this.folders = folders;
       for (int row : rows) {
         here.add(same.of(row));
         PersonLine line = known.lines.get(row);
@@ -162,6 +188,11 @@ final class CourseWorks {
       }
     }
 
+    /** Signs and capitals in a name count where they tell two submissions apart. */
+    private boolean isOfAnother(PersonLine row, String folder) {
+      return !row.folder().equals(folder) && folders.contains(row.folder());
+    }
+
     /**
      * The lines of those who handed in a submission; none if the table doesn't say it.
      *
@@ -173,9 +204,10 @@ final class CourseWorks {
       String number = PersonLine.number(folder.replaceFirst("^submission_", ""));
       List<Integer> its = submissions.getOrDefault(number, List.of());
       its = submissions.getOrDefault(PersonLine.number(folder), its);
+      its = its.stream().filter(row -> !isOfAnother(known.lines.get(row), folder)).toList();
       List<Integer> team = groups.getOrDefault(RosterColumn.plain(name), List.of());
       if (!its.isEmpty() || team.isEmpty()) {
-        return List.copyOf(its);
+        return its;
       }
       // Who has left the course stays a member.
       List<Integer> all = new ArrayList<>(team);
@@ -195,16 +227,15 @@ final class CourseWorks {
     return team;
   }
 
-  private Set<String> groups() {
-    Set<String> groups = new HashSet<>();
-    known.lines.forEach(line -> groups.addAll(line.groups()));
-    return groups;
+  private static Set<String> groups(List<PersonLine> lines) {
+    return lines.stream().flatMap(line -> line.groups().stream()).collect(Collectors.toSet());
   }
 
   /**
    * A line without the name of a group, which Moodle writes before the student's, or its number.
    */
-  private static PersonLine alone(PersonLine line, Set<String> groups) {
+  private static PersonLine alone(Student student, Set<String> groups) {
+    PersonLine line = PersonLine.handedIn(student);
     if (groups.contains(line.name())) {
       return line.as(line.name(), "");
     }
@@ -216,36 +247,47 @@ final class CourseWorks {
   }
 
   /**
-   * True for a table of this lab. In Moodle, each lab has numbers of its own. Another lab's table
-   * tells names and addresses, but not who worked with whom.
+   * False for Moodle's worksheet of another assignment than the download's. It tells names and
+   * addresses, but not who worked with whom, or when.
    */
-  private boolean isOf(String lab, List<Student> handedIn, String table) {
-    Set<String> numbers = numbers(known.rows(table));
-    String own = newest.get(lab);
-    Set<String> groups = new HashSet<>();
-    known.rows(table).forEach(row -> groups.addAll(known.lines.get(row).groups()));
-    boolean isGiven =
-        handedIn.stream()
-            .anyMatch(one -> numbers.contains(one.number()) && !groups.contains(one.name()));
-    boolean isOthers =
-        newest.entrySet().stream()
-            .anyMatch(
-                other ->
-                    !Set.of(lab, LAST).contains(other.getKey()) && other.getValue().equals(table));
-    return isGiven
-        || (own == null || numbers.isEmpty() || numbers(known.rows(own)).isEmpty()
-            ? !isOthers || table.equals(own)
-            : numbers(known.rows(own)).stream().anyMatch(numbers::contains));
+  boolean isOf(String lab, List<Student> handedIn, RosterFile table) {
+    if (table.source() != Source.MOODLE) {
+      return true;
+    }
+    Set<String> numbers = numbers(known.rows(known.table(table)));
+    List<Work> its = in(numbers);
+    Set<String> folders = handedIn.stream().map(Student::submission).collect(Collectors.toSet());
+    if (handedIn.stream().anyMatch(one -> numbers.contains(one.number()))
+        || its.stream().anyMatch(work -> folders.contains(work.folder))) {
+      return true;
+    } else if (!its.isEmpty()
+        || works(lab).stream().anyMatch(one -> one.sheet != null && folders.contains(one.folder))) {
+      return false;
+    }
+    // Neither is known yet. A group's folder has no number of the table, but a name in it.
+    Set<String> groups = groups(table.rows().stream().map(r -> PersonLine.row(r, false)).toList());
+    return handedIn.stream().anyMatch(Student::isFromMoodle)
+        ? handedIn.stream().anyMatch(one -> groups.contains(one.name()))
+        : table.rows().stream().anyMatch(row -> row.student().submitted() != null);
   }
 
-  /** The numbers in some rows that the people in them have in one lab alone. */
-  private Set<String> numbers(List<Integer> rows) {
-    Set<String> numbers = new HashSet<>();
-    rows.stream()
+  /** What was handed in for the assignment in which Moodle gives students these numbers. */
+  List<Work> in(Set<String> numbers) {
+    Set<String> sheets = new HashSet<>(known.tables.keySet());
+    sheets.removeIf(table -> Collections.disjoint(numbers, numbers(known.rows(table))));
+    return works.values().stream()
+        .filter(
+            work -> sheets.contains(work.sheet) || !Collections.disjoint(numbers, numbers(work.by)))
+        .toList();
+  }
+
+  /** The numbers that some lines have for one assignment alone. */
+  private Set<String> numbers(Collection<Integer> lines) {
+    return lines.stream()
         .map(known.lines::get)
-        .filter(line -> !line.isLasting() && !line.id().isEmpty())
-        .forEach(line -> numbers.add(line.id().replaceFirst("^\\D+(?=\\d)", "")));
-    return numbers;
+        .flatMap(line -> line.keys().stream().filter(key -> !line.isLasting(key)))
+        .map(PersonLine.Key::text)
+        .collect(Collectors.toSet());
   }
 
   private List<Work> works(String lab) {
@@ -267,20 +309,32 @@ final class CourseWorks {
 
   private Map<Integer, Set<String>> results(String lab, int before) {
     Map<Integer, Set<String>> results = new HashMap<>();
-    Map<Integer, Integer> runs = new HashMap<>();
-    for (Work work : works(lab)) {
+    counted(lab, before).forEach((who, its) -> results.put(who, its.keySet()));
+    return results;
+  }
+
+  /** The submissions of each person who has several results in a lab. */
+  Map<Integer, Collection<String>> rivals(String lab) {
+    Map<Integer, Collection<String>> rivals = new HashMap<>();
+    counted(lab, Integer.MAX_VALUE).forEach((who, its) -> rivals.put(who, its.values()));
+    rivals.values().removeIf(its -> its.size() < 2);
+    return rivals;
+  }
+
+  /** By person, the submission of each result that counts: the last download's, or the chosen. */
+  private Map<Integer, Map<String, String>> counted(String lab, int before) {
+    Map<Integer, Map<String, String>> counted = new HashMap<>();
+    Map<Integer, Work> first = new HashMap<>();
+    Comparator<Work> rank = Comparator.comparingInt(Work::run).thenComparing(Work::isChosen);
+    for (Work work : works(lab).stream().sorted(rank.reversed()).toList()) {
       boolean isThere = !work.place.isEmpty() && work.run < before;
       for (int person : isThere ? known.people(work.by) : Set.<Integer>of()) {
-        Set<String> its = results.computeIfAbsent(person, p -> new TreeSet<>());
-        if (runs.getOrDefault(person, 0) < work.run) {
-          its.clear();
-        }
-        if (runs.merge(person, work.run, Math::max) == work.run) {
-          its.add(work.place);
+        if (rank.compare(work, first.computeIfAbsent(person, p -> work)) == 0) {
+          counted.computeIfAbsent(person, p -> new TreeMap<>()).put(work.place, work.folder);
         }
       }
     }
-    return results;
+    return counted;
   }
 
   /** The people who handed in a submission, by its name in the download. */

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,23 +48,24 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
 
   /** The time for people, such as {@code Thursday 8 October 2026, 23:59 (UTC+02:00)}. */
   public String text(Instant moment) {
-    ZoneOffset offset = offset(moment);
-    String name = offset.getTotalSeconds() == 0 ? "" : offset.getId();
-    return TEXT.format(moment.atOffset(offset)) + " (UTC" + name + ")";
+    OffsetDateTime time = at(moment);
+    String name = time.getOffset().equals(ZoneOffset.UTC) ? "" : time.getOffset().getId();
+    return TEXT.format(time) + " (UTC" + name + ")";
   }
 
   /** The day for people, such as {@code 8 October 2026}. */
   public String day(Instant moment) {
-    return TEXT.format(moment.atOffset(offset(moment))).replaceFirst("^\\S+ (.*),.*$", "$1");
+    return TEXT.format(at(moment)).replaceFirst("^\\S+ (.*),.*$", "$1");
   }
 
-  private ZoneOffset offset(Instant moment) {
-    return zone(due -> Duration.between(due.toInstant(), moment).abs())
-        .getRules()
-        .getOffset(moment);
+  /** The time that the course's clocks show at a moment. */
+  public OffsetDateTime at(Instant moment) {
+    return moment
+        .atZone(zone(due -> Duration.between(due.toInstant(), moment).abs()))
+        .toOffsetDateTime();
   }
 
-  private ZoneId zone(java.util.function.Function<OffsetDateTime, Duration> distance) {
+  private ZoneId zone(Function<OffsetDateTime, Duration> distance) {
     return Optional.ofNullable(named)
         .or(
             () ->

@@ -190,7 +190,7 @@ final class Delivery {
   /** Sakai's table beside the submissions has names, numbers and times. */
   private void listed(Download download) throws IOException {
     byte[] table = download.file(SAKAI_TABLE).bytes(Integer.MAX_VALUE);
-    for (Student student : Roster.read(SAKAI_TABLE, table, students()).students()) {
+    for (Student student : Roster.read(SAKAI_TABLE, table, students(), zone).students()) {
       students.computeIfPresent(student.submission(), (name, found) -> List.of(student));
     }
   }

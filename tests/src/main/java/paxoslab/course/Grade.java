@@ -29,13 +29,11 @@ public record Grade(
     BigDecimal inTime,
     List<PointChange> changes) {
   public static Grade of(
-      GradeResult result, Student student, CourseRubric rubric, List<PointChange> all) {
+      GradeResult result, Student student, CourseRubric rubric, List<PointChange> changes) {
     Instant due = student.due() == null ? rubric.due() : student.due();
     LatePolicy late = rubric.late();
     int days = late.daysLate(student.submitted(), due);
     BigDecimal score = late.remains(result.earned(), days, late.freeDaysOf(student));
-    List<PointChange> changes =
-        all.stream().filter(change -> change.submission().equals(result.submission())).toList();
     return new Grade(result, student, due, days, score, changes);
   }
 

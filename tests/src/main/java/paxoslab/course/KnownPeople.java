@@ -7,11 +7,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.PersonLine.Key;
+import paxoslab.course.PersonLine.Kind;
 import paxoslab.course.SamePerson.Question;
 
 /**
@@ -41,6 +43,12 @@ final class KnownPeople {
       same = null;
     }
     return place == null ? lines.size() - 1 : place;
+  }
+
+  /** Adds a table; returns its name. */
+  String table(RosterFile file) {
+    boolean isLasting = file.source() == RosterFile.Source.LASTING;
+    return table(file.rows().stream().map(row -> add(PersonLine.row(row, isLasting))).toList());
   }
 
   /** Adds lines that belong to one table or download; returns its name. */
@@ -130,6 +138,19 @@ final class KnownPeople {
       named.retainAll(found);
     }
     return named.size() == 1 ? now.of(named.iterator().next()) : CoursePeople.NOBODY;
+  }
+
+  /** The people who have ever had this name, address, login or number. */
+  Set<Integer> named(String text) {
+    same();
+    List<Object> texts = new ArrayList<>(PersonName.keys(text));
+    for (Kind kind : Kind.values()) {
+      texts.add(new Key(kind, text.toLowerCase(Locale.ROOT)));
+      texts.add(new Key(kind, PersonLine.number(text)));
+    }
+    Set<Integer> found = new TreeSet<>();
+    texts.forEach(one -> found.addAll(known.getOrDefault(one, Set.of())));
+    return found;
   }
 
   /** What the newest tables say of a person. */

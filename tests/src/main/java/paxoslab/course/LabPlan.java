@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +61,14 @@ public record LabPlan(
           old == null || old.status() != Status.GRADED || isAsked ? null : old.solutionSha256();
       boolean isOpen = digest == null;
       boolean isSame = lab.digest(submission).equals(digest);
-      boolean isLate = members.stream().allMatch(student -> isLate(student, rubric));
+      boolean isLate =
+          who.stream()
+              .allMatch(
+                  one ->
+                      isLate(
+                          students.dated(one, place, true),
+                          !own.isEmpty() || students.hasTime(one),
+                          rubric));
       if (!isOpen && !isSame && (isLate || its.size() > 1)) {
         // Members of a new group may have worked alone before.
         late.add(place);
@@ -101,8 +107,14 @@ public record LabPlan(
         && now.submitted().isAfter(old.submitted());
   }
 
-  private static boolean isLate(Student student, CourseRubric rubric) {
-    Instant submitted = Objects.requireNonNullElseGet(student.submitted(), Instant::now);
+  /**
+   * True if a new version is late; one without a time counts as handed in now.
+   *
+   * @param isItsTime false if the student's time is that of an earlier submission
+   */
+  private static boolean isLate(Student student, boolean isItsTime, CourseRubric rubric) {
+    Instant submitted =
+        isItsTime && student.submitted() != null ? student.submitted() : Instant.now();
     return rubric.late().daysLate(submitted, due(student, rubric)) > 0;
   }
 

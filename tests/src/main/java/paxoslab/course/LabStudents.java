@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What is known of the students of one lab: who they are, and the dates that they have there. */
@@ -43,8 +44,8 @@ public final class LabStudents {
     this.people = people;
     this.lab = lab;
     told = given == null ? Set.of() : given.told();
-    if (given != null) {
-      List<Integer> who = people.people(people.add(given));
+    if (given != null && people.works().isOf(lab, handedIn, given)) {
+      List<Integer> who = people.people(given);
       for (int i = 0; i < who.size(); i++) {
         rows.putIfAbsent(who.get(i), given.rows().get(i).student());
       }
@@ -61,8 +62,9 @@ public final class LabStudents {
                 its.forEach(one -> owners.computeIfAbsent(one, o -> new TreeSet<>()).add(who)));
     for (Student one : earlier.students()) {
       Set<Integer> its = owners.getOrDefault(one.submission(), Set.of());
-      // Of several who share a result, the names tell who is who.
-      int who = its.size() == 1 ? its.iterator().next() : people.person(one);
+      int named = people.person(one);
+      // Only the result tells namesakes apart who have no number.
+      int who = named == CoursePeople.NOBODY && its.size() == 1 ? its.iterator().next() : named;
       before.computeIfAbsent(who, w -> new HashMap<>()).put(one.submission(), one);
     }
   }
@@ -82,6 +84,12 @@ public final class LabStudents {
             .dated(download.getOrDefault(person, is), Set.of())
             .dated(old, told)
         : is.dated(old, Set.of());
+  }
+
+  /** True if this run's table or download says when a person handed in. */
+  boolean hasTime(int person) {
+    return Stream.of(rows.get(person), download.get(person))
+        .anyMatch(one -> one != null && one.submitted() != null);
   }
 
   /** The students with the dates that this run tells. */

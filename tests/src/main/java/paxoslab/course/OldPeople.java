@@ -3,10 +3,8 @@ package paxoslab.course;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Makes the list of people of a folder that an earlier lab wrote, from its rosters and the names of
@@ -30,29 +28,20 @@ record OldPeople(CoursePeople people) {
     }
     Path last = results.root().resolve(ROSTER);
     if (!labs.containsValue(results) && Files.isRegularFile(last)) {
-      var unused = old.table(last);
+      old.people.list(table(last));
     }
-    sheets.forEach(sheet -> old.people.add(RosterFile.of(sheet)));
+    sheets.forEach(sheet -> old.people.list(RosterFile.of(sheet, CourseZone.HERE)));
     return old.people;
   }
 
-  private String table(Path roster) throws IOException {
-    List<Listed> rows =
-        Files.isRegularFile(roster)
-            ? Roster.written(roster).students().stream()
-                .map(one -> new Listed(one, List.of()))
-                .toList()
-            : List.of();
-    return people.add(new RosterFile(rows, List.of(), Set.of(), false));
+  private static RosterFile table(Path roster) throws IOException {
+    return RosterFile.of(
+        Files.isRegularFile(roster) ? Roster.written(roster).students() : List.of());
   }
 
   private void add(String lab, ResultFolder results) throws IOException {
-    String table = table(results.root().resolve(ROSTER));
-    List<Student> handedIn = new ArrayList<>();
-    results.names().forEach(name -> handedIn.add(Student.of(name)));
-    people.handedIn(lab, handedIn, table);
-    for (Student one : handedIn) {
-      people.works().place(lab, one.submission(), one.submission());
-    }
+    RosterFile table = table(results.root().resolve(ROSTER));
+    people.list(table);
+    people.works().found(lab, results.names(), table);
   }
 }

@@ -67,7 +67,7 @@ record PersonLine(
 
   /** A student as a download names them. */
   static PersonLine handedIn(Student is) {
-    boolean isMoodles = is.id().startsWith(Student.UNSURE);
+    boolean isMoodles = is.isFromMoodle();
     Matcher numbered = NUMBERED.matcher(is.submission());
     // Brightspace has the number in no table, but in the files' names of all labs.
     boolean isInNames = is.isUnknown() && !is.isNameless() && numbered.matches();

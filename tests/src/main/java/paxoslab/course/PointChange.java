@@ -6,9 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 import paxoslab.trace.WholeFile;
@@ -21,10 +25,10 @@ import paxoslab.trace.WholeFile;
  * @param reason the reason, for the student
  * @param by who changed it; may be empty
  */
-public record PointChange(String submission, BigDecimal points, String reason, String by) {
+public record PointChange(BigDecimal points, String reason, String by) {
   public static final String FILE = "changes.csv";
 
-  private static final List<String> COLUMNS = List.of("submission", "points", "reason", "by");
+  private static final List<String> COLUMNS = List.of("student", "points", "reason", "by");
 
   /** Such as {@code +15} or {@code −2.5}. */
   public String signed() {
@@ -35,23 +39,28 @@ public record PointChange(String submission, BigDecimal points, String reason, S
   /**
    * Reads {@code changes.csv} in a folder of results; begins the file if there is none.
    *
-   * @param submissions the names of all submissions with results
+   * @param roster the lab's students, each with the name of the result
+   * @param lab the lab's name in the list of people
+   * @return the changes of each student in the roster who has any
    */
-  public static List<PointChange> in(ResultFolder results, Collection<String> submissions)
-      throws IOException {
+  public static Map<Student, List<PointChange>> in(
+      ResultFolder results, Roster roster, CoursePeople people, String lab) throws IOException {
     Path file = results.root().resolve(FILE);
     if (!Files.isRegularFile(file)) {
       WholeFile.writeSafely(file, new CsvTable().row(COLUMNS).forExcel());
-      return List.of();
+      return Map.of();
     }
     RosterTable table = table(file);
     if (!table.header().containsAll(COLUMNS.subList(0, 3))) {
       throw new CourseException(file + ": the columns must be " + String.join(", ", COLUMNS));
     }
-    List<PointChange> changes = new ArrayList<>();
+    Map<Student, List<PointChange>> changes = new HashMap<>();
     for (RosterTable.Row row : table.rows()) {
       List<String> cells = COLUMNS.stream().map(column -> table.cell(row, column)).toList();
-      changes.add(change(cells, submissions, file + ":" + row.line() + ": "));
+      String place = file + ":" + row.line() + ": ";
+      for (Student one : students(cells.get(0), roster, people, lab, place)) {
+        changes.computeIfAbsent(one, o -> new ArrayList<>()).add(change(cells, place));
+      }
     }
     return changes;
   }
@@ -78,23 +87,56 @@ public record PointChange(String submission, BigDecimal points, String reason, S
         read.file(), read.header().stream().map(PointChange::plain).toList(), read.rows());
   }
 
+  /** The first column may be called "submission", too. */
   private static String plain(String column) {
-    return column.strip().toLowerCase(Locale.ROOT);
+    return column.strip().toLowerCase(Locale.ROOT).replace("submission", COLUMNS.get(0));
   }
 
-  private static PointChange change(
-      List<String> cells, Collection<String> submissions, String place) {
-    String named = cells.get(0);
-    List<String> alike =
-        submissions.stream()
-            .filter(name -> RosterColumn.plain(name).equals(RosterColumn.plain(named)))
-            .toList();
-    if (alike.isEmpty()) {
-      throw new CourseException(place + "there is no submission " + named);
-    } else if (alike.size() > 1 && !alike.contains(named)) {
-      throw new CourseException(place + named + " may be " + String.join(" or ", alike));
+  /** The students whom a row means: all who handed in a submission, or one person. */
+  private static List<Student> students(
+      String named, Roster roster, CoursePeople people, String lab, String place) {
+    List<Student> graded =
+        roster.students().stream().filter(one -> !one.submission().isEmpty()).toList();
+    String plain = RosterColumn.plain(named);
+    Set<Integer> team = people.works().by(lab, named);
+    Set<Integer> called = people.named(named);
+    List<Student> found =
+        Stream.<Predicate<Student>>of(
+                one -> one.submission().equals(named),
+                one -> team.contains(one.person()),
+                one -> RosterColumn.plain(one.submission()).equals(plain),
+                one -> called.contains(one.person()),
+                // A group's name, to which the platform has added a number.
+                one ->
+                    RosterColumn.plain(one.submission().replaceFirst("_\\d+$", "")).equals(plain))
+            .map(test -> graded.stream().filter(test).toList())
+            .filter(some -> !some.isEmpty())
+            .findFirst()
+            .orElse(List.of());
+    if (found.isEmpty()) {
+      throw new CourseException(
+          place
+              + (called.isEmpty()
+                      ? "there is no submission or student %s; write a name, an address or a login"
+                      : "%s has handed in nothing, so there is no grade to change; delete the row")
+                  .formatted(named));
     }
-    String submission = alike.contains(named) ? named : alike.get(0);
+    boolean isOneWork = found.stream().map(Student::submission).distinct().count() == 1;
+    // Students who may be one have no grade until that is clear, and must hold up nobody else.
+    boolean isOpen = found.stream().noneMatch(one -> one.doubt().isEmpty());
+    if (team.isEmpty()
+        && !isOpen
+        && (!isOneWork
+            || found.stream().filter(one -> called.contains(one.person())).count() > 1)) {
+      List<String> all = found.stream().map(one -> people.inWords(one.person())).toList();
+      throw new CourseException(
+          "%s%s may be %s; write what tells them apart"
+              .formatted(place, named, String.join(" or ", all)));
+    }
+    return found;
+  }
+
+  private static PointChange change(List<String> cells, String place) {
     String points = cells.get(1).replace(',', '.').replace('\u2212', '-');
     if (!points.matches("[+-]?\\d{1,6}(\\.\\d{1,2})?")) {
       throw new CourseException(
@@ -102,6 +144,6 @@ public record PointChange(String submission, BigDecimal points, String reason, S
     } else if (cells.get(2).isEmpty()) {
       throw new CourseException(place + "no reason; the student will read it");
     }
-    return new PointChange(submission, new BigDecimal(points), cells.get(2), cells.get(3));
+    return new PointChange(new BigDecimal(points), cells.get(2), cells.get(3));
   }
 }

@@ -26,7 +26,8 @@ public record Repricing(GradingJob job, CourseRubric before) {
    */
   public Optional<ResultFolder> in(ResultFolder results) throws IOException {
     List<GradeResult> changed = new ArrayList<>();
-    if (before.playDigest(job.lessons()).equals(job.rubric().playDigest(job.lessons()))) {
+    if (!before.digest(job.lessons()).equals(job.rubric().digest(job.lessons()))
+        && before.playDigest(job.lessons()).equals(job.rubric().playDigest(job.lessons()))) {
       for (GradeResult old : results.all()) {
         of(old).ifPresent(changed::add);
       }

@@ -3,17 +3,12 @@ package paxoslab.course;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
@@ -29,12 +24,6 @@ public final class Roster {
   /** Columns that a roster may have, and whose content the lab keeps in others. */
   private static final Set<RosterColumn> READ_ONLY =
       EnumSet.of(RosterColumn.FIRST_NAME, RosterColumn.LAST_NAME, RosterColumn.GROUP);
-
-  private static final Pattern TIME =
-      Pattern.compile(
-          "(\\d{4})[-/.](\\d\\d)[-/.](\\d\\d)[T ](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?)"
-              + "\\s?(Z|[+-]\\d\\d(?::?\\d\\d)?)",
-          Pattern.CASE_INSENSITIVE);
 
   private final List<Student> students;
   private final Map<String, List<Student>> bySubmission;
@@ -67,6 +56,15 @@ public final class Roster {
     return new Roster(Stream.concat(students.stream(), other.students.stream()).toList(), false);
   }
 
+  /** The students by the numbers that a worksheet has for them, whatever others they had since. */
+  public Roster numbered(Worksheet sheet, CoursePeople people) {
+    Map<Integer, String> numbers = new HashMap<>();
+    sheet.people().forEach(listed -> numbers.put(people.person(listed), listed.id()));
+    return new Roster(
+        students.stream().map(is -> is.withId(numbers.getOrDefault(is.person(), is.id()))).toList(),
+        isWhole);
+  }
+
   public byte[] csv() throws IOException {
     StringBuilder text = new StringBuilder();
     try (CSVPrinter rows = new CSVPrinter(text, CSVFormat.DEFAULT)) {
@@ -93,8 +91,8 @@ public final class Roster {
   }
 
   /** Reads a table that lies in a platform's download. */
-  static Roster read(String name, byte[] table, List<Student> handedIn) {
-    RosterFile read = RosterFile.own(RosterTable.read(name, table, Roster::isColumn));
+  static Roster read(String name, byte[] table, List<Student> handedIn, CourseZone zone) {
+    RosterFile read = RosterFile.own(RosterTable.read(name, table, Roster::isColumn), zone);
     return new CoursePeople().lookUp(read, handedIn);
   }
 
@@ -104,8 +102,8 @@ public final class Roster {
 
   /** Reads what {@link #csv} wrote. */
   public static Roster written(Path file) throws IOException {
-    return new Roster(
-        RosterFile.own(table(file)).rows().stream().map(Listed::student).toList(), false);
+    List<Listed> rows = RosterFile.own(table(file), CourseZone.HERE).rows();
+    return new Roster(rows.stream().map(Listed::student).toList(), false);
   }
 
   static RosterTable table(Path file) throws IOException {
@@ -121,23 +119,5 @@ public final class Roster {
               + " is a number that a spreadsheet has rounded; take the file as it was exported");
     }
     return text;
-  }
-
-  /**
-   * A time with its offset. Gradescope writes 2026-09-25 17:58:22 -0500; spreadsheets change the
-   * signs between numbers.
-   */
-  static Optional<Instant> time(String text) {
-    Matcher time = TIME.matcher(text.strip());
-    String iso =
-        time.matches()
-            ? "%s-%s-%sT%s".formatted(time.group(1), time.group(2), time.group(3), time.group(4))
-                + time.group(5).replaceFirst("^([+-]\\d\\d):?(\\d\\d)$", "$1:$2")
-            : text;
-    try {
-      return Optional.of(OffsetDateTime.parse(iso).toInstant());
-    } catch (DateTimeParseException e) {
-      return Optional.empty();
-    }
   }
 }

@@ -29,12 +29,23 @@ import paxoslab.intake.DecodedText;
  *
  * @param unused the names of columns that it doesn't know
  * @param told the columns that it has: what is empty there was meant so
- * @param isLasting true if its numbers are the same in all labs
  */
 public record RosterFile(
-    List<Listed> rows, List<String> unused, Set<RosterColumn> told, boolean isLasting) {
-  public static RosterFile read(Path file, Collection<String> submissions) throws IOException {
-    return read(file, submissions, CourseZone.HERE);
+    List<Listed> rows, List<String> unused, Set<RosterColumn> told, Source source) {
+  /** Who made a table, which tells for how long its numbers hold. */
+  enum Source {
+    /** The staff, who may have copied numbers from anywhere. */
+    STAFF,
+    /** Moodle, whose numbers, groups and times are those of one assignment. */
+    MOODLE,
+    /** A platform that keeps its numbers for the whole term. */
+    LASTING
+  }
+
+  /** A table of which only the people count. */
+  static RosterFile of(List<Student> students) {
+    List<Listed> rows = students.stream().map(one -> new Listed(one, List.of())).toList();
+    return new RosterFile(rows, List.of(), Set.of(), Source.STAFF);
   }
 
   /**
@@ -64,14 +75,10 @@ public record RosterFile(
     return roster;
   }
 
-  static RosterFile of(Worksheet sheet) {
-    return of(sheet, CourseZone.HERE);
-  }
-
   /** The students in a platform's own table. */
-  private static RosterFile of(Worksheet sheet, CourseZone zone) {
-    boolean isLasting = sheet.platform() == Worksheet.Platform.CANVAS;
-    return new RosterFile(sheet.students(), List.of(), Set.of(), isLasting);
+  static RosterFile of(Worksheet sheet, CourseZone zone) {
+    Source source = sheet.isMoodles() ? Source.MOODLE : Source.LASTING;
+    return new RosterFile(sheet.students(zone), List.of(), Set.of(), source);
   }
 
   /** How a roster's text was read, if its names may be wrong because of that; else empty. */
@@ -79,11 +86,7 @@ public record RosterFile(
     return DecodedText.of(Files.readAllBytes(file)).doubt();
   }
 
-  static RosterFile own(RosterTable table) {
-    return own(table, CourseZone.HERE);
-  }
-
-  private static RosterFile own(RosterTable table, CourseZone zone) {
+  static RosterFile own(RosterTable table, CourseZone zone) {
     Map<RosterColumn, Integer> columns = new EnumMap<>(RosterColumn.class);
     List<String> unused = new ArrayList<>();
     for (int i = 0; i < table.header().size(); i++) {
@@ -109,13 +112,12 @@ public record RosterFile(
           new Listed(
               student(row, columns, place, zone), group.isEmpty() ? List.of() : List.of(group)));
     }
-    return new RosterFile(students, unused, columns.keySet(), false);
+    return new RosterFile(students, unused, columns.keySet(), Source.STAFF);
   }
 
   /** Two rows of one student would give two scores, perhaps by different dates. */
   private static void requireOneRowEach(RosterTable table, List<Listed> rows) {
-    CoursePeople people = new CoursePeople();
-    List<Integer> who = people.people(people.add(new RosterFile(rows, List.of(), Set.of(), false)));
+    List<Integer> who = new CoursePeople().people(rows.stream().map(Listed::student).toList());
     Map<List<Object>, Integer> seen = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
       Student student = rows.get(i).student();
@@ -216,7 +218,7 @@ public record RosterFile(
                 new Student(submission, name, email, id, "", "", "", submitted, due, null, ""),
                 List.of()));
       }
-      return new RosterFile(students, List.of(), Set.of(), true);
+      return new RosterFile(students, List.of(), Set.of(), Source.LASTING);
     } catch (JsonParseException | IllegalStateException | ClassCastException e) {
       throw new CourseException(file + ": not metadata from Gradescope: " + e.getMessage());
     }

@@ -169,11 +169,16 @@ final class SamePerson {
     return people.getOrDefault(person, new Person());
   }
 
+  /** A submission that names nobody may be a second one of somebody in the same download. */
   private boolean areApart(int one, int other) {
-    return !Collections.disjoint(get(one).tables, get(other).tables)
+    return (shareATable(one, other) && !get(one).names.isEmpty() && !get(other).names.isEmpty())
         || answers.stream()
             .filter(answer -> Boolean.FALSE.equals(answer.isSame))
-            .anyMatch(no -> Set.of(of(no.one), of(no.other)).equals(Set.of(one, other)));
+            .anyMatch(no -> List.of(of(no.one), of(no.other)).containsAll(List.of(one, other)));
+  }
+
+  private boolean shareATable(int one, int other) {
+    return !Collections.disjoint(get(of(one)).tables, get(of(other)).tables);
   }
 
   /** True if both have an address, say, and not the same. */
@@ -211,19 +216,23 @@ final class SamePerson {
     claims.forEach(this::settle);
   }
 
-  /** Several submissions of one download may seem to be one person's. */
+  /**
+   * Gives a person the submissions that seem to be theirs, the surest first. The staff must say
+   * whether a second one in a download is theirs too.
+   *
+   * @param claims the rank of each
+   */
   private void settle(int person, Map<Integer, Integer> claims) {
-    int best = Collections.min(claims.values());
-    List<Integer> surest =
-        claims.keySet().stream().filter(one -> best == claims.getOrDefault(one, -1)).toList();
-    boolean areOne =
-        surest.stream()
-            .allMatch(one -> surest.stream().noneMatch(o -> !o.equals(one) && areApart(one, o)));
-    for (int one : surest) {
-      if (areOne) {
-        join(one, person);
-      } else {
-        ask(one, person);
+    for (int rank : new TreeSet<>(claims.values())) {
+      List<Integer> all =
+          claims.keySet().stream().filter(one -> rank == claims.getOrDefault(one, -1)).toList();
+      for (int one : all) {
+        if (shareATable(one, person)
+            || all.stream().anyMatch(other -> other != one && shareATable(one, other))) {
+          ask(one, person);
+        } else {
+          join(one, person);
+        }
       }
     }
   }
@@ -234,30 +243,21 @@ final class SamePerson {
 
   /** Joins people who have one name, if nobody else has it; asks about the others. */
   private void joinByNames() {
-    Set<Integer> open = new TreeSet<>(people.keySet());
-    while (!open.isEmpty()) {
-      Map<Integer, Set<Integer>> namesakes = namesakes(open);
-      open = new TreeSet<>();
-      for (Map.Entry<Integer, Set<Integer>> each : namesakes.entrySet()) {
-        Set<Integer> group = each.getValue();
-        boolean areOne =
-            people.containsKey(each.getKey())
-                && people.keySet().containsAll(group)
-                && group.stream().allMatch(one -> group.equals(namesakes.get(one)))
-                && areOne(group);
-        if (areOne && group.size() > 1) {
-          group.forEach(one -> join(each.getKey(), one));
-          open.add(of(each.getKey()));
+    Map<Integer, Set<Integer>> namesakes;
+    int before;
+    do {
+      // Who was joined may be apart from others now.
+      before = people.size();
+      namesakes = namesakes();
+      for (Set<Integer> group : namesakes.values()) {
+        if (people.keySet().containsAll(group)
+            && group.stream().map(namesakes::get).allMatch(group::equals)
+            && areOne(group)) {
+          group.forEach(one -> join(Collections.min(group), one));
         }
       }
-      if (open.isEmpty()) {
-        namesakes.forEach(
-            (one, all) -> all.stream().filter(o -> o > one).forEach(o -> ask(one, o)));
-      } else {
-        // Who was joined may be apart from others now.
-        open = new TreeSet<>(people.keySet());
-      }
-    }
+    } while (people.size() < before);
+    namesakes.forEach((one, all) -> all.stream().filter(o -> o > one).forEach(o -> ask(one, o)));
   }
 
   private boolean areOne(Collection<Integer> group) {
@@ -265,10 +265,10 @@ final class SamePerson {
         .allMatch(one -> group.stream().noneMatch(o -> !o.equals(one) && differ(one, o)));
   }
 
-  /** For each of some people those who may be the same by their names, with the person. */
-  private Map<Integer, Set<Integer>> namesakes(Set<Integer> some) {
+  /** For each person those who may be the same by their names, with the person. */
+  private Map<Integer, Set<Integer>> namesakes() {
     Map<String, Set<Integer>> names = new HashMap<>();
-    for (int one : some) {
+    for (int one : people.keySet()) {
       get(one).names.forEach(name -> names.computeIfAbsent(name, n -> new TreeSet<>()).add(one));
     }
     Map<Integer, Set<Integer>> namesakes = new TreeMap<>();

@@ -5,8 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -68,14 +71,15 @@ public record ScoreHistory(
   }
 
   /** Adds a row for each score that has changed, and one for each first score. */
-  public void add(List<Grade> grades, Instant now, String by) throws IOException {
+  public void add(List<Grade> grades, OffsetDateTime now, String by) throws IOException {
     Path file = results.root().resolve(FILE);
     CsvTable table = new CsvTable();
     boolean begun = Files.isRegularFile(file);
     if (!begun) {
       table.row(COLUMNS);
     }
-    String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
+    String time =
+        now.truncatedTo(ChronoUnit.SECONDS).format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
     List<WrittenScore> written = new ArrayList<>();
     for (Grade grade : grades) {
       WrittenScore score = WrittenScore.of(grade);
@@ -143,7 +147,9 @@ public record ScoreHistory(
       }
     }
     if (!rows.isEmpty()) {
-      rows.sort((one, other) -> one.get(0).compareTo(other.get(0)));
+      rows.sort(
+          Comparator.comparing(
+              row -> WrittenTimes.in(row.get(0), CourseZone.HERE).orElse(Instant.MIN)));
       CsvTable table = new CsvTable().row(COLUMNS);
       rows.forEach(table::row);
       WholeFile.writeSafely(file, table.forExcel());

@@ -101,6 +101,11 @@ public record Student(
     return id.replaceFirst("^\\D+(?=\\d)", "");
   }
 
+  /** True if Moodle's download names the student. */
+  public boolean isFromMoodle() {
+    return id.startsWith(UNSURE);
+  }
+
   /** True if Canvas hides who it is: {@code anon_aB3dE}. */
   public boolean isAnonymous() {
     return replyTo.startsWith("anon_") && isUnknown();
@@ -148,37 +153,21 @@ public record Student(
 
   /** The same student, looked up. */
   Student in(int number, String why) {
-    return new Student(
-        submission,
-        name,
-        email,
-        id,
-        sisId,
-        login,
-        section,
-        submitted,
-        due,
-        lateDays,
-        replyTo,
-        number,
-        why);
+    return with(submission, name, id, number, why);
   }
 
   /** The student with another submission and name. */
   public Student as(String itsSubmission, String known) {
+    return with(itsSubmission, known, id, person, doubt);
+  }
+
+  Student withId(String itsId) {
+    return with(submission, name, itsId, person, doubt);
+  }
+
+  private Student with(String work, String known, String itsId, int number, String why) {
     return new Student(
-        itsSubmission,
-        known,
-        email,
-        id,
-        sisId,
-        login,
-        section,
-        submitted,
-        due,
-        lateDays,
-        replyTo,
-        person,
-        doubt);
+        work, known, email, itsId, sisId, login, section, submitted, due, lateDays, replyTo, number,
+        why);
   }
 }

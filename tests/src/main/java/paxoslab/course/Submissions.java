@@ -62,14 +62,6 @@ public final class Submissions {
    * The submissions in a directory or in a platform's download: a directory or a zip.
    *
    * @param results the folder into which a download's submissions are unpacked
-   */
-  public static Found in(Path download, ResultFolder results) throws IOException {
-    return in(download, results, CourseZone.HERE);
-  }
-
-  /**
-   * The same.
-   *
    * @param zone the zone of the times in a download
    */
   public static Found in(Path download, ResultFolder results, CourseZone zone) throws IOException {

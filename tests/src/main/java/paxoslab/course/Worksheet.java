@@ -5,14 +5,16 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterTable.Row;
 
@@ -42,7 +44,7 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   private static final Pattern TOTAL =
       Pattern.compile("(?:Current|Final|Override) (?:Score|Points|Grade)");
 
-  private static final Pattern NUMBER = Pattern.compile("\\d+(?:[.,]\\d+)?");
+  static final Pattern NUMBER = Pattern.compile("\\d+(?:[.,]\\d+)?");
 
   /** The platforms that give their table of grades out and take it back. */
   public enum Platform {
@@ -77,39 +79,14 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
       RosterTable exact = new RosterTable(table.file(), header, table.rows());
       return Optional.of(new Worksheet(Platform.CANVAS, exact, 0, false));
     }
-    return moodleGrade(table).stream()
-        .mapToObj(grade -> new Worksheet(Platform.MOODLE, table, grade, false))
+    RosterTable tidy = MoodleLayout.asExported(table);
+    return MoodleLayout.grade(tidy).stream()
+        .mapToObj(grade -> new Worksheet(Platform.MOODLE, tidy, grade, false))
         .findFirst();
   }
 
-  /**
-   * Moodle's columns are named in the site's language, but their order is fixed: a number for each
-   * participant comes first, and the maximum, which is the same in all rows, after the grade.
-   */
-  private static OptionalInt moodleGrade(RosterTable table) {
-    boolean numbered =
-        !table.rows().isEmpty()
-            && !table.header().contains("submission")
-            && table.rows().stream()
-                .allMatch(row -> LAST_NUMBER.matcher(row.cells().get(0)).find());
-    return numbered
-        ? IntStream.range(2, table.header().size() - 2)
-            .filter(grade -> isGradeBesideMaximum(table, grade))
-            // Numbers of other kinds can only come before.
-            .max()
-        : OptionalInt.empty();
-  }
-
-  private static boolean isGradeBesideMaximum(RosterTable table, int grade) {
-    String most = table.rows().get(0).cells().get(grade + 1);
-    return NUMBER.matcher(most).matches()
-        && table.rows().stream()
-            .map(Row::cells)
-            .allMatch(
-                cells ->
-                    cells.get(grade + 1).equals(most)
-                        && (cells.get(grade).isBlank()
-                            || NUMBER.matcher(cells.get(grade)).matches()));
+  public boolean isMoodles() {
+    return platform == Platform.MOODLE;
   }
 
   /**
@@ -119,16 +96,13 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
    * @throws CourseException if it isn't clear which column is meant
    */
   public Worksheet of(String assignment) {
-    if (platform == Platform.MOODLE) {
+    if (isMoodles()) {
       return this;
     }
     List<String> columns = assignments();
-    Optional<String> column =
-        // Another assignment's grades must not be replaced.
-        named(assignment)
-            .or(() -> columns.stream().filter(c -> columns.size() == 1 && isOpen(c)).findFirst());
+    Optional<String> column = called(assignment).or(() -> likely(assignment));
     if (column.isPresent()) {
-      return new Worksheet(platform, table, table.header().indexOf(column.get()), hasShares);
+      return at(column.get());
     }
     throw new CourseException(
         "%s: no column is clearly that of \"%s\"; write one of these as \"assignment\" in the rubric: %s"
@@ -140,29 +114,48 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
                     : String.join(", ", columns)));
   }
 
-  /** The table for one lab of a course, whose points only its weight tells. */
-  public Worksheet withShares() {
+  /** Canvas's table with one of its columns for grades. */
+  Worksheet at(String column) {
+    return new Worksheet(platform, table, table.header().indexOf(column), hasShares);
+  }
+
+  /** The name of the column for grades. */
+  public String column() {
+    return table.header().get(grade);
+  }
+
+  /** The table for some labs of a course, whose points only their weights tell. */
+  Worksheet withShares() {
     return new Worksheet(platform, table, grade, true);
   }
 
-  /** True if one of Canvas's columns has clearly this assignment's name. */
-  public boolean names(String assignment) {
-    return named(assignment).isPresent();
-  }
-
-  private Optional<String> named(String assignment) {
+  /** Canvas's column of exactly this name, with or without its number. */
+  Optional<String> called(String assignment) {
     String wanted = RosterColumn.plain(assignment);
-    return Stream.<Predicate<String>>of(
-            name -> RosterColumn.plain(name).equals(wanted),
-            name -> RosterColumn.plain(ASSIGNMENT.matcher(name).replaceFirst("$1")).equals(wanted),
-            name -> RosterColumn.plain(name).contains(wanted))
-        .map(test -> assignments().stream().filter(test).toList())
-        .filter(found -> found.size() == 1)
-        .map(found -> found.get(0))
-        .findFirst();
+    return only(name -> RosterColumn.plain(name).equals(wanted))
+        .or(() -> only(name -> RosterColumn.plain(title(name)).equals(wanted)));
   }
 
-  private List<String> assignments() {
+  /** Canvas's column that has this in its name, or else the only one if it has no grades yet. */
+  Optional<String> likely(String assignment) {
+    return only(name -> RosterColumn.plain(name).contains(RosterColumn.plain(assignment)))
+        // Another assignment's grades must not be replaced.
+        .or(() -> only(name -> true).filter(this::isOpen));
+  }
+
+  /** Canvas's column that passes a test, if no other does. */
+  Optional<String> only(Predicate<String> test) {
+    List<String> found = assignments().stream().filter(test).toList();
+    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+  }
+
+  /** The name of an assignment without Canvas's number. */
+  static String title(String column) {
+    return ASSIGNMENT.matcher(column).replaceFirst("$1");
+  }
+
+  /** Canvas's columns for assignments. */
+  public List<String> assignments() {
     return table.header().stream()
         .filter(name -> ASSIGNMENT.matcher(name).matches() && !TOTAL.matcher(name).find())
         .toList();
@@ -177,7 +170,7 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   /** The columns to give back, in their order: of Canvas's many, others would be set back. */
   public List<Integer> columns() {
     IntStream columns =
-        platform == Platform.MOODLE
+        isMoodles()
             ? IntStream.range(0, table.header().size())
             : IntStream.concat(
                 CANVAS_COLUMNS.stream().mapToInt(table.header()::indexOf).filter(i -> i >= 0),
@@ -187,7 +180,7 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
 
   /** The column for comments, which follows that with the time of the last grade; -1 if none. */
   public int comments() {
-    int graded = platform == Platform.MOODLE ? new MoodleTimes(table, grade).graded() : -1;
+    int graded = isMoodles() ? new MoodleTimes(table, grade).graded() : -1;
     return graded < 0 || graded + 1 == table.header().size() ? -1 : graded + 1;
   }
 
@@ -196,26 +189,36 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
    * always does, earlier ones did where there was a comment and no grade.
    */
   public List<String> newZeros(Worksheet filled) {
-    List<String> names = new ArrayList<>();
-    for (int i = 0; i < table.rows().size() && i < filled.table.rows().size(); i++) {
-      Row row = table.rows().get(i);
-      if (platform == Platform.MOODLE
-          && isZero(filled.table.rows().get(i).cells().get(grade))
-          && !isZero(row.cells().get(grade))) {
-        names.add(row.cells().get(1).strip());
-      }
-    }
-    return names;
+    Set<String> zeros = filled.zeros();
+    zeros.removeAll(zeros());
+    return people().stream()
+        .filter(one -> isMoodles() && filled.isMoodles() && zeros.contains(one.id()))
+        .map(one -> one.email().isEmpty() ? one.name() : one.name() + " (" + one.email() + ")")
+        .toList();
   }
 
-  private static boolean isZero(String cell) {
-    return cell.strip().matches("0([.,]0*)?");
+  private Set<String> zeros() {
+    return table.rows().stream()
+        .filter(row -> row.cells().get(grade).strip().matches("0([.,]0*)?"))
+        .map(this::id)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** True if Moodle's worksheet has a time at which somebody handed in. */
+  boolean hasSubmissions() {
+    WrittenTimes times = new MoodleTimes(table, grade).submissions(CourseZone.HERE);
+    return !times.problem().isEmpty() || times.moments().stream().anyMatch(Objects::nonNull);
+  }
+
+  /** The numbers by which it names its students. */
+  Set<String> numbers() {
+    return people().stream().map(Student::id).map(PersonLine::number).collect(Collectors.toSet());
   }
 
   /** The most points that the platform takes; 0 if the table doesn't tell. */
   public BigDecimal maximum() {
     String cell =
-        platform == Platform.MOODLE
+        isMoodles()
             ? table.rows().get(0).cells().get(grade + 1)
             : table.rows().stream()
                 .filter(row -> row.cells().get(0).contains("Points Possible"))
@@ -228,18 +231,14 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
 
   /** The number by which a row names its student; empty for a row of another kind. */
   public String id(Row row) {
-    String cell = platform == Platform.MOODLE ? row.cells().get(0) : table.cell(row, "ID");
+    String cell = isMoodles() ? row.cells().get(0) : table.cell(row, "ID");
     Matcher number = LAST_NUMBER.matcher(cell.strip().replaceFirst("[.,]0+$", ""));
     return number.find() ? number.group(1) : "";
   }
 
   /** The students in it, by the numbers that it has for them. */
   public List<Student> people() {
-    return students().stream().map(Listed::student).toList();
-  }
-
-  List<Listed> students() {
-    return students(CourseZone.HERE);
+    return students(CourseZone.HERE).stream().map(Listed::student).toList();
   }
 
   /**
@@ -248,7 +247,7 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
    * @param zone the zone of times that are written without one
    */
   List<Listed> students(CourseZone zone) {
-    return platform == Platform.MOODLE ? moodleStudents(zone) : canvasStudents();
+    return isMoodles() ? moodleStudents(zone) : canvasStudents();
   }
 
   private List<Listed> canvasStudents() {
@@ -268,9 +267,7 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
    * Why the times of submission in this table can't be read; empty if they can, or if it has none.
    */
   public String timeTrouble(CourseZone zone) {
-    return platform == Platform.MOODLE
-        ? new MoodleTimes(table, grade).submissions(zone).problem()
-        : "";
+    return isMoodles() ? new MoodleTimes(table, grade).submissions(zone).problem() : "";
   }
 
   private List<Listed> moodleStudents(CourseZone zone) {
@@ -302,12 +299,8 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
             : table.cell(row, "Student").replaceFirst("^([^,]+), (.+)$", "$2 $1");
     String sisId = Roster.number(table.cell(row, "SIS User ID"), place);
     String login = table.cell(row, "SIS Login ID");
+    String section = table.cell(row, "Section");
     return new Listed(
-        student(name, "", id(row), sisId, login, table.cell(row, "Section")), List.of());
-  }
-
-  private static Student student(
-      String name, String email, String id, String sisId, String login, String section) {
-    return new Student("", name, email, id, sisId, login, section, null, null, null, "");
+        new Student("", name, "", id(row), sisId, login, section, null, null, null, ""), List.of());
   }
 }

@@ -19,6 +19,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.ZipFile;
+import paxoslab.course.CourseTables.Use;
 import paxoslab.course.Grade;
 import paxoslab.course.ResultFolder;
 import paxoslab.course.Student;
@@ -33,7 +34,7 @@ import paxoslab.intake.Intake;
  *
  * @param results the course's folder, with the results of each lab in {@code labs/NAME}
  * @param later the grades of which students may not see all parts yet
- * @param worksheets the platforms' own tables, to be filled in
+ * @param uses the platforms' assignments; each lab fills in its own
  * @param person tells whose a row of such a table is, by the number of {@link Student#person}
  */
 public record CourseBook(
@@ -41,7 +42,7 @@ public record CourseBook(
     String assignment,
     CourseTotal total,
     Set<Grade> later,
-    List<Worksheet> worksheets,
+    List<Use> uses,
     ToIntFunction<Student> person) {
   private static final String PAGES = "html";
   private static final String NOTHING = "nothing handed in";
@@ -60,10 +61,28 @@ public record CourseBook(
       }
     }
     written.add(files.folder(PAGES, pages).resolve("index.html"));
-    for (Worksheet sheet : worksheets) {
-      written.addAll(upload(files, sheet));
+    for (Use use : uses) {
+      if (use.labs().size() != 1) {
+        CourseTotal sum = use.isTotal() ? total : total.only(use.labs());
+        written.addAll(
+            new CourseBook(results, assignment, sum, later, uses, person).upload(files, use));
+      }
     }
     return written;
+  }
+
+  /**
+   * Deletes a folder's filled tables that no assignment has any more, so that nobody uploads them.
+   *
+   * @param folder the course's, or that of a lab in it
+   */
+  public static void removeStale(ResultFolder course, ResultFolder folder, List<Use> uses)
+      throws IOException {
+    List<Path> files =
+        uses.stream().map(use -> course.root().resolve(use.file() + ".csv")).toList();
+    for (Platform platform : uses.stream().map(use -> use.sheet().platform()).distinct().toList()) {
+      new FormFiles(folder).removeUploads(Form.of(platform), files::contains);
+    }
   }
 
   private static byte[] bytes(String text) {
@@ -195,7 +214,8 @@ public record CourseBook(
     return Html.page(assignment + ": total", "for the staff", assignment, below, table.html());
   }
 
-  private List<Path> upload(FormFiles files, Worksheet sheet) throws IOException {
+  private List<Path> upload(FormFiles files, Use use) throws IOException {
+    Worksheet sheet = use.sheet();
     Map<String, FilledWorksheet.Entry> entries = new HashMap<>();
     SortedMap<String, byte[]> feedback = new TreeMap<>();
     Map<Integer, Row> rows = new HashMap<>();
@@ -210,13 +230,12 @@ public record CourseBook(
         }
       }
     }
-    String platform = Form.of(sheet.platform()).toString();
     List<Path> written =
         new ArrayList<>(
-            files.table(platform + ".csv", new FilledWorksheet(sheet, entries).bytes()));
+            files.table(use.file() + ".csv", new FilledWorksheet(sheet, entries).bytes()));
     // Canvas takes files back for a submission only, and a total has none.
-    if (sheet.platform() == Platform.MOODLE && !feedback.isEmpty()) {
-      written.add(files.file(platform + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
+    if (sheet.isMoodles() && !feedback.isEmpty()) {
+      written.add(files.file(use.file() + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
     }
     return written;
   }

@@ -53,6 +53,20 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
     }
   }
 
+  /** The same with some of the labs. */
+  CourseTotal only(List<String> names) {
+    List<Integer> some =
+        IntStream.range(0, labs.size())
+            .filter(i -> names.contains(labs.get(i).name))
+            .boxed()
+            .toList();
+    return new CourseTotal(
+        some.stream().map(labs::get).toList(),
+        rows.stream()
+            .map(row -> new Row(row.student, some.stream().map(row.grades::get).toList()))
+            .toList());
+  }
+
   /** The points that a row's grade in a lab counts; empty if there is none. */
   Optional<BigDecimal> counted(Row row, int lab) {
     Grade grade = row.grades().get(lab);

@@ -51,6 +51,9 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
         if (comments >= 0) {
           cells.set(comments, MoodleComment.in(cells.get(comments), entry.comment()));
         }
+      } else if (sheet.isMoodles()) {
+        // The import would set grade and comment back to what the export has kept of them.
+        continue;
       }
       // An apostrophe before a teacher's comment would be imported with it.
       table.row(

@@ -50,7 +50,8 @@ final class PointsTable {
       int points = open.stream().mapToInt(PartResult::points).sum();
       row("", counted(lessons, "lesson") + " not played", minus(points));
     }
-    if (members.stream().map(Grade::scoreText).distinct().count() == 1) {
+    if (members.stream().map(one -> List.of(one.scoreText(), one.changes())).distinct().count()
+        == 1) {
       sum(members.get(0), last);
     } else {
       members.forEach(member -> sum(member, Html.text(member.student().name())));

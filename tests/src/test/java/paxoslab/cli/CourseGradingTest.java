@@ -221,8 +221,8 @@ class CourseGradingTest {
 
     assertThat(text("r/labs/A/moodle.csv"))
         .as("a day late costs 20 %")
-        .contains(
-            "17,Ada Lee,Submitted,8,10.00,", "1 day late</p>", "Bob Roe,No submission,,10.00");
+        .contains("17,Ada Lee,Submitted,8,10.00,", "1 day late\u201d</p>")
+        .doesNotContain("Bob Roe");
     assertThat(lab.out()).contains("in Moodle: Upload grading worksheet").contains("A  ");
 
     HandedIn.store(root.resolve("two"), "Ada Lee_27_assignsubmission_file_");
@@ -234,9 +234,82 @@ class CourseGradingTest {
             + "Participant 38,Bob Roe,,,100.00,Yes,-,-,\n");
     assertThat(lab.run("grade", "--in", "two", "--roster", "total.csv", "--out", "r")).isZero();
 
-    assertThat(lab.out()).contains("Moodle's worksheet is missing for B; name it with --roster");
+    assertThat(lab.out()).contains("no worksheet of Moodle's for B; name it with --roster");
     assertThat(text("r/moodle.csv")).contains("37,Ada Lee,,88,100.00");
     assertThat(text("r/labs/A/moodle.csv")).contains("17,Ada Lee,Submitted,8,10.00");
+  }
+
+  @Test
+  void worksheetOfAnAssignmentWithTwoLabsGetsTheirSum() throws IOException {
+    Files.writeString(
+        root.resolve("course.json"),
+        COURSE.replace("}]}", "}, {\"lab\": \"D\", \"weight\": 900}]}"));
+    HandedIn.correct(root.resolve("one"), "Ada Lee_17_assignsubmission_file_");
+    Files.writeString(
+        root.resolve("one.csv"), HEAD + "Participant 17,Ada Lee,,,10.00,Yes,2026-09-01 10:00,-,\n");
+    lab.run("grade", "--in", "one", "--roster", "one.csv", "--out", "r");
+    HandedIn.store(root.resolve("two"), "Ada Lee_17_assignsubmission_file_");
+
+    lab.run("grade", "--in", "two", "--roster", "one.csv", "--out", "r");
+
+    assertThat(lab.out()).containsPattern("A\\+B +r/moodle-A\\+B.csv");
+    assertThat(text("r/moodle-A+B.csv")).contains("17,Ada Lee,,10,10.00");
+    assertThat(root.resolve("r/labs/A/moodle.csv")).as("it has lost its assignment").doesNotExist();
+  }
+
+  @Test
+  void canvasGetsEachLabInItsOwnColumn() throws IOException {
+    Files.writeString(
+        root.resolve("course.json"), COURSE.replace("\"B\",", "\"B\", \"assignment\": \"Store\","));
+    Path peer = HandedIn.store(root.resolve("peers"), "ada");
+    Path in = Files.createDirectories(root.resolve("in"));
+    for (String file : new String[] {"PaxosPeer.java", "KvServer.java", "KvStoreClient.java"}) {
+      Files.copy(peer.resolveSibling(file), in.resolve("leeada_17_900_" + file));
+    }
+    Files.writeString(
+        root.resolve("canvas.csv"),
+        "Student,ID,Section,Quiz A (1),Store (2),Systems quiz (3)\nPoints Possible,,,5,5,5\n\"Lee, Ada\",17,One,,,\n");
+
+    assertThat(lab.run("grade", "--in", "in", "--roster", "canvas.csv", "--out", "r")).isZero();
+
+    assertThat(lab.out())
+        .contains("r/labs/B/canvas.csv, for the column Store (2)", "r/labs/B/canvas-feedback.zip")
+        .contains("no column of Canvas's for A, the total;");
+    assertThat(text("r/labs/B/canvas.csv")).endsWith("\"Lee, Ada\",17,One,5\n");
+    assertThat(root.resolve("r/canvas.csv")).doesNotExist();
+  }
+
+  @Test
+  void staffChooseWhichOfTwoSubmissionsOfAStudentCounts() throws IOException {
+    HandedIn.correct(root.resolve("in"), "first");
+    HandedIn.promiseBreaker(root.resolve("in"), "second");
+    roster("first,Ada Lee,ada@x,\nsecond,Ada Lee,ada@x,\n");
+
+    assertThat(lab.run("grade", "--in", "in", "--roster", "roster.csv", "--out", "r")).isEqualTo(1);
+    assertThat(lab.out())
+        .contains("with --regrade and the name", "Ada Lee (ada@x): first or second");
+
+    assertThat(lab.run("grade", "--in", "in", "--out", "r", "--regrade", "second")).isZero();
+    assertThat(lab.run("grade", "--in", "in", "--out", "r")).isZero();
+    assertThat(text("r/grades.csv")).endsWith("100\nAda Lee,ada@x,20,,20\n");
+    assertThat(lab.run("grade", "--in", "in", "--out", "r", "--regrade", "first")).isZero();
+    assertThat(text("r/grades.csv")).endsWith("100\nAda Lee,ada@x,60,,60\n");
+  }
+
+  @Test
+  void mailedFileIsItsStudentsAndASecondSubmissionIsAskedFor() throws IOException {
+    HandedIn.correct(root.resolve("in"), "Ada Lee_17_assignsubmission_file_");
+    HandedIn.promiseBreaker(root.resolve("in"), "Ada Lee");
+    HandedIn.correct(root.resolve("in"), "Bob Roe");
+    Files.writeString(
+        root.resolve("one.csv"),
+        HEAD
+            + "Participant 17,Ada Lee,,,60.00,Yes,-,-,\nParticipant 18,Bob Roe,,,60.00,Yes,-,-,\n");
+
+    assertThat(lab.run("grade", "--in", "in", "--roster", "one.csv", "--out", "r")).isEqualTo(1);
+
+    assertThat(lab.out()).contains("Ada Lee (17): the same person as Ada Lee?");
+    assertThat(text("r/labs/A/moodle.csv")).contains("18,Bob Roe,,60,").doesNotContain("Ada");
   }
 
   /**
@@ -296,7 +369,7 @@ class CourseGradingTest {
     Files.writeString(
         root.resolve("r/labs/A/changes.csv"), "submission,points,reason\nbbo,7,A talk\n");
     assertThat(lab.run("grade", "--in", "one", "--out", "r")).isEqualTo(2);
-    assertThat(lab.err()).contains("changes.csv:2: there is no submission bbo");
+    assertThat(lab.err()).contains("changes.csv:2: there is no submission or student bbo");
   }
 
   @Test

@@ -494,14 +494,13 @@ class GradeCommandTest {
         .contains("3 submissions: 2 graded, 1 needs a look; ")
         .contains(
             "look at Eve E_19: no PaxosPeer.java of package paxoslab.student; it has no Java");
-    String comment = "<p>Paxos Lab: 1 mistake costs 10 of 15 points in 1 lesson</p>";
-    String eves = row.formatted(19, "Eve E", "", "");
+    String comment = "<p>Paxos Lab: \u201c1 mistake costs 10 of 15 points in 1 lesson\u201d</p>";
     assertThat(root.resolve("r/moodle.csv"))
         .hasContent(
             head
-                + row.formatted(17, "Ada L", 15, "<p>Paxos Lab: 2 of 2 lessons passed</p>")
-                + row.formatted(18, "Bob B", 5, comment)
-                + eves);
+                + row.formatted(
+                    17, "Ada L", 15, "<p>Paxos Lab: \u201c2 of 2 lessons passed\u201d</p>")
+                + row.formatted(18, "Bob B", 5, comment));
 
     Files.writeString(
         root.resolve("r/changes.csv"), "submission,points,reason\nbob b_18,\"+2,5\",An appeal\n");
@@ -509,7 +508,7 @@ class GradeCommandTest {
 
     assertThat(lab.out()).as("nothing is graded again").contains("3 of 3 are already graded");
     assertThat(Files.readString(root.resolve("r/moodle.csv")))
-        .contains(row.formatted(18, "Bob B", 7.5, comment) + eves);
+        .contains(row.formatted(18, "Bob B", 7.5, comment));
     assertThat(Files.readString(root.resolve("r/html/students/Bob B_18.html")))
         .contains("An appeal", "7.5 of 15 points");
     assertThat(Files.readString(root.resolve("r/history.csv")))
@@ -518,7 +517,7 @@ class GradeCommandTest {
 
     Files.writeString(root.resolve("r/changes.csv"), "submission,points,reason\nbob,2,x\n");
     assertThat(lab.run(grade)).isEqualTo(2);
-    assertThat(lab.err()).contains("changes.csv:2: there is no submission bob");
+    assertThat(lab.err()).contains("changes.csv:2: there is no submission or student bob");
   }
 
   @Test

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * @param later those who join only by an event
  */
 record RandomTerm(
-    TermPlatform platform, List<String> people, Set<Integer> later, List<Event> events) {
+    TermPlatform platform, int labs, List<String> people, Set<Integer> later, List<Event> events) {
   private static final List<String> FIRST =
       List.of("Ann", "Ben", "Cem", "Dora", "Emil", "Fay", "Gus", "Hana", "Ivo", "J\u00f6rg", "Kim");
   private static final List<String> LAST =
@@ -34,6 +34,7 @@ record RandomTerm(
     SAME,
     NEW,
     OF_ANOTHER_LAB,
+    OF_THE_TOTAL,
     NONE
   }
 
@@ -47,16 +48,31 @@ record RandomTerm(
 
   record Name(int who, String name) implements Event {}
 
-  /** A lab is due, and graded for the first time; {@code stopAfter} is -1 if nobody stops it. */
-  record Due(int lab, Form form, List<Set<Integer>> teams, int stopAfter) implements Event {}
+  /** The staff give points by hand, to a submission or to a student by name or address. */
+  record Bonus(int lab, int who, boolean isForSubmission) implements Event {}
+
+  /**
+   * A lab is due, and graded for the first time.
+   *
+   * @param isWhole true if students hand in the whole project, with their earlier labs
+   * @param stopAfter -1 if nobody stops the command
+   */
+  record Due(int lab, Form form, List<Set<Integer>> teams, boolean isWhole, int stopAfter)
+      implements Event {}
 
   /** An earlier lab is graded again. */
   record Again(int lab, boolean isNewDownload, Table table, int other, int stopAfter)
       implements Event {}
 
-  static RandomTerm of(long seed, TermPlatform platform, int most) {
+  /** A term with up to three labs, and most often with far fewer people than it may have. */
+  static RandomTerm upTo(long seed, TermPlatform platform, int most) {
     Random random = new Random(seed * 7919 + 17);
-    int n = 2 + (int) (Math.pow(random.nextDouble(), 2) * (most - 1));
+    int people = 2 + (int) (Math.pow(random.nextDouble(), 2) * (most - 1));
+    return of(random.nextLong(), platform, people, 1 + random.nextInt(3));
+  }
+
+  static RandomTerm of(long seed, TermPlatform platform, int n, int labs) {
+    Random random = new Random(seed * 7919 + platform.ordinal());
     List<String> people = new ArrayList<>();
     Set<Integer> later = new TreeSet<>();
     for (int i = 0; i < n; i++) {
@@ -69,7 +85,6 @@ record RandomTerm(
       }
     }
     List<Event> events = new ArrayList<>();
-    int labs = 1 + random.nextInt(TermWorld.LABS.size());
     for (int lab = 0; lab < labs; lab++) {
       if (lab > 0) {
         changes(random, n, events, lab);
@@ -77,7 +92,10 @@ record RandomTerm(
       List<Form> forms = platform.forms();
       Form form = forms.get(random.nextInt(forms.size()));
       int stopAfter = random.nextInt(8) == 0 ? random.nextInt(3) : -1;
-      events.add(new Due(lab, form, teams(random, n, form), stopAfter));
+      events.add(new Due(lab, form, teams(random, n, form), random.nextBoolean(), stopAfter));
+      if (random.nextBoolean()) {
+        events.add(new Bonus(random.nextInt(lab + 1), random.nextInt(n), random.nextBoolean()));
+      }
       for (int again = random.nextInt(3); again > 0; again--) {
         if (random.nextInt(3) == 0) {
           changes(random, n, events, lab + 3 * again);
@@ -92,7 +110,7 @@ record RandomTerm(
                 random.nextInt(8) == 0 ? 1 : -1));
       }
     }
-    return new RandomTerm(platform, people, later, events);
+    return new RandomTerm(platform, labs, people, later, events);
   }
 
   /** One in eight teams hands in nothing. */
@@ -123,9 +141,7 @@ record RandomTerm(
             case 0 -> new Leave(who);
             case 1 -> new Join(who);
             case 2, 3 -> new Mail(who, "new" + changed + "@uni.example");
-            default ->
-                new Name(
-                    who, FIRST.get(who % FIRST.size()) + " New" + (char) ('a' + who) + version);
+            default -> new Name(who, FIRST.get(who % FIRST.size()) + " New" + who + "v" + version);
           });
     }
   }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,14 +14,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
-import org.jspecify.annotations.Nullable;
+import paxoslab.cli.TermWorld.Change;
 import paxoslab.cli.TermWorld.Command;
 import paxoslab.cli.TermWorld.Delivered;
 import paxoslab.cli.TermWorld.Line;
 import paxoslab.cli.TermWorld.Sheet;
+import paxoslab.cli.TermWorld.Work;
 import paxoslab.course.EndedProcess;
 import paxoslab.course.GradingJob;
 import paxoslab.course.Memory;
@@ -28,20 +31,24 @@ import paxoslab.course.ResultFolder;
 import paxoslab.course.Submission;
 import paxoslab.course.Verdicts;
 import paxoslab.course.WorkerLauncher;
+import paxoslab.lab.InstalledLab;
 
 /** Types a term's commands, with workers that read the points off the sources. */
 final class TermGrading implements WorkerCommands.Maker {
-  private static final String COURSE =
-      """
-      {"assignment": "Systems", "labs": [
-        {"lab": "A", "weight": 1000, "due": "2026-10-01T22:00:00Z"},
-        {"lab": "B", "weight": 1000, "due": "2026-11-01T22:00:00Z"},
-        {"lab": "D", "weight": 1000, "due": "2026-12-01T22:00:00Z"}]}
-      """;
+  /** The class of each lab in which the points stand. */
+  private static final List<String> CLASSES =
+      List.of(
+          "PaxosPeer",
+          "KvServer",
+          "Disk",
+          "CounterServer",
+          "ViewServer",
+          "RaftServer",
+          "MasterServer");
 
   private static final Pattern KEY = Pattern.compile(".*\\((.+)\\)");
 
-  /** All terms have the same rules, so each lab's job is made once. */
+  /** Each lab has the same rules in all terms, so its job is made once. */
   private static final Map<String, GradingJob> JOBS = new ConcurrentHashMap<>();
 
   /** A student's row in the course's table; "open" and empty cells are no points. */
@@ -58,14 +65,26 @@ final class TermGrading implements WorkerCommands.Maker {
   /** How many submissions are graded before the command is stopped; -1 for all. */
   private final AtomicInteger left = new AtomicInteger(-1);
 
-  /** The platform's table that the lab has filled in last. */
-  Sheet filled = new Sheet(0, false, List.of());
+  /** The platform's table that was given last, for each lab and the total. */
+  final Map<Integer, Sheet> sheets = new TreeMap<>();
 
-  TermGrading(Path root, TermPlatform platform) throws IOException {
+  final List<String> labs;
+
+  /** Begins a term in a folder, which lies in a project that has the labs. */
+  TermGrading(Path project, Path root, RandomTerm term) throws IOException {
     this.root = root;
-    this.platform = platform;
-    lab = new Lab(root, this);
-    Files.writeString(root.resolve("course.json"), COURSE);
+    platform = term.platform();
+    labs = TermWorld.LABS.subList(0, Math.max(3, term.labs()));
+    lab = new Lab(project, this);
+    List<String> rules = new ArrayList<>();
+    for (String name : labs) {
+      String due = TermPlatform.time(TermWorld.due(rules.size()), "yyyy-MM-dd'T'HH:mm:ssxxx");
+      rules.add("{\"lab\": \"%s\", \"weight\": 1000, \"due\": \"%s\"}".formatted(name, due));
+    }
+    Files.writeString(
+        project.resolve("course.json"),
+        "{\"assignment\": \"Systems\", \"zone\": \"%s\", \"late\": {\"percentPerDay\": 50}, \"labs\": %s}"
+            .formatted(TermPlatform.ZONE, rules));
   }
 
   /** The exit status; what the command said is in {@link #said}. */
@@ -73,23 +92,29 @@ final class TermGrading implements WorkerCommands.Maker {
     String number = "c" + ++commands;
     Path download = Files.createDirectories(root.resolve(number));
     for (Delivered one : command.works()) {
-      String code = " int points_%d = 1; }".formatted(one.work().points());
-      write(download, one, "PaxosPeer", command.lab() == 0 ? code : "}");
-      if (command.lab() == 1) {
-        write(download, one, "KvServer", code);
-      } else if (command.lab() == 2) {
-        write(download, one, "Disk", " void disk() {}" + code);
+      if (one.work().lab() < 3 || !one.work().earlier().isEmpty()) {
+        write(download, one, "paxoslab.student", "PaxosPeer", "");
       }
+      for (Work work : one.work().earlier()) {
+        // Some have improved their earlier labs, too late.
+        write(download, one, work.lab(), work.points() + (one.work().points() % 3 == 0 ? 500 : 0));
+      }
+      write(download, one, one.work().lab(), one.work().points());
       keys.put(platform.folder(one), one.members().get(0).who());
     }
     platform.about(download, command.works());
-    List<String> words = new ArrayList<>(List.of("grade", "--in", number, "--out", "r"));
-    words.addAll(List.of("--format", "csv"));
+    List<String> words = new ArrayList<>(List.of("grade", "--in", download.toString()));
+    words.addAll(List.of("--out", file("").toString()));
     Sheet sheet = command.sheet();
     if (sheet != null && platform.hasTables()) {
       platform.write(root.resolve(number + ".csv"), sheet);
-      words.addAll(List.of("--roster", number + ".csv"));
-      filled = sheet;
+      words.addAll(List.of("--roster", download + ".csv"));
+      if (platform == TermPlatform.CANVAS) {
+        IntStream.range(0, labs.size()).forEach(each -> sheets.put(each, sheet));
+        sheets.put(TermWorld.TOTAL, sheet);
+      } else if (platform == TermPlatform.MOODLE) {
+        sheets.put(sheet.lab(), sheet);
+      }
       for (Line line : sheet.lines()) {
         keys.put(line.mail(), line.who());
         keys.put(platform.id(sheet.lab(), line.who()), line.who());
@@ -109,10 +134,35 @@ final class TermGrading implements WorkerCommands.Maker {
     return lab.run(words.toArray(String[]::new));
   }
 
-  private void write(Path download, Delivered one, String type, String code) throws IOException {
+  private void write(Path download, Delivered one, int lab, int points) throws IOException {
+    String name = TermWorld.LABS.get(lab);
+    String code = "int points_%s_%d = 1;".formatted(name, points);
+    String inPackage = lab < 3 ? "paxoslab.student" : InstalledLab.studentPackage(name);
+    write(
+        download,
+        one,
+        inPackage,
+        CLASSES.get(lab),
+        name.equals("D") ? code + " void disk() {}" : code);
+  }
+
+  private void write(Path download, Delivered one, String inPackage, String type, String code)
+      throws IOException {
     Path file = download.resolve(platform.file(one, type + ".java"));
     Files.createDirectories(file.getParent());
-    Files.writeString(file, "package paxoslab.student;\nclass " + type + " {" + code + "\n");
+    Files.writeString(file, "package %s;\nclass %s {%s}\n".formatted(inPackage, type, code));
+  }
+
+  void change(Change change) throws IOException {
+    Files.writeString(
+        file("labs/" + labs.get(change.lab()) + "/changes.csv"),
+        "%s,+%d,A talk\n".formatted(change.student(), TermWorld.BONUS),
+        StandardOpenOption.APPEND);
+  }
+
+  /** A file in the folder of results. */
+  Path file(String name) {
+    return root.resolve("r").resolve(name);
   }
 
   String said() {
@@ -121,13 +171,13 @@ final class TermGrading implements WorkerCommands.Maker {
 
   /** Answers the first question truthfully, if there is one, and types the last command again. */
   boolean answer() throws IOException {
-    Path file = root.resolve("r/people.csv");
+    Path file = file("people.csv");
     if (!Files.exists(file)) {
       return false;
     }
     boolean isAnswered = false;
     StringBuilder text = new StringBuilder("student,may be,same person,question\n");
-    for (CSVRecord row : table("r/people.csv")) {
+    for (CSVRecord row : table("people.csv")) {
       List<String> cells = new ArrayList<>(row.toList());
       if (cells.get(2).isEmpty() && !isAnswered) {
         cells.set(2, who(cells.get(0)) == who(cells.get(1)) ? "yes" : "no");
@@ -151,53 +201,20 @@ final class TermGrading implements WorkerCommands.Maker {
   /** The course's table as it is now. */
   List<Row> rows() throws IOException {
     List<Row> rows = new ArrayList<>();
-    for (CSVRecord row : table("r/grades.csv")) {
+    for (CSVRecord row : table("grades.csv")) {
       Map<String, Integer> points = new TreeMap<>();
-      for (int i = 0; i < TermWorld.LABS.size(); i++) {
+      for (int i = 0; i < labs.size(); i++) {
         if (row.get(2 + i).matches("\\d+")) {
-          points.put(TermWorld.LABS.get(i), Integer.valueOf(row.get(2 + i)));
+          points.put(labs.get(i), Integer.valueOf(row.get(2 + i)));
         }
       }
-      rows.add(new Row(row.get(0), row.get(1), points, row.get(5)));
+      rows.add(new Row(row.get(0), row.get(1), points, row.get(2 + labs.size())));
     }
     return rows;
   }
 
-  /**
-   * The grade of a student in the platform's table that was given last, and the one that is right.
-   * A lab's own table of Moodle's has its points, as a share of 3000; any other has the total.
-   *
-   * @param expected the student's points by lab
-   * @return none if the platform takes no table back
-   */
-  List<String> upload(Line line, Map<String, Integer> expected) throws IOException {
-    boolean isMoodle = platform == TermPlatform.MOODLE;
-    String lab = TermWorld.LABS.get(filled.lab());
-    String own = grade("r/labs/" + lab + "/moodle.csv", line);
-    String grade = own == null ? grade(isMoodle ? "r/moodle.csv" : "r/canvas.csv", line) : own;
-    int points =
-        own == null
-            ? expected.values().stream().mapToInt(one -> one).sum()
-            : 3 * expected.getOrDefault(lab, 0);
-    return grade == null ? List.of() : List.of(grade, points == 0 ? "" : String.valueOf(points));
-  }
-
-  private @Nullable String grade(String file, Line line) throws IOException {
-    if (Files.exists(root.resolve(file))) {
-      int number = platform == TermPlatform.MOODLE ? 0 : 1;
-      for (CSVRecord row : table(file)) {
-        if (row.get(number)
-            .replaceFirst("\\D+", "")
-            .equals(platform.id(filled.lab(), line.who()))) {
-          return row.get(number == 0 && !filled.hasGroups() ? 4 : 5);
-        }
-      }
-    }
-    return null;
-  }
-
-  private List<CSVRecord> table(String file) throws IOException {
-    String text = Files.readString(root.resolve(file)).replace("\uFEFF", "");
+  List<CSVRecord> table(String name) throws IOException {
+    String text = Files.readString(file(name)).replace("\uFEFF", "");
     try (CSVParser parser = CSVParser.parse(text, CSVFormat.DEFAULT)) {
       return parser.getRecords().stream().skip(1).toList();
     }
@@ -220,7 +237,7 @@ final class TermGrading implements WorkerCommands.Maker {
         job = VerdictWorkers.job(surroundings, options, out, submission, null);
         JOBS.put(name, job);
       }
-      ResultFolder.write(out, Verdicts.pointsIn(job, submission));
+      ResultFolder.write(out, Verdicts.pointsIn(job, submission, name));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import paxoslab.cli.RandomTerm.Form;
@@ -42,12 +45,14 @@ enum TermPlatform {
 
     @Override
     String row(Sheet sheet, Line line) {
-      return "Participant %d,%s,%s,Submitted for grading,%s,3000.00,Yes,-,-,"
+      return "Participant %d,%s,%s,Submitted for grading,%s,%d.00,Yes,%s,-,"
           .formatted(
               moodles(sheet.lab(), line.who()),
               line.name(),
               line.mail(),
-              sheet.hasGroups() ? line.group() + "," : "");
+              sheet.hasGroups() ? line.group() + "," : "",
+              sheet.lab() == TermWorld.TOTAL ? 7000 : 3000,
+              line.time() == null ? "-" : time(line.time(), "\"EEEE, d MMMM yyyy, h:mm a\""));
     }
   },
 
@@ -67,7 +72,11 @@ enum TermPlatform {
 
     @Override
     String head(Sheet sheet) {
-      return "Student,ID,SIS User ID,SIS Login ID,Section,Systems (77)";
+      return """
+          Student,ID,SIS User ID,SIS Login ID,Section,Raft quiz (1),Part A (2),Part B (3),\
+          Part D (4),Lab 4: Counter (5),Backup (6),Raft (7),Shards (8),Systems (77)
+          Points Possible,,,,,10,3000,3000,3000,3000,3000,3000,3000,7000\
+          """;
     }
 
     @Override
@@ -84,7 +93,10 @@ enum TermPlatform {
 
     @Override
     String file(Delivered one, String name) {
-      return "Lab_" + folder(one) + "_attempt_2026-09-01-10-00-00_" + name;
+      return "Lab_"
+          + folder(one)
+          + time(one.work().time(), "'_attempt_'yyyy-MM-dd-HH-mm-ss_")
+          + name;
     }
 
     @Override
@@ -109,8 +121,13 @@ enum TermPlatform {
     @Override
     String file(Delivered one, String name) {
       Line line = one.members().get(0);
-      return "%d-%d - %s - Sep 1, 2026 1000 AM/%s"
-          .formatted(90_000 + line.who(), 300 + one.work().lab(), line.name(), name);
+      return "%d-%d - %s - %s/%s"
+          .formatted(
+              90_000 + line.who(),
+              300 + one.work().lab(),
+              line.name(),
+              time(one.work().time(), "MMM d, yyyy hmm a"),
+              name);
     }
 
     @Override
@@ -146,7 +163,8 @@ enum TermPlatform {
           text.append("  - :name: %s\n    :email: %s\n".formatted(line.name(), line.mail()));
           text.append("    :sid: '47%d'\n".formatted(line.who()));
         }
-        text.append("  :created_at: 2026-09-01 10:00:00 Z\n");
+        text.append(
+            "  :created_at: %s\n".formatted(time(one.work().time(), "yyyy-MM-dd HH:mm:ss xxx")));
       }
       Files.writeString(download.resolve("submission_metadata.yml"), text);
     }
@@ -185,6 +203,9 @@ enum TermPlatform {
     }
   };
 
+  /** The course's zone, in which hardly a machine runs. */
+  static final ZoneId ZONE = ZoneId.of("Pacific/Auckland");
+
   private final List<Form> forms;
 
   TermPlatform(Form... forms) {
@@ -210,6 +231,14 @@ enum TermPlatform {
 
   boolean hasTables() {
     return this != GRADESCOPE;
+  }
+
+  boolean hasTimes() {
+    return this != CANVAS && this != FOLDERS;
+  }
+
+  static String time(LocalDateTime time, String pattern) {
+    return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH).format(time.atZone(ZONE));
   }
 
   final void write(Path file, Sheet sheet) throws IOException {

@@ -1,15 +1,20 @@
 package paxoslab.cli;
 
+import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.RandomTerm.Again;
+import paxoslab.cli.RandomTerm.Bonus;
 import paxoslab.cli.RandomTerm.Due;
 import paxoslab.cli.RandomTerm.Event;
 import paxoslab.cli.RandomTerm.Form;
@@ -20,17 +25,37 @@ import paxoslab.cli.RandomTerm.Name;
 
 /** What is true in a random term, whatever the lab makes of it. */
 final class TermWorld {
-  static final List<String> LABS = List.of("A", "B", "D");
+  static final List<String> LABS = List.of("A", "B", "D", "counter", "backup", "raft", "shards");
+
+  /** In place of a lab, for the table of the total. */
+  static final int TOTAL = LABS.size();
+
+  static final int BONUS = 300;
 
   /**
    * Something that was handed in.
    *
    * @param group the name of the team's group; empty if there are none
+   * @param points twice an odd number, so that no half of them is another work's
+   * @param earlier the works of earlier labs that lie in the same project
    */
-  record Work(int lab, int points, Set<Integer> members, String group, boolean isTeam) {}
+  record Work(
+      int lab, int points, Set<Integer> members, String group, boolean isTeam, List<Work> earlier) {
+    boolean isLate() {
+      return points % 5 == 0;
+    }
+
+    /** Half an hour before or after the due date, by the course's clocks. */
+    LocalDateTime time() {
+      return due(lab).plusMinutes(isLate() ? 30 : -30);
+    }
+  }
+
+  /** A row for a lab's changes by hand. */
+  record Change(int lab, String student) {}
 
   /** A student as a table or a download names them at that time. */
-  record Line(int who, String name, String mail, String group) {}
+  record Line(int who, String name, String mail, String group, @Nullable LocalDateTime time) {}
 
   /** A work in a download, and its members as the platform names them then. */
   record Delivered(Work work, List<Line> members) {}
@@ -39,7 +64,11 @@ final class TermWorld {
 
   /** One command; after {@code stopAfter} submissions it is stopped, and typed again. */
   record Command(
-      int lab, List<Delivered> works, @Nullable Sheet sheet, int stopAfter, String inWords) {}
+      List<Delivered> works,
+      @Nullable Sheet sheet,
+      List<Change> changes,
+      int stopAfter,
+      String inWords) {}
 
   final List<Set<String>> names = new ArrayList<>();
   final List<Set<String>> mails = new ArrayList<>();
@@ -54,8 +83,20 @@ final class TermWorld {
   private final Map<Integer, List<Work>> works = new TreeMap<>();
   private final Map<Integer, List<Delivered>> downloads = new HashMap<>();
   private final Map<Integer, Sheet> sheets = new HashMap<>();
+  private final TermPlatform platform;
+
+  /** The changes by hand since the last command. */
+  private final List<Change> changes = new ArrayList<>();
+
+  /** The points given by hand, by lab and person. */
+  private final Map<List<Integer>, Integer> bonuses = new HashMap<>();
+
+  static LocalDateTime due(int lab) {
+    return LocalDateTime.of(2024, 1 + lab, 15, 0, 0);
+  }
 
   TermWorld(RandomTerm term) {
+    platform = term.platform();
     for (String one : term.people()) {
       int who = name.size();
       name.add(one);
@@ -80,12 +121,37 @@ final class TermWorld {
     } else if (event instanceof Name change && isTold(change.who(), false)) {
       name.set(change.who(), change.name());
       names.get(change.who()).add(change.name());
+    } else if (event instanceof Bonus bonus) {
+      work(bonus.lab(), bonus.who()).ifPresent(work -> give(bonus, work));
     } else if (event instanceof Due its) {
       return due(its);
     } else if (event instanceof Again again && due.containsKey(again.lab())) {
       return again(again);
     }
     return null;
+  }
+
+  private void give(Bonus bonus, Work work) {
+    Delivered one =
+        downloads.getOrDefault(work.lab(), List.of()).stream()
+            .filter(its -> its.work().equals(work))
+            .findFirst()
+            .orElseThrow();
+    Line line =
+        one.members().stream().filter(its -> its.who() == bonus.who()).findFirst().orElseThrow();
+    boolean byMail = platform != TermPlatform.CANVAS && platform != TermPlatform.BLACKBOARD;
+    boolean isForAll = bonus.isForSubmission() || (hasNamesake(line.who()) && !byMail);
+    String student = hasNamesake(line.who()) ? line.mail() : line.name();
+    changes.add(new Change(work.lab(), isForAll ? platform.folder(one) : student));
+    for (int who : isForAll ? work.members() : Set.of(line.who())) {
+      bonuses.merge(List.of(work.lab(), who), BONUS, Integer::sum);
+    }
+  }
+
+  private Optional<Work> work(int lab, int who) {
+    return works.getOrDefault(lab, List.of()).stream()
+        .filter(work -> work.members().contains(who))
+        .findFirst();
   }
 
   /** Nobody could follow a person whose name and address change between two tables. */
@@ -103,17 +169,20 @@ final class TermWorld {
 
   private @Nullable Command due(Due its) {
     List<Work> handedIn = new ArrayList<>();
-    int points = 100 * (its.lab() + 1);
     for (int team = 0; team < its.teams().size(); team++) {
       Set<Integer> members = new TreeSet<>(its.teams().get(team));
       members.retainAll(here);
       String group = its.form() == Form.ALONE ? "" : "Group " + (team + 1);
-      if (its.form() == Form.TEAMS && !members.isEmpty()) {
-        handedIn.add(new Work(its.lab(), ++points, members, group, true));
-      } else {
-        for (int one : members) {
-          handedIn.add(new Work(its.lab(), ++points, Set.of(one), group, false));
-        }
+      boolean isTeam = its.form() == Form.TEAMS;
+      for (int one : members.stream().limit(isTeam ? 1 : members.size()).toList()) {
+        List<Work> earlier =
+            IntStream.range(0, its.isWhole() ? its.lab() : 0)
+                .boxed()
+                .flatMap(lab -> work(lab, one).stream())
+                .toList();
+        int points = 2 + 4 * (its.lab() + handedIn.size());
+        handedIn.add(
+            new Work(its.lab(), points, isTeam ? members : Set.of(one), group, isTeam, earlier));
       }
     }
     if (handedIn.isEmpty()) {
@@ -134,6 +203,7 @@ final class TermWorld {
           case SAME -> sheets.get(lab);
           case NEW -> sheet(lab);
           case OF_ANOTHER_LAB -> sheets.get(other);
+          case OF_THE_TOTAL -> sheet(TOTAL);
           case NONE -> null;
         };
     List<Delivered> download = again.isNewDownload() ? download(lab) : downloads.get(lab);
@@ -153,17 +223,19 @@ final class TermWorld {
       told.addAll(sheet.lines());
     }
     List<Delivered> its = download == null ? List.of() : download;
-    return new Command(lab, its, sheet, stopAfter, LABS.get(lab) + how);
+    List<Change> written = List.copyOf(changes);
+    changes.clear();
+    return new Command(its, sheet, written, stopAfter, LABS.get(lab) + how);
   }
 
   private Line line(int who, int lab) {
-    String group =
-        works.getOrDefault(lab, List.of()).stream()
-            .filter(work -> work.members().contains(who))
-            .map(Work::group)
-            .findFirst()
-            .orElse("");
-    return new Line(who, name.get(who), mail.get(who), group);
+    Optional<Work> work = work(lab, who);
+    return new Line(
+        who,
+        name.get(who),
+        mail.get(who),
+        work.map(Work::group).orElse(""),
+        work.map(Work::time).orElse(null));
   }
 
   /** A platform leaves out students who have left the course, and teams that all have left. */
@@ -186,22 +258,23 @@ final class TermWorld {
   /** The points that somebody must have, by lab. */
   Map<String, Integer> expected(int who) {
     Map<String, Integer> expected = new TreeMap<>();
-    works.forEach(
-        (lab, all) ->
-            all.stream()
-                .filter(work -> work.members().contains(who))
-                .forEach(work -> expected.put(LABS.get(lab), work.points())));
+    for (int lab : works.keySet()) {
+      int bonus = bonuses.getOrDefault(List.of(lab, who), 0);
+      work(lab, who)
+          .map(work -> work.points() / (work.isLate() && platform.hasTimes() ? 2 : 1))
+          .ifPresent(points -> expected.put(LABS.get(lab), points + bonus));
+    }
     return expected;
   }
 
   /** True if the lab may ask about somebody: of a namesake, or of one with a new address. */
   boolean mayBeAsked(int who) {
-    for (int other = 0; other < names.size(); other++) {
-      if (other != who && names.get(other).stream().anyMatch(names.get(who)::contains)) {
-        return true;
-      }
-    }
-    return mails.get(who).size() > 1;
+    return hasNamesake(who) || mails.get(who).size() > 1;
+  }
+
+  private boolean hasNamesake(int who) {
+    return IntStream.range(0, people())
+        .anyMatch(other -> other != who && !Collections.disjoint(names.get(other), names.get(who)));
   }
 
   int people() {

@@ -3,9 +3,7 @@ package paxoslab.course;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,8 +13,7 @@ class CoursePeopleTest {
   private final CoursePeople people = new CoursePeople();
 
   private List<Integer> table(Student... rows) {
-    List<Listed> listed = Stream.of(rows).map(row -> new Listed(row, List.of())).toList();
-    return people.people(people.add(new RosterFile(listed, List.of(), Set.of(), false)));
+    return people.people(List.of(rows));
   }
 
   private static Student row(String name, String email, String id) {
@@ -44,7 +41,7 @@ class CoursePeopleTest {
   @Test
   void nameWithANewAddressIsAskedFor() {
     table(row("Jane Doe", "jd@u", "1"));
-    people.handedIn("A", List.of(moodle("Jane Doe_1")), "");
+    people.works().handedIn("A", List.of(moodle("Jane Doe_1")), null);
     table(row("Jane Doe", "new@u", "2"));
 
     assertThat(people.open())
@@ -54,7 +51,7 @@ class CoursePeopleTest {
   @Test
   void twoRowsOfOneTableAreTwoPeople() {
     table(row("Jane Doe", "jd@u", "11"), row("Jane Doe", "jane@u", "12"));
-    people.handedIn("A", List.of(moodle("Jane Doe_11")), "t1");
+    people.works().handedIn("A", List.of(moodle("Jane Doe_11")), null);
 
     assertThat(people.open()).isEmpty();
     assertThat(people.works().by("A", "Jane Doe_11")).containsExactly(0);
@@ -64,9 +61,13 @@ class CoursePeopleTest {
   void largeCourseNeedsNoAnswers() {
     List<String> names = IntStream.range(0, 300).mapToObj(i -> "Jane Doe" + i).toList();
     table(names.stream().map(name -> row(name, name + "@u", "")).toArray(Student[]::new));
-    people.handedIn(
-        "A", names.stream().map(name -> moodle(name + "_9" + name.substring(8))).toList(), "");
-    people.handedIn("B", names.stream().map(Student::of).toList(), "");
+    people
+        .works()
+        .handedIn(
+            "A",
+            names.stream().map(name -> moodle(name + "_9" + name.substring(8))).toList(),
+            null);
+    people.works().handedIn("B", names.stream().map(Student::of).toList(), null);
 
     assertThat(people.open()).isEmpty();
     assertThat(people.works().by("A", "Jane Doe299_9299")).containsExactly(299);
@@ -75,7 +76,7 @@ class CoursePeopleTest {
 
   @Test
   void submissionWithoutATableIsItsStudents() {
-    people.handedIn("A", List.of(Student.of("paxos-jdoe"), Student.of("Lee, Kim")), "");
+    people.works().handedIn("A", List.of(Student.of("paxos-jdoe"), Student.of("Lee, Kim")), null);
 
     List<Integer> known = table(row("Jane Doe", "jdoe@x", "7"), row("Kim Lee", "kl@x", "8"));
 

@@ -26,7 +26,7 @@ class RosterTest {
 
   private static Roster read(Path file, List<Student> handedIn) throws IOException {
     List<String> names = handedIn.stream().map(Student::submission).toList();
-    return new CoursePeople().lookUp(RosterFile.read(file, names), handedIn);
+    return new CoursePeople().lookUp(RosterFile.read(file, names, CourseZone.HERE), handedIn);
   }
 
   @Test
@@ -86,7 +86,7 @@ class RosterTest {
         people.lookUp(table("submission,name,late_days\nteam,Ada,2\nteam,Max,\n"), team);
 
     RosterFile names = table("name,section\nAda,B\nMax,B\n");
-    people.handedIn("", team, people.add(names));
+    people.works().handedIn("", team, names);
     Roster kept = new LabStudents(people, "", names, team, earlier).now();
     assertThat(kept.students("team")).extracting(Student::name).containsExactly("Ada", "Max");
     assertThat(kept.students("team").get(0).lateDays()).isEqualTo(2);
@@ -98,7 +98,8 @@ class RosterTest {
   }
 
   private RosterFile table(String text) throws IOException {
-    return RosterFile.read(Files.writeString(folder.resolve("table.csv"), text), List.of());
+    return RosterFile.read(
+        Files.writeString(folder.resolve("table.csv"), text), List.of(), CourseZone.HERE);
   }
 
   @Test

@@ -1,13 +1,13 @@
 package paxoslab.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,10 +40,11 @@ class ScoresKeptTest {
 
   /** Writes grades, and returns the reasons that the history has now. */
   private List<String> history(Grade... grades) throws IOException {
-    ScoreHistory.of(results(), null).add(List.of(grades), Instant.EPOCH, "me");
+    ScoreHistory.of(results(), null)
+        .add(List.of(grades), Instant.EPOCH.atOffset(ZoneOffset.ofHours(2)), "me");
     return Files.readAllLines(root.resolve("history.csv")).stream()
         .skip(1)
-        .map(row -> row.replaceFirst("^1970-01-01T00:00:00Z,me,ada,", ""))
+        .map(row -> row.replaceFirst("^1970-01-01T02:00:00\\+02:00,me,ada,", ""))
         .toList();
   }
 
@@ -55,13 +56,13 @@ class ScoresKeptTest {
     assertThat(root.resolve("history.csv"))
         .hasContent(
             "\uFEFFtime,by,submission,student,before,score,why\n"
-                + "1970-01-01T00:00:00Z,me,ada,'=1+1,,0,first grade\n");
+                + "1970-01-01T02:00:00+02:00,me,ada,'=1+1,,0,first grade\n");
   }
 
   @Test
   void historyFollowsACorrectedName() throws IOException {
-    PointChange talked = new PointChange("ada", new BigDecimal(15), "talked", "me");
-    PointChange bonus = new PointChange("ada", new BigDecimal(5), "bonus", "me");
+    PointChange talked = new PointChange(new BigDecimal(15), "talked", "me");
+    PointChange bonus = new PointChange(new BigDecimal(5), "bonus", "me");
     history(grade(student("Ada Lovelase", ""), "1", talked));
     history(grade(student("Ada Lovelace", ""), "1", talked));
 
@@ -113,16 +114,6 @@ class ScoresKeptTest {
         .containsExactly("another version of the lab");
     assertThat(now.differencesTo(new Basis("lab 2", "rubric 1", "", "A01", "ada")))
         .containsExactly("another rubric");
-  }
-
-  @Test
-  void changeIsOfTheSubmissionThatItNames() throws IOException {
-    Files.writeString(root.resolve("changes.csv"), "Submission;POINTS;reason\nada1;+2,5;talked\n");
-
-    assertThat(PointChange.in(results(), List.of("ada-1", "ada1")))
-        .containsExactly(new PointChange("ada1", new BigDecimal("2.5"), "talked", ""));
-    assertThatThrownBy(() -> PointChange.in(results(), List.of("ada-1", "ada_1")))
-        .hasMessageEndingWith("changes.csv:2: ada1 may be ada-1 or ada_1");
   }
 
   @Test

@@ -89,7 +89,7 @@ class SubmissionsTest {
   void sourcesOfOneSubmissionAreNotTakenForMany() throws IOException {
     file("PaxosPeer.java");
 
-    assertThatThrownBy(() -> Submissions.in(folder, RESULTS))
+    assertThatThrownBy(() -> Submissions.in(folder, RESULTS, CourseZone.HERE))
         .hasMessage(
             folder
                 + " has PaxosPeer.java in it, so it is one submission, not a directory of them;"
@@ -101,7 +101,8 @@ class SubmissionsTest {
     file("ada.zip");
     file(".DS_Store");
 
-    assertThat(Submissions.in(folder, RESULTS).paths()).containsExactly(folder.resolve("ada.zip"));
+    assertThat(Submissions.in(folder, RESULTS, CourseZone.HERE).paths())
+        .containsExactly(folder.resolve("ada.zip"));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package paxoslab.course;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,19 +24,13 @@ import paxoslab.solution.Sources;
  * what {@link SubmissionGraderTest} finds by playing them.
  */
 public final class Verdicts {
-  private static final Pattern POINTS = Pattern.compile("points_(\\d+)");
-
   private Verdicts() {}
 
   public static GradeResult of(GradingJob job, Submission submission) {
     String path = submission.path().toString();
     Sources sources;
     try {
-      InstalledLab lab = job.other();
-      sources =
-          lab == null
-              ? SolutionFinder.sources(path, submission.path())
-              : lab.sources(path, submission.path());
+      sources = sources(job, submission);
     } catch (SolutionException e) {
       String reason = String.valueOf(e.getMessage()).replace(path + ": ", "");
       return job.unplayed(submission, Status.NEEDS_A_LOOK, reason);
@@ -76,10 +71,20 @@ public final class Verdicts {
         List.of());
   }
 
-  /** A result with the points that the sources name, of 1000. */
-  public static GradeResult pointsIn(GradingJob job, Submission submission) {
-    Sources sources = SolutionFinder.sources(submission.path().toString(), submission.path());
-    Matcher points = POINTS.matcher(String.join("\n", sources.files().values()));
+  private static Sources sources(GradingJob job, Submission submission) {
+    InstalledLab lab = job.other();
+    Path path = submission.path();
+    return lab == null
+        ? SolutionFinder.sources(path.toString(), path)
+        : lab.sources(path.toString(), path);
+  }
+
+  /** A result with the points that the sources name for a lab, of 1000. */
+  public static GradeResult pointsIn(GradingJob job, Submission submission, String lab) {
+    Sources sources = sources(job, submission);
+    Matcher points =
+        Pattern.compile("points_" + lab + "_(\\d+)")
+            .matcher(String.join("\n", sources.files().values()));
     LessonMethod lesson = job.lessons().get(0);
     PartResult part =
         new PartResult(

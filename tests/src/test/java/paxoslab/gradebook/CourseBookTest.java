@@ -14,6 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.course.CourseTables.Use;
 import paxoslab.course.Grade;
 import paxoslab.course.ResultFolder;
 import paxoslab.course.Student;
@@ -34,7 +35,12 @@ class CourseBookTest {
     CourseTotal total = new CourseTotal(List.of(lab), List.of(rows));
     var unused =
         new CourseBook(
-                new ResultFolder(folder), "Course", total, Set.of(), worksheets, Student::person)
+                new ResultFolder(folder),
+                "Course",
+                total,
+                Set.of(),
+                worksheets.stream().map(sheet -> new Use(sheet, List.of())).toList(),
+                Student::person)
             .write();
   }
 

@@ -51,9 +51,7 @@ class FilledWorksheetTest {
                         + "Teilnehmer/in18,Bob,Keine Abgabe,,\"100,00\",Ja,-,-,\n")))
         .containsExactly(
             head + times,
-            "Teilnehmer/in17,Ada,Abgegeben,4.5,\"100,00\",Ja,\"2. Mai 2026, 23:59\",-,<p>Paxos Lab:"
-                + " Well done</p>",
-            "Teilnehmer/in18,Bob,Keine Abgabe,,\"100,00\",Ja,-,-,");
+            "Teilnehmer/in17,Ada,Abgegeben,4.5,\"100,00\",Ja,\"2. Mai 2026, 23:59\",-,<p>Paxos Lab: \u201cWell done\u201d</p>");
   }
 
   @Test
@@ -71,7 +69,7 @@ class FilledWorksheetTest {
 
   @Test
   void bonusEndsAtThePlatformsMaximum() throws IOException {
-    PointChange bonus = new PointChange("ada", BigDecimal.valueOf(100), "A bonus", "");
+    PointChange bonus = new PointChange(BigDecimal.valueOf(100), "A bonus", "");
     Grade above =
         new Grade(
             GRADE.result(),
@@ -101,26 +99,51 @@ class FilledWorksheetTest {
 
     for (String[] comment :
         new String[][] {
-          {"", "<p>Paxos Lab: Well done</p>"},
-          {"- <b>See me</b>", "- <b>See me</b><p>Paxos Lab: Well done</p>"},
+          {"", "<p>Paxos Lab: \u201cWell done\u201d</p>"},
+          {"- <b>See me</b>", "- <b>See me</b><p>Paxos Lab: \u201cWell done\u201d</p>"},
           {
             "<p>Hi</p><p dir=\"\"ltr\"\">Paxos Lab: 2 &lt; 3</p><p>Ray</p>",
-            "<p>Hi</p><p>Paxos Lab: Well done</p><p>Ray</p>"
+            "<p>Hi</p><p>Paxos Lab: \u201cWell done\u201d</p><p>Ray</p>"
           },
-          {"12 of 104 lessons passed; 2 days late", "<p>Paxos Lab: Well done</p>"},
-          {"A: 5 of 10; B: nothing handed in", "<p>Paxos Lab: Well done</p>"}
+          {"12 of 104 lessons passed; 2 days late", "<p>Paxos Lab: \u201cWell done\u201d</p>"},
+          {"A: 5 of 10; B: nothing handed in", "<p>Paxos Lab: \u201cWell done\u201d</p>"}
         }) {
       Worksheet sheet =
           sheet(head + row + '"' + comment[0] + "\"\nParticipant 18,Bob,,,20.00,Yes,-,-,+1\n");
       assertThat(filled(sheet).get(1)).endsWith(",-,-," + comment[1]);
-      assertThat(filled(sheet).get(2)).endsWith(",-,-,+1");
+      assertThat(filled(sheet)).as("the import must leave Bob alone").hasSize(2);
     }
+  }
+
+  /** Newer versions of Moodle export comments without tags, and with entities decoded. */
+  @Test
+  void commentsThatTheExportStrippedStayText() {
+    String exported = "Use List<String>.\nRayPaxos Lab: \u201c1 of 2 lessons passed\u201dSee me";
+
+    assertThat(MoodleComment.in(exported, "Well done"))
+        .isEqualTo("Use List&lt;String&gt;.<br>Ray<p>Paxos Lab: \u201cWell done\u201d</p>See me");
+  }
+
+  @Test
+  void worksheetWithMovedColumnsAndARowOfSumsIsMoodles() throws IOException {
+    Worksheet sheet =
+        sheet(
+            """
+            Notes,Feedback comments,Last modified (grade),Grade,Full name,Maximum grade,Identifier,Last modified (submission)
+            ill,,-,,Ada,10.00,Participant 17,"2 May 2026, 11:59 PM"
+            ,,,0,Total,10,,
+            """);
+
+    assertThat(filled(sheet))
+        .containsExactly(
+            "Identifier,Full name,Grade,Maximum grade,Last modified (submission),Last modified (grade),Feedback comments,Notes",
+            "Participant 17,Ada,2.25,10.00,\"2 May 2026, 11:59 PM\",-,<p>Paxos Lab: \u201cWell done\u201d</p>,ill");
   }
 
   @Test
   void commentIsHtmlInWhichATypeKeepsItsEnd() {
     assertThat(MoodleComment.of("List<String> & more"))
-        .isEqualTo("<p>Paxos Lab: List&lt;String&gt; &amp; more</p>");
+        .isEqualTo("<p>Paxos Lab: \u201cList&lt;String&gt; &amp; more\u201d</p>");
   }
 
   @Test

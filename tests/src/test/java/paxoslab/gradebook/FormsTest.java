@@ -95,7 +95,7 @@ class FormsTest {
   @Test
   void pointsThatTheStaffGaveAreNoneThatRemainAfterLateness() {
     Grade late = Graded.grade(Graded.result("ada"), RUBRIC, Graded.DUE.plusSeconds(90_000));
-    PointChange change = new PointChange("ada", BigDecimal.TEN, "clear comments", "me");
+    PointChange change = new PointChange(BigDecimal.TEN, "clear comments", "me");
     JsonObject all =
         json(forms.gradescope(Grade.of(late.result(), late.student(), RUBRIC, List.of(change))));
 
@@ -136,7 +136,7 @@ class FormsTest {
 
   @Test
   void aRoundScoreIsAPlainNumber() {
-    PointChange change = new PointChange("ada", BigDecimal.valueOf(5), "a bonus", "");
+    PointChange change = new PointChange(BigDecimal.valueOf(5), "a bonus", "");
     Grade ten = Grade.of(GRADE.result(), GRADE.student(), RUBRIC, List.of(change));
 
     assertThat(forms.gradescope(ten)).contains("\n  \"score\": 10,\n");

@@ -88,6 +88,7 @@ class GradesCsvTest {
         .startsWith(
             "Participant 17", "'=1+1", "a@example.edu", "Submitted for grading", "4.5", "20")
         .as("a comment is the student's to read, and two parts are not")
-        .endsWith("<p>Paxos Lab: 1 mistake costs 10 of 12 points in 2 lessons; 1 day late</p>");
+        .endsWith(
+            "<p>Paxos Lab: \u201c1 mistake costs 10 of 12 points in 2 lessons; 1 day late\u201d</p>");
   }
 }

@@ -1,0 +1,162 @@
+package paxoslab.cli;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.apache.commons.csv.CSVRecord;
+import paxoslab.cli.TermGrading.Row;
+import paxoslab.cli.TermWorld.Line;
+import paxoslab.cli.TermWorld.Sheet;
+
+/**
+ * Compares what a command has written with what is true in a random term.
+ *
+ * @param isAsking true while questions may be open: then these students have no grades
+ */
+record TermCheck(TermWorld world, TermGrading grading, TermPlatform platform, boolean isAsking) {
+  private static final Pattern HEADLINE = Pattern.compile("<h1>(.*) of \\d+ points");
+
+  /** The invariants that are broken. */
+  List<String> wrong() throws IOException {
+    List<String> wrong = new ArrayList<>();
+    List<Row> rows = grading.rows();
+    checkTable(rows, wrong);
+    if (!isAsking) {
+      checkPages(rows, wrong);
+    }
+    for (Map.Entry<Integer, Sheet> sheet : grading.sheets.entrySet()) {
+      checkUpload(sheet.getKey(), sheet.getValue(), wrong);
+    }
+    return wrong;
+  }
+
+  private static int sum(Map<String, Integer> points) {
+    return points.values().stream().mapToInt(one -> one).sum();
+  }
+
+  /** One row a person, with that person's points and their sum. */
+  private void checkTable(List<Row> rows, List<String> wrong) {
+    List<Row> left = new ArrayList<>(rows);
+    for (int who = 0; who < world.people(); who++) {
+      int one = who;
+      Map<String, Integer> expected = world.expected(who);
+      List<Row> own = left.stream().filter(row -> isOf(one, row)).toList();
+      boolean isOpen = own.stream().anyMatch(row -> row.total().equals("open"));
+      String total = String.valueOf(sum(expected));
+      List<Row> right =
+          own.stream()
+              .filter(row -> row.points().equals(expected) && row.total().equals(total))
+              .toList();
+      if (isOpen && !(isAsking && world.mayBeAsked(who))) {
+        wrong.add("no total: " + own);
+      } else if (!right.isEmpty()) {
+        left.remove(right.get(0));
+      } else if (!isOpen && !expected.isEmpty()) {
+        wrong.add(
+            "%s should have a row with %s: %s".formatted(world.names.get(who), expected, own));
+      }
+    }
+    left.stream()
+        .filter(row -> !Set.of("open", "").contains(row.total()))
+        .forEach(row -> wrong.add("nobody's points: " + row));
+  }
+
+  /** Blackboard's table has the surname first. */
+  private boolean isOf(int who, Row row) {
+    Set<String> words = Set.of(row.name().split(",? "));
+    return world.names.get(who).stream().anyMatch(name -> Set.of(name.split(" ")).equals(words))
+        && (row.mail().isEmpty() || world.mails.get(who).contains(row.mail()));
+  }
+
+  /** Each row has a folder whose pages begin with its points; a team's page has all members'. */
+  private void checkPages(List<Row> rows, List<String> wrong) throws IOException {
+    List<Path> folders;
+    try (Stream<Path> all = Files.list(grading.file("html/students"))) {
+      folders = all.toList();
+    }
+    for (Row row : rows.stream().filter(one -> !one.points().isEmpty()).toList()) {
+      boolean isFound = false;
+      for (Path folder : folders) {
+        boolean agrees =
+            folder.getFileName().toString().startsWith(row.name())
+                && shows(Files.readString(folder.resolve("total.html")), row.total());
+        for (Map.Entry<String, Integer> lab : row.points().entrySet()) {
+          Path page = folder.resolve(lab.getKey() + ".html");
+          agrees =
+              agrees
+                  && Files.exists(page)
+                  && shows(Files.readString(page), lab.getValue().toString());
+        }
+        isFound |= agrees;
+      }
+      if (!isFound) {
+        wrong.add("no pages agree with " + row);
+      }
+    }
+  }
+
+  private static boolean shows(String page, String points) {
+    Matcher headline = HEADLINE.matcher(page);
+    return headline.find() && List.of(headline.group(1).split("\\D+")).contains(points);
+  }
+
+  /** A lab's table has its points as a share of 3000, and a page with them for Moodle. */
+  private void checkUpload(int lab, Sheet sheet, List<String> wrong) throws IOException {
+    boolean isTotal = lab == TermWorld.TOTAL;
+    boolean isMoodle = platform == TermPlatform.MOODLE;
+    String file =
+        (isTotal ? "" : "labs/" + grading.labs.get(lab) + "/") + (isMoodle ? "moodle" : "canvas");
+    Map<String, String> grades = new HashMap<>();
+    if (Files.exists(grading.file(file + ".csv"))) {
+      for (CSVRecord row : grading.table(file + ".csv")) {
+        grades.put(
+            row.get(isMoodle ? 0 : 1).replaceFirst("\\D+", ""),
+            row.get(isMoodle && !sheet.hasGroups() ? 4 : 5));
+      }
+    }
+    Map<String, String> pages = isMoodle ? pages(grading.file(file + "-feedback.zip")) : Map.of();
+    for (Line line : sheet.lines()) {
+      Map<String, Integer> all = world.expected(line.who());
+      int points = isTotal ? sum(all) : all.getOrDefault(grading.labs.get(lab), 0);
+      String expected = points == 0 ? "" : String.valueOf(isTotal ? points : 3 * points);
+      String id = platform.id(sheet.lab(), line.who());
+      String grade = grades.getOrDefault(id, "");
+      if (!grade.equals(expected)
+          && !(grade.isEmpty() && isAsking && world.mayBeAsked(line.who()))) {
+        wrong.add("%s has '%s' for %s, and not '%s'".formatted(file, grade, line, expected));
+      } else if (isMoodle
+          && !grade.isEmpty()
+          && !shows(pages.getOrDefault(id, ""), String.valueOf(points))) {
+        wrong.add("%s has no page with %d points for %s".formatted(file, points, line));
+      }
+    }
+  }
+
+  /** The page with the grade that Moodle gives to each number. */
+  private static Map<String, String> pages(Path file) throws IOException {
+    Map<String, String> pages = new HashMap<>();
+    if (Files.exists(file)) {
+      try (ZipFile zip = new ZipFile(file.toFile())) {
+        for (ZipEntry entry : Collections.list(zip.entries())) {
+          if (entry.getName().matches(".*_(feedback|total)\\.html")) {
+            byte[] page = zip.getInputStream(entry).readAllBytes();
+            pages.put(entry.getName().split("_", -1)[1], new String(page, StandardCharsets.UTF_8));
+          }
+        }
+      }
+    }
+    return pages;
+  }
+}
