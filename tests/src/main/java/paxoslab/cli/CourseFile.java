@@ -92,13 +92,16 @@ record CourseFile(
 
   /** The same course with one of its labs. */
   CourseFile only(Assignment lab) {
-    if (labs.stream().noneMatch(one -> one.name().equals(lab.name()))) {
-      throw new UserError(
-          "the course has no lab %s; it has %s"
-              .formatted(
-                  lab.name(), String.join(", ", labs.stream().map(Assignment::name).toList())));
-    }
+    require(lab.name());
     return new CourseFile(rubric, own, List.of(lab), rubrics, weights);
+  }
+
+  private void require(String lab) {
+    List<String> names = labs.stream().map(Assignment::name).toList();
+    if (names.stream().noneMatch(lab::equalsIgnoreCase)) {
+      throw new UserError(
+          "the course has no lab %s; it has %s".formatted(lab, String.join(", ", names)));
+    }
   }
 
   private CourseRubric rubric(Path file, Assignment graded) throws IOException {
@@ -122,9 +125,11 @@ record CourseFile(
     if (lab == null) {
       return labs.get(0);
     }
-    Assignment its = Assignment.of(lab, root);
     boolean isStaff = SolutionFinder.hasDurable(root);
-    return isStaff || named().isEmpty() ? its : only(its).labs().get(0);
+    if (!isStaff && !named().isEmpty()) {
+      require(lab);
+    }
+    return Assignment.of(lab, root);
   }
 
   /** The latest lab that a solution has begun, or the course's first. */

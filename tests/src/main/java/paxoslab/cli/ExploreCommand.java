@@ -174,13 +174,13 @@ final class ExploreCommand extends LabCommand {
     if (!merge.isEmpty()) {
       return merged();
     }
-    Assignment assignment = lab == null ? usual() : Assignment.of(lab, root());
+    Assignment assignment = lab == null ? usual() : CourseFile.in(root()).asked(lab, root());
     if (assignment.lab() != null) {
       return ofLab(assignment, assignment.lab());
     } else if (assignment.part() != Part.A) {
       throw new UserError(
           "only part A of Paxos can be searched, with --crashes as in part D; leave out --lab "
-              + lab);
+              + assignment.name());
     }
     Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard);
     if (exhaustive && shard != null) {

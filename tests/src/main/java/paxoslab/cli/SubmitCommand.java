@@ -75,8 +75,9 @@ final class SubmitCommand extends ZipCommand {
 
   @Override
   public Integer call() throws IOException {
-    Parts part = parts();
     CourseFile course = CourseFile.in(root());
+    boolean paxos = TaughtLabs.shows(Part.A, root()) || TaughtLabs.shows(Part.B, root());
+    Parts part = paxos ? parts() : null;
     // In a course with other labs, the part also says that Paxos is to be packed.
     if (part != null && !test && !course.hasOtherLabs()) {
       throw new UserError("--part says what --test grades; add --test");
