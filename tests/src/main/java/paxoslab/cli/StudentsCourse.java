@@ -92,6 +92,9 @@ record StudentsCourse(CourseFile course, JsonObject json) {
     List<InstalledLab> labs =
         course.labs().stream().map(Assignment::lab).filter(Objects::nonNull).toList();
     Map<String, byte[]> files = new TreeMap<>(StudentLabs.files(labs));
+    if (!students.json.has("paxos")) {
+      RestartLessons.requirePartD(course, root);
+    }
     String paxos = Files.readString(root.resolve(HANDOUT));
     String handout = students.handout(paxos, students.about());
     if (!labs.isEmpty()) {

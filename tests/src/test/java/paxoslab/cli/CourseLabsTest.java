@@ -1,0 +1,58 @@
+package paxoslab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import paxoslab.junit.Nightly;
+import paxoslab.junit.ProjectRoot;
+import paxoslab.lab.NewLab;
+
+/** Commands know the labs of a course, and what these stand on. */
+class CourseLabsTest {
+  private static final Path PROJECT = ProjectRoot.ofProcess();
+
+  @TempDir private Path root;
+
+  private Path course(String json) throws IOException {
+    return Files.writeString(root.resolve(CourseFile.NAME), json);
+  }
+
+  @Test
+  void studentWhoNamesAnotherLabLearnsThoseOfTheCourse() throws IOException {
+    Path template = Path.of("labs/new-lab.txt");
+    Files.createDirectories(root.resolve("labs"));
+    Files.copy(PROJECT.resolve(template), root.resolve(template));
+    NewLab.write("lock", root, root);
+    course("{\"labs\": \"lock\"}");
+    Lab lab = new Lab(root);
+
+    for (String command : new String[] {"test", "explore", "submit"}) {
+      for (String other : new String[] {"A", "raft"}) {
+        assertThat(lab.run(command, "--lab", other)).isEqualTo(Main.CANNOT_RUN);
+        assertThat(lab.err())
+            .contains(command + ": the course has no lab " + other + "; it has lock");
+      }
+    }
+  }
+
+  @Nightly
+  @Test
+  void lessonsThatRestartServersOnPaxosNeedPartD() throws IOException {
+    assertThatThrownBy(() -> shards("\"A\"", "W18"))
+        .hasMessageContaining("can't do lessons W17 of shards without D");
+    assertThatNoException().isThrownBy(() -> shards("\"A\"", "W17 W18"));
+    assertThatNoException().isThrownBy(() -> shards("\"A\", \"D\"", "W18"));
+  }
+
+  private void shards(String before, String leftOut) throws IOException {
+    String json = "{\"labs\": [%s, {\"lab\": \"shards\", \"leaveOut\": \"%s\"}]}";
+    Path file = course(json.formatted(before, "W0 W11 W12 W13 W14 W15 W16 " + leftOut));
+    RestartLessons.requirePartD(CourseFile.read(file, PROJECT, null), PROJECT);
+  }
+}
