@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
@@ -16,6 +17,9 @@ public final class ServerLog {
   private final String time;
   private final Map<Integer, ChangingValue<List<Entry>>> logs = new HashMap<>();
   private final Map<Integer, ChangingValue<Integer>> commits = new HashMap<>();
+
+  /** How many of its first entries a server has replaced by a snapshot. */
+  private final Map<Integer, ChangingValue<Integer>> snapshots = new HashMap<>();
 
   /** The indexes of the events at which a server commits an entry that it didn't hear to be so. */
   private final BitSet decides = new BitSet();
@@ -63,6 +67,18 @@ public final class ServerLog {
     return log(lane).at(index);
   }
 
+  /** The same with one entry in place of all that are in its snapshot. */
+  public List<Entry> shown(int index, int lane) {
+    List<Entry> all = at(index, lane);
+    int dropped = inSnapshot(index, lane);
+    Stream<Entry> snapshot =
+        dropped == 0
+            ? Stream.empty()
+            : Stream.of(
+                new Entry("snapshot " + dropped, all.get(dropped - 1).number(), new Value.Nil()));
+    return Stream.concat(snapshot, all.stream().skip(dropped)).toList();
+  }
+
   private ChangingValue<List<Entry>> log(int lane) {
     return logs.computeIfAbsent(lane, any -> new ChangingValue<>(List.of()));
   }
@@ -107,9 +123,36 @@ public final class ServerLog {
     return new Entry(text, Charge.number(record, time).orElse(-1), value);
   }
 
-  /** A server writes its log, which holds other entries than it was sent. */
-  void keep(int index, int lane, Value written) {
-    List<Value> known = at(index, lane).stream().map(Entry::value).toList();
+  /** So many of the entries that a server has right after an event are only in its snapshot. */
+  public int inSnapshot(int index, int lane) {
+    return Math.min(snapshot(lane).at(index), at(index, lane).size());
+  }
+
+  private ChangingValue<Integer> snapshot(int lane) {
+    return snapshots.computeIfAbsent(lane, any -> new ChangingValue<>(0));
+  }
+
+  /** A server has a snapshot of so many entries; a server that had one of them first knows them. */
+  void snapshot(int index, int lane, int count) {
+    if (count < inSnapshot(index, lane)) {
+      cut(index, lane, Math.max(0, count));
+    }
+    snapshots.keySet().stream()
+        .filter(other -> other != lane && inSnapshot(index, other) >= count)
+        .findFirst()
+        .map(other -> at(index, other).stream().limit(count).map(Entry::value).toList())
+        .ifPresent(entries -> put(index, lane, lane, 0, entries));
+    snapshot(lane).add(index, Math.max(0, count));
+  }
+
+  /**
+   * A server writes its log, which holds other entries than it was sent.
+   *
+   * @param dropped how many entries its snapshot stands for then
+   */
+  void keep(int index, int lane, Value written, int dropped) {
+    List<Entry> all = at(index, lane);
+    List<Value> known = all.stream().skip(dropped).map(Entry::value).toList();
     Roles.records(
         written,
         record ->
@@ -120,7 +163,9 @@ public final class ServerLog {
                 .filter(kept -> isOther(kept, known))
                 .forEach(
                     kept -> {
-                      log(lane).add(index, kept.stream().map(this::entry).toList());
+                      Stream<Entry> rest = kept.stream().map(this::entry);
+                      log(lane)
+                          .add(index, Stream.concat(all.stream().limit(dropped), rest).toList());
                       keeps.set(index);
                     }));
   }
@@ -144,8 +189,9 @@ public final class ServerLog {
   void crash(int index, int lane, List<Disks.Entry> disk) {
     Set<Value> kept = new HashSet<>();
     disk.forEach(entry -> Roles.records(entry.safe(), kept::add));
-    log(lane)
-        .add(index, at(index, lane).stream().takeWhile(e -> kept.contains(e.value())).toList());
+    int dropped = inSnapshot(index, lane);
+    Stream<Entry> rest = at(index, lane).stream().skip(dropped);
+    cut(index, lane, dropped + (int) rest.takeWhile(e -> kept.contains(e.value())).count());
   }
 
   /**
@@ -188,6 +234,9 @@ public final class ServerLog {
   String told(int index, int lane) {
     List<Entry> before = at(index - 1, lane);
     List<Entry> now = at(index, lane);
+    if (inSnapshot(index, lane) != inSnapshot(index - 1, lane)) {
+      return "snapshot up to " + inSnapshot(index, lane);
+    }
     if (keeps.get(index) && now.equals(before)) {
       return "keeps \"" + now.get(now.size() - 1).text() + '"';
     }

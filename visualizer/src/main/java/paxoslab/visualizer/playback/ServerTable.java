@@ -37,6 +37,9 @@ public final class ServerTable {
   /** By the type of the record that tells it. */
   private final Map<String, Column> columns = new HashMap<>();
 
+  /** By the type of a record that stands for a log's first entries: the part that counts them. */
+  private final Map<String, String> snapshots = new HashMap<>();
+
   private final Map<List<Integer>, ChangingValue<Cell>> cells = new HashMap<>();
   private ServerLog log = new ServerLog("", "");
 
@@ -86,6 +89,10 @@ public final class ServerTable {
     if (declared.matches()) {
       String head = declared.group(1);
       boolean isLog = "after".equals(declared.group(3));
+      if (head.endsWith(" up to")) {
+        snapshots.put(type, declared.group(2));
+        return;
+      }
       if (isLog) {
         log = new ServerLog(head, time);
       } else if (!heads.contains(head)) {
@@ -114,7 +121,13 @@ public final class ServerTable {
             .map(later -> ((TraceEvent.Disk) later).value())
             .filter(Objects::nonNull)
             .reduce((earlier, later) -> later)
-            .ifPresent(kept -> log.keep(index, got.to(), kept));
+            .ifPresent(
+                kept ->
+                    log.keep(
+                        index,
+                        got.to(),
+                        kept,
+                        inSnapshot(kept).orElse(log.inSnapshot(index, got.to()))));
         int count = before(request) + entries(request);
         if (isCut(index, got, count)) {
           log.cut(index, got.to(), count);
@@ -129,6 +142,10 @@ public final class ServerTable {
       if (!isLog(asked)) {
         tell(index, reply.from(), reply.from(), asked);
       }
+    } else if (event instanceof TraceEvent.Disk write && write.op() == TraceEvent.DiskOp.WRITE) {
+      inSnapshot(write.value())
+          .filter(count -> count != log.inSnapshot(index, write.peer()))
+          .ifPresent(count -> log.snapshot(index, write.peer(), count));
     } else if (event instanceof TraceEvent.Kill kill) {
       for (int place = 0; place < heads.size(); place++) {
         cell(kill.peer(), place).add(index, Cell.EMPTY);
@@ -140,10 +157,26 @@ public final class ServerTable {
           .ifPresent(
               back -> {
                 if (!((TraceEvent.Restart) timeline.event(back)).memory()) {
-                  log.crash(index, kill.peer(), disks.at(back, kill.peer()));
+                  List<Disks.Entry> disk = disks.at(back, kill.peer());
+                  disk.stream()
+                      .flatMap(entry -> inSnapshot(entry.safe()).stream())
+                      .max(Integer::compare)
+                      .ifPresent(count -> log.snapshot(index, kill.peer(), count));
+                  log.crash(index, kill.peer(), disk);
                 }
               });
     }
+  }
+
+  /** How many entries the snapshot in a value stands for; empty if it holds none. */
+  private Optional<Integer> inSnapshot(@Nullable Value written) {
+    List<Integer> counts = new ArrayList<>();
+    Roles.records(
+        written,
+        record ->
+            Charge.number(record, snapshots.getOrDefault(Value.shortType(record.type()), ""))
+                .ifPresent(counts::add));
+    return counts.stream().max(Integer::compare);
   }
 
   /** The number of entries that come before those of a message; 0 if it has none. */

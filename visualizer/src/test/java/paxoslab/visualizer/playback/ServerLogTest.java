@@ -28,6 +28,20 @@ class ServerLogTest {
   }
 
   @Test
+  void aSnapshotIsOneEntryAndTheLogGoesOnAfterIt() {
+    log.put(1, 0, 0, 0, entries("a", "b"));
+    log.snapshot(2, 0, 2);
+    log.snapshot(3, 1, 2);
+    log.put(4, 1, 0, 2, entries("c"));
+    log.crash(5, 1, List.of());
+    assertThat(log.shown(4, 1))
+        .extracting(ServerLog.Entry::text)
+        .containsExactly("snapshot 2", "c");
+    assertThat(log.told(3, 1)).isEqualTo("snapshot up to 2");
+    assertThat(texts(5, 1)).containsExactly("a", "b");
+  }
+
+  @Test
   void theSameEntriesAgainEndNothing() {
     log.put(1, 0, 0, 0, entries("a", "b"));
     log.put(2, 0, 1, 0, entries("a"));
