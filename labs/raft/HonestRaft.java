@@ -7,15 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.junit.HonestServer;
 import paxoslab.junit.Service;
 import paxoslab.lab.ServerLogs.Place;
+import raft.api.Answered;
 import raft.api.EntriesArgs;
 import raft.api.EntriesReply;
 import raft.api.Entry;
+import raft.api.Snapshot;
+import raft.api.SnapshotArgs;
+import raft.api.SnapshotReply;
 import raft.api.VoteArgs;
 import raft.api.VoteReply;
 import raft.api.WriteArgs;
@@ -26,7 +30,7 @@ import raft.api.Writer;
  * A server that lessons play beside the student's. It says whatever figure 2 of the paper allows:
  * also what few real leaders say, such as the whole log again, or a commit index of some time ago.
  */
-final class HonestRaft implements HonestServer {
+public final class HonestRaft implements HonestServer {
   private final Service<Writer> raft;
   private final int me;
   private final String name;
@@ -44,10 +48,19 @@ final class HonestRaft implements HonestServer {
   /** How much of its log each other server is known to have. */
   private final Map<Integer, Integer> stored = new HashMap<>();
 
+  private boolean sendsSnapshots;
+
   HonestRaft(Service<Writer> raft, int me) {
     this.raft = raft;
     this.me = me;
     this.name = raft.name(me);
+  }
+
+  /** One that also sends snapshots, of any entries that are committed. */
+  public static HonestRaft withSnapshots(Service<Writer> raft, int me) {
+    HonestRaft server = new HonestRaft(raft, me);
+    server.sendsSnapshots = true;
+    return server;
   }
 
   /** Plays all servers but one. */
@@ -76,6 +89,13 @@ final class HonestRaft implements HonestServer {
     } else if (request instanceof EntriesArgs args) {
       learn(args.term());
       return new EntriesReply(term, args.term() == term && follows(args));
+    } else if (request instanceof SnapshotArgs args) {
+      learn(args.term());
+      if (args.term() == term) {
+        List<Entry> all = entriesUpTo(SnapshotLaws.last(args.snapshot()));
+        follows(new EntriesArgs(term, args.leaderId(), 0, 0, all, all.size()));
+      }
+      return new SnapshotReply(term);
     }
     return request instanceof WriteArgs write ? write(write) : null;
   }
@@ -103,6 +123,24 @@ final class HonestRaft implements HonestServer {
     log = known ? log : List.copyOf(leaders);
     committed = Math.max(committed, Math.min(args.leaderCommit(), leaders.size()));
     return true;
+  }
+
+  /** This server keeps its whole log, so it looks up in the run what a snapshot stands for. */
+  private List<Entry> entriesUpTo(Place last) {
+    List<Entry> all = new ArrayList<>();
+    Place end = last;
+    while (end.index() > 0) {
+      Place wanted = end;
+      EntriesArgs sent =
+          raft.latest(EntriesArgs.class, args -> RaftLaws.piece(args).places().indexOf(wanted) > 0)
+              .orElse(null);
+      if (sent == null) {
+        return List.of(); // A law reports such a snapshot.
+      }
+      all.addAll(0, sent.entries().subList(0, end.index() - sent.prevLogIndex()));
+      end = new Place(sent.prevLogIndex(), sent.prevLogTerm());
+    }
+    return all;
   }
 
   @Override
@@ -153,10 +191,16 @@ final class HonestRaft implements HonestServer {
   }
 
   private void send(int other, Random random) {
+    if (sendsSnapshots && committed > 0 && random.nextInt(4) == 0) {
+      sendSnapshot(other, random.nextBoolean() ? committed : 1 + random.nextInt(committed));
+      return;
+    }
     int known = stored.getOrDefault(other, 0);
     int after = random.nextBoolean() ? known : random.nextInt(log.size() + 1);
     int end = random.nextBoolean() ? log.size() : after + random.nextInt(log.size() - after + 1);
-    int told = random.nextInt(4) > 0 ? committed : random.nextInt(committed + 1);
+    // A snapshot is news to a follower that has its entries, and doesn't know they are committed.
+    int told =
+        random.nextInt(4) > (sendsSnapshots ? 2 : 0) ? committed : random.nextInt(committed + 1);
     List<Entry> entries = log.subList(after, end);
     EntriesArgs args = new EntriesArgs(term, name, after, place(after).term(), entries, told);
     raft.say(
@@ -173,6 +217,37 @@ final class HonestRaft implements HonestServer {
         });
   }
 
+  private void sendSnapshot(int other, int last) {
+    SnapshotArgs args = new SnapshotArgs(term, name, after(last));
+    raft.say(
+        me,
+        other,
+        args,
+        answer -> {
+          learn(((SnapshotReply) answer).term());
+          if (args.term() == term) {
+            stored.merge(other, last, Math::max);
+          }
+        });
+  }
+
+  /** What the entries up to an index lead to. */
+  private Snapshot after(int last) {
+    Set<List<Integer>> done = new HashSet<>();
+    Map<Integer, Answered> latest = new TreeMap<>();
+    String text = "";
+    for (Entry entry : log.subList(0, last)) {
+      if (done.add(List.of(entry.clientId(), entry.opId()))) {
+        text += entry.word();
+        latest.merge(
+            entry.clientId(),
+            new Answered(entry.clientId(), entry.opId(), text),
+            (old, its) -> its.opId() < old.opId() && entry.word().isEmpty() ? old : its);
+      }
+    }
+    return new Snapshot(last, place(last).term(), text, List.copyOf(latest.values()));
+  }
+
   private void commit(int index) {
     long have = stored.values().stream().filter(its -> its >= index).count() + 1;
     if (have >= raft.majority() && place(index).term() == term) {
@@ -185,13 +260,9 @@ final class HonestRaft implements HonestServer {
     if (!leads) {
       return new WriteReply(false, "");
     }
-    Set<List<Integer>> done = new HashSet<>();
-    List<String> text = new ArrayList<>();
-    for (Entry entry : log.subList(0, committed)) {
-      boolean counts = done.add(List.of(entry.clientId(), entry.opId()));
-      text.add(counts ? entry.word() : "");
-      if (counts && entry.clientId() == write.clientId() && entry.opId() == write.opId()) {
-        return new WriteReply(true, text.stream().collect(Collectors.joining()));
+    for (Answered its : after(committed).answered()) {
+      if (its.clientId() == write.clientId() && its.opId() == write.opId()) {
+        return new WriteReply(true, its.text());
       }
     }
     if (log.stream().noneMatch(e -> e.clientId() == write.clientId() && e.opId() == write.opId())) {

@@ -17,6 +17,7 @@ import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
+import paxoslab.sim.Verdict;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 import raft.api.WriteArgs;
@@ -120,7 +121,7 @@ class LogLessons {
     raft.await();
   }
 
-  @Lesson(id = "T16", points = 4, title = "A client reads at a leader that was replaced")
+  @Lesson(id = "T16", points = 4, title = "A client reads at an old leader, and at a new one")
   void oldLeaderIsAsked(@Servers(value = 3, clients = 2) Service<Writer> raft) {
     int old = firstLeader(raft);
     write(raft, 1, 1);
@@ -133,6 +134,28 @@ class LogLessons {
     raft.client(0).ask(c -> c.write(""));
     raft.run(seconds(1));
     raft.heal();
+    raft.await();
+    raft.run(seconds(1));
+    newLeaderIsAsked(raft);
+  }
+
+  /** The next leader has a word, and nobody has told it that this word is committed. */
+  private static void newLeaderIsAsked(Service<Writer> raft) {
+    write(raft, 2, 2);
+    raft.await();
+    raft.kill(leader(raft));
+    // Its first entry takes a while, and the reads come before that is committed.
+    raft.rule(
+        (message, choices) ->
+            !message.reply()
+                    && message.request() instanceof EntriesArgs args
+                    && !args.entries().isEmpty()
+                ? new Verdict.Delay(200_000)
+                : Verdict.PASS);
+    raft.client(0).ask(c -> c.write(""));
+    raft.client(1).ask(c -> c.write(""));
+    raft.run(seconds(3));
+    raft.clearRules();
     raft.await();
   }
 }

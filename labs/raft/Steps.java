@@ -12,7 +12,7 @@ import raft.api.VoteArgs;
 import raft.api.Writer;
 
 /** Steps that several lessons take, and questions about their leader. */
-final class Steps {
+public final class Steps {
   /** Some ten elections: with random timeouts, one of them succeeds. */
   private static final int PATIENCE_MILLIS = 5_000;
 
@@ -27,7 +27,7 @@ final class Steps {
   }
 
   /** Waits for a leader in a term above this one, and returns its index. */
-  static int leaderAfter(int term, Service<Writer> raft) {
+  public static int leaderAfter(int term, Service<Writer> raft) {
     runUntil(raft, () -> term(raft) > term);
     int stood = raft.latest(VoteArgs.class).map(VoteArgs::term).orElse(0);
     raft.expect(
@@ -42,17 +42,17 @@ final class Steps {
   }
 
   /** Waits for the first leader, and returns its index. */
-  static int firstLeader(Service<Writer> raft) {
+  public static int firstLeader(Service<Writer> raft) {
     return leaderAfter(0, raft);
   }
 
   /** The server that leads in the latest term. */
-  static int leader(Service<Writer> raft) {
+  public static int leader(Service<Writer> raft) {
     return raft.node(newest(raft).map(EntriesArgs::leaderId).orElse("s0"));
   }
 
   /** The latest term that has a leader; 0 if there has been none. */
-  static int term(Service<Writer> raft) {
+  public static int term(Service<Writer> raft) {
     return newest(raft).map(EntriesArgs::term).orElse(0);
   }
 
@@ -70,7 +70,7 @@ final class Steps {
   }
 
   /** Each client asks for some words, such as a1 and a2; nobody waits for them. */
-  static void write(Service<Writer> raft, int first, int last) {
+  public static void write(Service<Writer> raft, int first, int last) {
     for (int word = first; word <= last; word++) {
       for (int client = 0; client < raft.clients(); client++) {
         String text = "%c%d".formatted('a' + client, word);
@@ -80,7 +80,7 @@ final class Steps {
   }
 
   /** Lets a client ask for a word, and waits until a leader has it in its log. */
-  static void writeToLog(Service<Writer> raft, int client, String word) {
+  public static void writeToLog(Service<Writer> raft, int client, String word) {
     raft.client(client).ask(c -> c.write(word));
     runUntil(
         raft,
@@ -92,7 +92,7 @@ final class Steps {
   }
 
   /** Cuts some servers, and the clients named, off from the rest. */
-  static void cutOff(Service<Writer> raft, String clients, int... servers) {
+  public static void cutOff(Service<Writer> raft, String clients, int... servers) {
     String some = names(raft, IntStream.of(servers));
     String rest =
         names(

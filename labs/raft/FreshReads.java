@@ -1,0 +1,145 @@
+package raft;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+import paxoslab.lab.ServerLogs;
+import paxoslab.lab.ServerLogs.Place;
+import raft.api.EntriesArgs;
+import raft.api.WriteArgs;
+
+/**
+ * The rule for a read without an entry in the log (read index). A leader that can't know that a
+ * word is committed hasn't applied it, so its answer lacks a word that some client knows to be
+ * done.
+ */
+final class FreshReads {
+  /** A word whose client has its answer. */
+  private record Done(Place place, String word, Moment since) {}
+
+  /** A server's latest term as a leader, and its first message in it. */
+  private record Led(int term, Moment since) {}
+
+  private final ServerLogs<List<Integer>> logs;
+  private @Nullable Done latest;
+
+  /** By read: the last word that was done when its client first asked. */
+  private final Map<List<Integer>, @Nullable Done> owed = new HashMap<>();
+
+  /** By server: the most entries that it may know to be committed. */
+  private final Map<String, Integer> known = new HashMap<>();
+
+  /** The same by server and operation, when that first arrived there. */
+  private final Map<List<Object>, Integer> knownThen = new HashMap<>();
+
+  private final Map<String, Led> led = new HashMap<>();
+
+  /** Servers, each with a read for which it has another server's answer. */
+  private final Set<List<Object>> passedOn = new HashSet<>();
+
+  private FreshReads(ServerLogs<List<Integer>> logs) {
+    this.logs = logs;
+  }
+
+  static Law law(ServerLogs<List<Integer>> logs) {
+    FreshReads all = new FreshReads(logs);
+    return Law.of(
+            "fresh-read",
+            "A leader answers a read without an entry only after it has committed an entry of its"
+                + " own term, and a majority has confirmed since the read that it still leads.")
+        .from("Raft, section 8")
+        .asks("How does {p} know that its text has every word that any client has been told of?")
+        .sends(EntriesArgs.class, all::leads)
+        .receives(
+            EntriesArgs.class,
+            (now, args) -> all.known.merge(now.node(), args.leaderCommit(), Math::max))
+        .receivesAnswer(
+            EntriesArgs.class,
+            (now, args, reply) -> {
+              if (reply.ok() && args.prevLogIndex() + args.entries().size() > all.knownBy(now)) {
+                all.known.merge(now.node(), logs.committedIn(now, args.term()), Math::max);
+              }
+            })
+        .sends(
+            WriteArgs.class,
+            (now, write) -> {
+              if (write.word().isEmpty() && !all.owed.containsKey(RaftLaws.operation(write))) {
+                all.owed.put(RaftLaws.operation(write), all.latest);
+              }
+            })
+        .receives(
+            WriteArgs.class,
+            (now, write) ->
+                all.knownThen.putIfAbsent(
+                    List.of(now.node(), RaftLaws.operation(write)), all.knownBy(now)))
+        .receivesAnswer(
+            WriteArgs.class,
+            (now, write, reply) -> {
+              if (reply.ok()) {
+                all.answered(now, write);
+              }
+            })
+        .answers(
+            WriteArgs.class,
+            (now, write, reply) -> {
+              if (reply.ok() && write.word().isEmpty()) {
+                all.reads(now, RaftLaws.operation(write));
+              }
+            });
+  }
+
+  private int knownBy(Moment now) {
+    return known.getOrDefault(now.node(), 0);
+  }
+
+  private void leads(Moment now, EntriesArgs args) {
+    led.merge(
+        now.node(), new Led(args.term(), now), (old, its) -> its.term() > old.term() ? its : old);
+  }
+
+  private void answered(Moment now, WriteArgs write) {
+    if (write.word().isEmpty()) {
+      passedOn.add(List.of(now.node(), RaftLaws.operation(write)));
+      return;
+    }
+    // Of several entries with this word, the first one may be the one that counted.
+    logs.entriesOf(RaftLaws.operation(write)).keySet().stream()
+        .min(Comparator.comparingInt(Place::index))
+        .filter(place -> latest == null || place.index() > latest.place().index())
+        .ifPresent(place -> latest = new Done(place, write.word(), now));
+  }
+
+  private void reads(Moment now, List<Integer> read) {
+    Done word = owed.get(read);
+    Led own = led.get(now.node());
+    if (word == null
+        || own == null
+        || knownThen.getOrDefault(List.of(now.node(), read), 0) >= word.place().index()
+        || !logs.entriesOf(read).isEmpty()
+        || passedOn.contains(List.of(now.node(), read))) {
+      return;
+    }
+    String lacks =
+        "its answer lacks \"%s\", which %s had told %s was done"
+            .formatted(word.word(), word.since().other(), word.since().node());
+    Led other = led.get(word.since().other());
+    boolean replaced = other != null && other.term() > own.term();
+    String text =
+        (replaced
+                ? "%s answered a read as the leader of term %d, without making sure that it still leads: %s."
+                : "%s read its text before it had committed an entry of its own term %d: %s.")
+            .formatted(now.node(), own.term(), lacks);
+    if (knownBy(now) < word.place().index()) {
+      now.breaks(text, replaced ? List.of(word.since()) : List.of(word.since(), own.since()));
+    } else if (!replaced) {
+      // It knows the word by now, and only its answer can show when it read the text.
+      now.explains(now, text, word.since(), own.since());
+    }
+  }
+}

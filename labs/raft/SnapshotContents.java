@@ -1,0 +1,255 @@
+package raft;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+import paxoslab.lab.ServerLogs;
+import paxoslab.lab.ServerLogs.Place;
+import raft.api.Answered;
+import raft.api.EntriesArgs;
+import raft.api.Entry;
+import raft.api.Snapshot;
+import raft.api.SnapshotArgs;
+import raft.api.WriteArgs;
+
+/** The rules that compare a snapshot with the committed entries, and with what a server says. */
+final class SnapshotContents {
+  /**
+   * So begins what the lab's machine saves when another service stands on Raft; then comes the
+   * number of words that it has carried out.
+   */
+  private static final String OF_MACHINE = "\n";
+
+  /** The state right after a committed entry: the text's length, and the words that counted. */
+  private record After(Place place, Entry entry, boolean counts, int length, int words) {}
+
+  /** A snapshot that a server took from a leader, or found on its disk after a crash. */
+  private record Taken(Snapshot snapshot, String how, Moment since) {}
+
+  private final ServerLogs<List<Integer>> logs;
+  private final Map<Place, Entry> entries = new HashMap<>();
+
+  /** By index. */
+  private final List<After> states =
+      new ArrayList<>(List.of(new After(new Place(0, 0), new Entry(0, "", 0, 0), false, 0, 0)));
+
+  private final StringBuilder text = new StringBuilder();
+  private final Set<List<Integer>> done = new HashSet<>();
+
+  /** By server: the snapshots that it has taken since it last made a right one of its own. */
+  private final Map<String, List<Taken>> taken = new HashMap<>();
+
+  private SnapshotContents(ServerLogs<List<Integer>> logs) {
+    this.logs = logs;
+  }
+
+  static Law state(ServerLogs<List<Integer>> logs) {
+    SnapshotContents all = new SnapshotContents(logs);
+    return Law.of(
+            "snapshot-state",
+            "A snapshot holds what its entries have led to: the text, and each client's latest"
+                + " operation with its answer.")
+        .from("Raft, section 7 and figure 12")
+        .asks("What does {p}'s state consist of, and after which entry was it so?")
+        .sends(EntriesArgs.class, (now, args) -> CommitLaws.read(args, all.entries))
+        .receives(SnapshotArgs.class, (now, args) -> all.takes(now.node(), got(now, args)))
+        .restarts(
+            now -> {
+              all.taken.remove(now.node());
+              all.takes(now.node(), found(now));
+            })
+        .writes(Snapshot.class, all::judge)
+        .sends(SnapshotArgs.class, (now, args) -> all.judge(now, args.snapshot()));
+  }
+
+  private static Taken got(Moment now, SnapshotArgs args) {
+    String how = "got %s's snapshot up to entry %d";
+    return new Taken(
+        args.snapshot(), how.formatted(now.other(), args.snapshot().lastIncludedIndex()), now);
+  }
+
+  private static Taken found(Moment now) {
+    Snapshot snapshot = SnapshotLaws.onDisk(now);
+    String how = "came back with a snapshot up to entry " + snapshot.lastIncludedIndex();
+    return new Taken(snapshot, how, now);
+  }
+
+  private void takes(String server, Taken its) {
+    if (its.snapshot().lastIncludedIndex() > 0) {
+      taken.computeIfAbsent(server, any -> new ArrayList<>()).add(its);
+    }
+  }
+
+  /** Applies the committed entries; false if messages haven't shown all up to an index. */
+  private boolean knows(Moment now, int index) {
+    if (index >= states.size()) {
+      for (Place place : logs.upTo(logs.lastCommitted(now))) {
+        if (place.index() == states.size() && entries.containsKey(place)) {
+          apply(place, entries.get(place));
+        }
+      }
+    }
+    return index > 0 && index < states.size();
+  }
+
+  private void apply(Place place, Entry entry) {
+    boolean counts = !entry.word().isEmpty() && done.add(List.of(entry.clientId(), entry.opId()));
+    text.append(counts ? entry.word() : "");
+    int words = states.get(states.size() - 1).words() + (counts ? 1 : 0);
+    states.add(new After(place, entry, counts, text.length(), words));
+  }
+
+  private void judge(Moment now, Snapshot snapshot) {
+    int index = snapshot.lastIncludedIndex();
+    List<Taken> before = taken.getOrDefault(now.node(), List.of());
+    if (!knows(now, index) || before.stream().anyMatch(its -> its.snapshot().equals(snapshot))) {
+      return;
+    }
+    String made = "%s made a snapshot up to entry %d ".formatted(now.node(), index);
+    Place last = states.get(index).place();
+    if (snapshot.lastIncludedTerm() != last.term()) {
+      now.breaks(
+          made
+              + "with the term %d, and that entry has the term %d."
+                  .formatted(snapshot.lastIncludedTerm(), last.term()),
+          logs.evidence(last.term(), index).stream().limit(1).toList());
+      return;
+    }
+    Optional<String> wrong = wrongText(snapshot).or(() -> wrongAnswer(snapshot));
+    if (wrong.isEmpty()) {
+      taken.remove(now.node());
+    } else if (before.isEmpty()) {
+      now.breaksByItself(made + wrong.get() + ".");
+    } else {
+      // Its state was right until then, so that is where to look.
+      Taken since = before.get(before.size() - 1);
+      now.breaks(
+          "%s %s, and then made one up to entry %d %s."
+              .formatted(now.node(), since.how(), index, wrong.get()),
+          since.since());
+    }
+  }
+
+  private boolean isAfter(int index, String saved) {
+    After state = states.get(index);
+    return saved.startsWith(OF_MACHINE)
+        ? saved.startsWith(OF_MACHINE + state.words() + " ")
+        : saved.length() == state.length() && saved.equals(text.substring(0, state.length()));
+  }
+
+  private Optional<String> wrongText(Snapshot snapshot) {
+    int index = snapshot.lastIncludedIndex();
+    String saved = String.valueOf(snapshot.text());
+    if (isAfter(index, saved)) {
+      return Optional.empty();
+    }
+    String right = text.substring(0, states.get(index).length());
+    int other = IntStream.range(1, states.size()).filter(i -> isAfter(i, saved)).max().orElse(0);
+    if (other > 0) {
+      return Optional.of("that holds the state after entry " + other);
+    } else if (saved.startsWith(OF_MACHINE)) {
+      return Optional.of("whose machine hasn't carried out each of their words once");
+    } else if (right.endsWith(saved)) {
+      String lost = right.substring(0, right.length() - saved.length());
+      return Optional.of("whose text lacks its beginning, " + quoted(lost, 0));
+    }
+    int same =
+        IntStream.range(0, Math.min(saved.length(), right.length()))
+            .filter(i -> saved.charAt(i) != right.charAt(i))
+            .findFirst()
+            .orElse(Math.min(saved.length(), right.length()));
+    int from = Math.max(0, same - 4);
+    return Optional.of(
+        "whose text has %s where the entries make %s"
+            .formatted(quoted(saved, from), quoted(right, from)));
+  }
+
+  /** Some letters of a text. */
+  private static String quoted(String text, int from) {
+    int to = Math.min(text.length(), from + 14);
+    return '"'
+        + (from > 0 ? "…" : "")
+        + text.substring(from, to)
+        + (to < text.length() ? "…" : "")
+        + '"';
+  }
+
+  /** A read that followed a client's latest word may have taken its place: it needs no entry. */
+  private Optional<String> wrongAnswer(Snapshot snapshot) {
+    Map<Integer, After> latest = new TreeMap<>();
+    for (After state : states.subList(1, snapshot.lastIncludedIndex() + 1)) {
+      if (state.counts()) {
+        latest.put(state.entry().clientId(), state);
+      } else if (state.entry().word().isEmpty()) {
+        latest.remove(state.entry().clientId());
+      }
+    }
+    List<Answered> all = snapshot.answered() == null ? List.of() : snapshot.answered();
+    for (After state : latest.values()) {
+      Entry entry = state.entry();
+      String word = "client %d's %s".formatted(entry.clientId(), quoted(entry.word(), 0));
+      List<Answered> its = all.stream().filter(one -> one.clientId() == entry.clientId()).toList();
+      if (its.stream().allMatch(one -> one.opId() < entry.opId())) {
+        return Optional.of(
+            "that doesn't know that %s is done, so a copy of it would count again".formatted(word));
+      } else if (!snapshot.text().startsWith(OF_MACHINE)
+          && its.stream()
+              .anyMatch(
+                  one ->
+                      one.opId() == entry.opId()
+                          && !isAfter(state.place().index(), String.valueOf(one.text())))) {
+        return Optional.of(
+            "whose answer to %s isn't the text right after that word".formatted(word));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** A server's text shows at its next answer whether it began with its snapshot. */
+  static Law restored() {
+    Map<String, Taken> latest = new HashMap<>();
+    return Law.of(
+            "snapshot-restored",
+            "A server goes on from its snapshot: after a crash, and after it has taken a leader's.")
+        .from("Raft, figure 13, InstallSnapshot 8")
+        .asks("Which of {p}'s fields does the snapshot stand for, and which line sets them?")
+        .restarts(now -> latest.put(now.node(), found(now)))
+        .answers(
+            SnapshotArgs.class,
+            (now, args, reply) -> {
+              if (SnapshotLaws.onDisk(now).equals(args.snapshot())) {
+                latest.put(now.node(), got(now, args));
+              }
+            })
+        .answers(
+            WriteArgs.class,
+            (now, write, reply) -> {
+              Taken its = latest.get(now.node());
+              if (its == null || !reply.ok() || reply.text() == null || !now.follows(its.since())) {
+                return;
+              }
+              String saved = its.snapshot().text();
+              if (!saved.startsWith(OF_MACHINE)
+                  && !reply.text().startsWith(saved)
+                  && !saved.startsWith(reply.text())) {
+                now.breaks(
+                    "%s %s, whose text is %s, and then answered %s with the text %s."
+                        .formatted(
+                            now.node(),
+                            its.how(),
+                            quoted(saved, 0),
+                            now.other(),
+                            quoted(reply.text(), 0)),
+                    its.since());
+              }
+            });
+  }
+}

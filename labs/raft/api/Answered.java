@@ -1,0 +1,10 @@
+package raft.api;
+
+/**
+ * A client's latest operation, in a {@link Snapshot}.
+ *
+ * @param clientId the client's number
+ * @param opId the number of that operation
+ * @param text its answer: the whole text right after its word was added
+ */
+public record Answered(int clientId, int opId, String text) {}
