@@ -33,7 +33,7 @@ final class RulesPage {
 
   static String of(InstalledLab lab) {
     String laws =
-        lab.laws().isEmpty()
+        lab.taughtLaws().isEmpty()
             ? ""
             : """
             ## Messages
@@ -42,7 +42,7 @@ final class RulesPage {
 
             %s
             """
-                .formatted(table(lab.laws()));
+                .formatted(table(lab.taughtLaws()));
     return """
     # The rules of the lab "%s"
 

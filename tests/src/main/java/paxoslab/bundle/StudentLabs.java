@@ -57,6 +57,20 @@ public final class StudentLabs {
     return files;
   }
 
+  /** Of these, what other labs need to stand on this one: its messages and laws. */
+  public static Map<String, byte[]> rules(InstalledLab lab) throws IOException {
+    Map<String, byte[]> files = files(List.of(lab));
+    String folder = Labs.FOLDER + "/" + lab.name() + "/";
+    files
+        .keySet()
+        .removeIf(
+            path ->
+                !path.startsWith(folder)
+                    || path.startsWith(folder + InstalledLab.STUB)
+                    || !(path.endsWith(".java") || path.endsWith(HarnessCompiler.COMPILED)));
+    return files;
+  }
+
   /** The honest servers that lessons play are half a solution, so students get them compiled. */
   private static SortedMap<String, byte[]> honest(InstalledLab lab) {
     SortedMap<String, byte[]> files = new TreeMap<>();
@@ -94,7 +108,7 @@ public final class StudentLabs {
 
   private static byte[] students(InstalledLab lab, byte[] stub) {
     return new String(stub, StandardCharsets.UTF_8)
-        .replace(lab.name() + "." + InstalledLab.STUB, InstalledLab.studentPackage(lab.name()))
+        .replace(lab.name() + "." + InstalledLab.STUB, lab.studentPackage())
         .getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -96,6 +96,9 @@ final class BundleCommand extends ZipCommand {
     if (bundle.files().contains(StaffPeers.PATH)) {
       out().println("holds     the staff's peers, as classes: course.json asks for them");
     }
+    if (bundle.files().contains(StaffPeers.BELOW)) {
+      out().println("holds     the staff's Raft, as classes: course.json asks for it");
+    }
     String proved =
         "proved    no text of %d staff files is in it; the stub is untouched; lesson %s runs%n";
     out().printf(proved, bundle.comparedWith(), lesson);

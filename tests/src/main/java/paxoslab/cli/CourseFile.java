@@ -62,7 +62,7 @@ record CourseFile(
         .weights()
         .forEach(
             (name, weight) -> {
-              Assignment lab = Assignment.of(name, root);
+              Assignment lab = Assignment.of(name, root, file);
               labs.add(lab);
               weight.ifPresent(points -> weights.put(lab.name(), points));
             });

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.solution.StaffPeers;
@@ -71,10 +72,10 @@ record CourseHelp(Path root, List<LabContents> taught) {
                 put(command.getCommandSpec(), names.length == 1 ? null : names[1], text);
               }
             });
-    if (!Files.exists(root.resolve(StaffPeers.PATH))) {
-      hide(line, "test", "--paxos");
-      hide(line, "replay", "--paxos");
-    }
+    Stream.of("test", "replay")
+        .map(line.getSubcommands()::get)
+        .filter(Objects::nonNull)
+        .forEach(command -> fitBelow(command.getCommandSpec()));
     if (taught.stream().allMatch(lab -> WITHOUT_DISK.contains(lab.name()))) {
       hide(line, "explore", "--crashes");
     }
@@ -82,6 +83,23 @@ record CourseHelp(Path root, List<LabContents> taught) {
     if (run != null && !teaches(Part.B)) {
       run.getCommandSpec().usageMessage().hidden(true);
     }
+  }
+
+  /** Students see the option for the staff's Paxos or Raft that they have, and not the other. */
+  private void fitBelow(CommandSpec command) {
+    OptionSpec both = command.findOption("--raft");
+    command.remove(both);
+    Map.of("--paxos", StaffPeers.PATH, "--raft", StaffPeers.BELOW)
+        .forEach(
+            (name, jar) -> {
+              String log = name.equals("--raft") ? "Raft" : "Paxos";
+              command.addOption(
+                  OptionSpec.builder(both)
+                      .names(name)
+                      .description("reference: run your servers on the staff's " + log + ".")
+                      .hidden(!Files.exists(root.resolve(jar)))
+                      .build());
+            });
   }
 
   private static void hide(CommandLine line, String command, String option) {

@@ -47,11 +47,11 @@ final class CourseOptions {
   private @Nullable String lab;
 
   @Option(
-      names = "--paxos",
+      names = {"--paxos", "--raft"},
       paramLabel = "WHICH",
       description =
-          "For part B: run each submission's servers on the peers of this solution, such as"
-              + " reference. Default: on its own peers.")
+          "For part B and labs on Paxos or Raft: run each submission's servers on those of this"
+              + " solution, such as reference. Default: on its own.")
   private @Nullable String paxos;
 
   @Option(
@@ -121,7 +121,8 @@ final class CourseOptions {
 
   /** What is graded. */
   Assignment assignment() {
-    return Assignment.of(lab == null ? "A" : lab, surroundings().root());
+    Path course = rubric == null ? null : surroundings().file(rubric);
+    return Assignment.of(lab == null ? "A" : lab, surroundings().root(), course);
   }
 
   /** The whole course as the rubric describes it. */
@@ -215,12 +216,16 @@ final class CourseOptions {
       build += " with " + Digests.ofLessons(root.resolve(OwnLessons.SOURCES));
     }
     if (assignment().lab() != null) {
-      build += " with " + Digests.ofLessons(assignment().lab().folder());
+      InstalledLab its = assignment().lab();
+      for (Path folder : Stream.of(its.folder(), its.origin()).distinct().toList()) {
+        build += " with " + Digests.ofLessons(folder);
+      }
     }
     if (paxos == null) {
       return new GradingJob(build, course, lessons, secret, timeLimit, null);
     } else if (!isOnPaxos(assignment())) {
-      throw new UserError("--paxos is for part B; add --part B, or --lab with a lab that needs it");
+      throw new UserError(
+          "--paxos and --raft are for labs that stand on these; name such a lab with --lab, or add --part B");
     }
     Solution peers = Assignment.peers(paxos, assignment().lab(), root);
     String basis = build + " on peers " + peers.sha256();

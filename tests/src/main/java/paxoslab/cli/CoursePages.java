@@ -116,7 +116,7 @@ record CoursePages(String title, List<Assignment> labs) {
             .map(name -> '`' + name + '`')
             .collect(Collectors.joining(", "));
     return """
-    **%s.** Read [its handout](%s/%s/handout.md), write %s in
+    **%s.** Read [its handout](%s/%s/handout.md), %s %s in
        `lab-skeleton/src/main/java/paxoslab/student/%s`, grade them with
        `./lab test --lab %s`, and pack them to hand in with `./lab submit --lab %s`\
     """
@@ -124,8 +124,9 @@ record CoursePages(String title, List<Assignment> labs) {
             lab.title(),
             Labs.FOLDER,
             lab.name(),
+            lab.origin().equals(lab.folder()) ? "write" : "go on with",
             classes.replaceFirst(", ([^,]*)$", Matcher.quoteReplacement(" and ") + "$1"),
-            lab.name(),
+            lab.kit().origin(),
             lab.name(),
             lab.name());
   }

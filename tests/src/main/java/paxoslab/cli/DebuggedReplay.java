@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Finding;
@@ -80,7 +79,9 @@ record DebuggedReplay(Surroundings surroundings, Trace recorded, String peer) {
                 place.isPresent() ? "at" : "in",
                 lab.isEmpty()
                     ? staffs ? "paxoslab.reference" : SolutionCompiler.STUDENT_PACKAGE
-                    : staffs ? lab + ".reference" : InstalledLab.studentPackage(lab),
+                    : staffs
+                        ? lab + ".reference"
+                        : Labs.find(lab, surroundings.root()).studentPackage(),
                 type,
                 place.map(at -> ":" + at.group(2)).orElse(lab.isEmpty() ? ".start" : ".<init>"));
     String sources = solution.equals("skeleton") ? "-sourcepath lab-skeleton/src/main/java " : "";

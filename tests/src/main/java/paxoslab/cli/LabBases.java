@@ -11,27 +11,38 @@ import paxoslab.store.Part;
 
 /** The labs that students must have done before others. */
 final class LabBases {
+  /** The lab, and the field of {@code course.json} that hands out the staff's solution of it. */
+  static final String RAFT = "raft";
+
   private LabBases() {}
 
   /**
    * Refuses a course that lacks a lab which another one of it needs.
    *
-   * @param staffPeers true if students get the staff's peers, which stand in for all parts of Paxos
+   * @param fields those of {@code course.json}; two of them hand out the staff's Paxos or Raft
    */
-  static void require(List<Assignment> labs, boolean staffPeers, Path root) {
+  static void require(List<Assignment> labs, Set<String> fields, Path root) {
     Set<String> all = new LinkedHashSet<>();
     List<String> wanting = new ArrayList<>();
     List<String> names = labs.stream().map(Assignment::name).toList();
-    boolean onPaxos = false;
+    String instead = "";
     for (Assignment lab : labs) {
       Set<String> needed = new LinkedHashSet<>();
       add(lab, needed, root);
-      if (staffPeers) {
+      boolean onRaft = lab.lab() != null && lab.lab().below() != null && needed.contains(RAFT);
+      if (fields.contains("paxos")) {
         needed.removeIf(LabBases::isPart);
+      }
+      if (fields.contains(RAFT) && onRaft) {
+        needed.remove(RAFT);
       }
       if (!names.containsAll(needed)) {
         wanting.add(lab.name());
-        onPaxos |= needed.stream().anyMatch(LabBases::isPart);
+        if (needed.stream().anyMatch(LabBases::isPart)) {
+          instead = ", or hand out the staff's peers with \"paxos\": \"reference\"";
+        } else if (onRaft && needed.contains(RAFT)) {
+          instead = ", or hand out the staff's Raft with \"raft\": \"reference\"";
+        }
       }
       all.addAll(needed);
       all.add(lab.name());
@@ -44,7 +55,7 @@ final class LabBases {
                   String.join(" and ", wanting),
                   String.join(" and ", all.stream().filter(name -> !names.contains(name)).toList()),
                   String.join(" ", all),
-                  onPaxos ? ", or hand out the staff's peers with \"paxos\": \"reference\"" : ""));
+                  instead));
     }
   }
 
@@ -71,6 +82,9 @@ final class LabBases {
     List<String> direct = new ArrayList<>();
     if (lab.kit().needsPeers()) {
       direct.add(lab.below() == null ? Part.A.name() : lab.below().name());
+    }
+    if (!lab.kit().origin().equals(lab.name())) {
+      direct.add(lab.kit().origin());
     }
     direct.addAll(lab.declaration().needs());
     return direct;

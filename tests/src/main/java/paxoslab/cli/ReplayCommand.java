@@ -63,9 +63,9 @@ final class ReplayCommand extends LabCommand {
   private boolean child;
 
   @Option(
-      names = "--paxos",
+      names = {"--paxos", "--raft"},
       paramLabel = "WHICH",
-      description = "Run the servers of part B on the peers of this solution, as in the grading.")
+      description = "Run the servers on the Paxos or Raft of this solution, as in the grading.")
   private @Nullable String paxos;
 
   @Option(

@@ -32,6 +32,7 @@ import paxoslab.course.SeedKind;
 import paxoslab.course.Visibility;
 import paxoslab.junit.LessonMethod;
 import paxoslab.lab.InstalledLab;
+import paxoslab.lab.Labs;
 import paxoslab.solution.StaffPeers;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
@@ -88,7 +89,7 @@ record StudentsCourse(CourseFile course, JsonObject json) {
     String text = Files.readString(root.resolve(CourseFile.NAME));
     StudentsCourse students =
         new StudentsCourse(course, JsonParser.parseString(text).getAsJsonObject());
-    LabBases.require(course.labs(), students.json.has("paxos"), root);
+    LabBases.require(course.labs(), students.json.keySet(), root);
     List<InstalledLab> labs =
         course.labs().stream().map(Assignment::lab).filter(Objects::nonNull).toList();
     Map<String, byte[]> files = new TreeMap<>(StudentLabs.files(labs));
@@ -111,6 +112,12 @@ record StudentsCourse(CourseFile course, JsonObject json) {
       files.put(
           StaffPeers.PATH,
           jar(StaffPeers.classes(root, labs.stream().anyMatch(lab -> !lab.durable().isEmpty()))));
+    }
+    if (students.json.has(LabBases.RAFT)) {
+      InstalledLab raft = Labs.find(LabBases.RAFT, root);
+      files.put(
+          StaffPeers.BELOW, jar(StaffPeers.classes(raft.asCarrier(InstalledLab.REFERENCE, root))));
+      StudentLabs.rules(raft).forEach(files::putIfAbsent);
     }
     Untaught untaught = untaught(root);
     if (!students.hasPaxos()) {

@@ -10,6 +10,7 @@ import paxoslab.bundle.StubCheck;
 import paxoslab.intake.Digest;
 import paxoslab.intake.Intake;
 import paxoslab.intake.Wanted;
+import paxoslab.lab.Continuation;
 import paxoslab.lab.InstalledLab;
 import paxoslab.solution.SolutionCompiler;
 
@@ -50,10 +51,7 @@ public record HeldLab(String name, @Nullable InstalledLab lab) {
         ? Intake.of(submission.path(), SolutionCompiler.STUDENT_PACKAGE)
         : Intake.of(
             submission.path(),
-            new Wanted(
-                InstalledLab.studentPackage(lab.name()),
-                lab.kit().files(),
-                lab.kit().apiPackage()));
+            new Wanted(lab.studentPackage(), lab.kit().files(), lab.kit().apiPackage()));
   }
 
   /** The digest that a result has of the sources it was made from. */
@@ -74,13 +72,19 @@ public record HeldLab(String name, @Nullable InstalledLab lab) {
     Map<String, String> sources = sources(intake);
     boolean begun =
         lab != null
-            ? lab.kit().files().stream().anyMatch(file -> isWritten(file, sources))
+            ? isBegun(lab, sources)
             : switch (name) {
               case "B" -> STORE.stream().anyMatch(file -> isWritten(file, sources));
               case "D" -> sources.values().stream().anyMatch(text -> DISK.matcher(text).find());
               default -> isWritten("PaxosPeer.java", sources);
             };
     return begun ? Content.SOLUTION : Content.STUBS;
+  }
+
+  private static boolean isBegun(InstalledLab lab, Map<String, String> sources) {
+    String mark = Continuation.of(lab.folder()).map(Continuation::begunWith).orElse("");
+    return lab.kit().files().stream().anyMatch(file -> isWritten(file, sources))
+        && sources.values().stream().anyMatch(text -> text.contains(mark));
   }
 
   private static boolean isWritten(String file, Map<String, String> sources) {

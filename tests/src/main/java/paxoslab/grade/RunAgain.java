@@ -12,11 +12,12 @@ import paxoslab.trace.TraceEvent;
  * @param root the project's directory
  * @param directory the user's current directory
  * @param solution {@code skeleton}, {@code reference}, or a path
- * @param paxos the solution on whose peers the servers of part B ran; null for the solution's own
+ * @param below the option that names the Paxos or Raft on which the servers ran, with its value;
+ *     null for the solution's own
  * @param hasPeers false if the user can't have those peers, because they are the staff's
  */
 public record RunAgain(
-    Path root, Path directory, String solution, @Nullable String paxos, boolean hasPeers) {
+    Path root, Path directory, String solution, @Nullable String below, boolean hasPeers) {
   public RunAgain {
     root = root.toAbsolutePath().normalize();
     directory = directory.toAbsolutePath().normalize();
@@ -27,9 +28,10 @@ public record RunAgain(
     this(root, directory, solution, null, true);
   }
 
-  /** The same for servers of part B that ran on the peers of another solution, which is here. */
-  public RunAgain onPeersOf(String other) {
-    return new RunAgain(root, directory, solution, other, true);
+  /** The same for servers that ran on the Paxos or Raft of another solution, which is here. */
+  public RunAgain onPeersOf(String other, boolean raft) {
+    String option = raft ? "--raft " : "--paxos ";
+    return new RunAgain(root, directory, solution, option + quoted(other), true);
   }
 
   /** A file as the user would name it: relative if it lies below the user's directory. */
@@ -62,8 +64,8 @@ public record RunAgain(
   }
 
   private String which() {
-    if (paxos != null) {
-      return " --solution " + quoted(solution) + " --paxos " + quoted(paxos);
+    if (below != null) {
+      return " --solution " + quoted(solution) + " " + below;
     }
     return solution.equals("skeleton") ? "" : " --solution " + quoted(solution);
   }

@@ -18,8 +18,8 @@ import paxoslab.intake.DecodedText;
 
 /**
  * By what a course has the servers of its labs agree: {@code "on": "raft"} or {@code "paxos"} in
- * {@code course.json}, for all labs or for one. Without that, a course that has only one of the two
- * means that one.
+ * {@code course.json}, for all labs or for one. Without that, a course that teaches or hands out
+ * only one of the two means that one.
  */
 final class CourseLog {
   private static final String FILE = "course.json";
@@ -32,7 +32,12 @@ final class CourseLog {
 
   /** The name of a lab, or {@link Role#PAXOS}; "" if the course leaves it to this lab. */
   static String of(String lab, Path root) {
-    JsonObject course = course(root.resolve(FILE));
+    return in(root.resolve(FILE), lab);
+  }
+
+  /** The same for the course in any file. */
+  static String in(Path file, String lab) {
+    JsonObject course = course(file);
     List<JsonObject> labs = labs(course.get("labs"));
     Optional<String> said =
         Stream.concat(labs.stream().filter(one -> text(one, "lab").equals(lab)), Stream.of(course))
@@ -40,8 +45,9 @@ final class CourseLog {
             .filter(on -> !on.isEmpty())
             .findFirst();
     List<String> taught = labs.stream().map(one -> text(one, "lab")).toList();
-    boolean one = taught.contains(RAFT) != taught.contains(PART_A);
-    return said.orElse(!one ? "" : taught.contains(RAFT) ? RAFT : Role.PAXOS);
+    boolean raft = taught.contains(RAFT) || course.has(RAFT);
+    boolean paxos = taught.contains(PART_A) || course.has(Role.PAXOS);
+    return said.orElse(raft == paxos ? "" : raft ? RAFT : Role.PAXOS);
   }
 
   /** An empty one if there is none. Whoever reads all of the file says what is wrong there. */

@@ -52,26 +52,15 @@ final class LabLoader {
   static InstalledLab load(Path folder, Path kept, String on) {
     String name = folder.getFileName().toString();
     String shown = Labs.FOLDER + "/" + name;
-    List<Path> sources =
-        HarnessCompiler.sources(folder).stream()
-            .filter(file -> !SOLUTIONS.contains(folder.relativize(file).getName(0).toString()))
-            .toList();
-    if (sources.isEmpty()) {
-      throw new SolutionException(shown + " has no Java file; ./lab new NAME writes a whole lab");
-    }
-    String digest = Digest.ofTexts(texts(folder, sources));
-    Map<String, byte[]> compiled =
-        HarnessCompiler.build()
-            .map(
-                build ->
-                    CompiledBefore.classes(
-                        kept.resolve("compiled-lab-" + name),
-                        build + " " + digest,
-                        () -> HarnessCompiler.compile(shown, folder, sources)))
-            .orElseGet(() -> HarnessCompiler.compile(shown, folder, sources));
+    Path origin = Continuation.of(folder).map(Continuation::base).orElse(folder);
+    Map<String, byte[]> compiled = compile(shown, origin, folder, kept);
     Loader loader = new Loader(compiled);
-    List<Class<?>> classes = loader.all();
-    Lab lab = declaration(shown, classes);
+    Lab lab = declaration(shown, loader.all());
+    // The lessons of a lab that this one continues are not its own.
+    List<Class<?>> classes =
+        loader.all().stream()
+            .filter(type -> origin.equals(folder) || type.getName().startsWith(name + "."))
+            .toList();
     // An author may have left them out, whatever the annotations say.
     if (Stream.of(
             lab.servers(),
@@ -87,7 +76,7 @@ final class LabLoader {
     Map<String, byte[]> api = new LinkedHashMap<>();
     compiled.forEach(
         (type, bytes) -> {
-          if (type.startsWith(name + "." + InstalledLab.API + ".")) {
+          if (type.startsWith(origin.getFileName() + "." + InstalledLab.API + ".")) {
             api.put(type, bytes);
           }
         });
@@ -119,6 +108,30 @@ final class LabLoader {
         lab,
         Set.of(),
         below);
+  }
+
+  /** Compiles a lab, together with the one that it continues. */
+  private static Map<String, byte[]> compile(String shown, Path origin, Path folder, Path kept) {
+    if (sources(folder).isEmpty()) {
+      throw new SolutionException(shown + " has no Java file; ./lab new NAME writes a whole lab");
+    }
+    List<Path> folders = Stream.of(folder, origin).distinct().toList();
+    List<Path> sources = folders.stream().flatMap(one -> sources(one).stream()).toList();
+    String digest = Digest.ofTexts(texts(folder, sources));
+    return HarnessCompiler.build()
+        .map(
+            build ->
+                CompiledBefore.classes(
+                    kept.resolve("compiled-lab-" + folder.getFileName()),
+                    build + " " + digest,
+                    () -> HarnessCompiler.compile(shown, folders, sources)))
+        .orElseGet(() -> HarnessCompiler.compile(shown, folders, sources));
+  }
+
+  private static List<Path> sources(Path folder) {
+    return HarnessCompiler.sources(folder).stream()
+        .filter(file -> !SOLUTIONS.contains(folder.relativize(file).getName(0).toString()))
+        .toList();
   }
 
   /** The other lab by whose servers those of this one agree; "" if it is Paxos, or none. */

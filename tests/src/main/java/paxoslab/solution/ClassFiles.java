@@ -9,13 +9,17 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 
 /** Reads class files: those of one package, from a directory of classes or from a jar. */
-final class ClassFiles {
+public final class ClassFiles {
   private ClassFiles() {}
 
   /** Class bytes by binary name, of all classes in the package of the given one. */
@@ -37,6 +41,20 @@ final class ClassFiles {
     } catch (IOException | URISyntaxException e) {
       throw new SolutionException(className + ": can't be read from " + url + ": " + e, e);
     }
+  }
+
+  /** Class bytes by binary name, of a jar that holds nothing but classes. */
+  public static Map<String, byte[]> inJar(Path file) {
+    Map<String, byte[]> classes = new LinkedHashMap<>();
+    try (ZipFile jar = new ZipFile(file.toFile())) {
+      for (ZipEntry entry : Collections.list(jar.entries())) {
+        String type = entry.getName().replaceFirst("\\.class$", "").replace('/', '.');
+        classes.put(type, jar.getInputStream(entry).readAllBytes());
+      }
+    } catch (IOException e) {
+      throw new SolutionException(file + " can't be read: " + e.getMessage(), e);
+    }
+    return classes;
   }
 
   /** A class as a tree; {@code options} are those of {@link ClassReader}. */

@@ -9,20 +9,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
+import paxoslab.intake.Digest;
 
 /**
- * The staff's peers in a student's folder, if the course hands them out: classes without sources,
- * lines and the names of variables.
+ * The staff's peers in a student's folder, or their Raft, if the course hands them out: classes
+ * without sources, lines and the names of variables.
  */
 public final class StaffPeers {
   /** The jar, below the student's folder. */
   public static final String PATH = "lib/staff-peers.jar";
+
+  /** The jar with the staff's solution of the lab on which others stand. */
+  public static final String BELOW = "lib/staff-servers.jar";
 
   private static final String PEER = SolutionCompiler.REFERENCE_PACKAGE + ".PaxosPeer";
 
@@ -51,6 +56,13 @@ public final class StaffPeers {
     return needed;
   }
 
+  /** The classes of the staff's solution of a lab. */
+  public static Map<String, byte[]> classes(Sources staffs) {
+    Map<String, byte[]> all = new TreeMap<>(SolutionCompiler.classes(staffs));
+    all.replaceAll((name, compiled) -> bare(compiled));
+    return all;
+  }
+
   private static boolean names(String classFile, String name) {
     String inside = Pattern.quote(name.replace('.', '/'));
     return Pattern.compile(inside + "(?![\\w$])").matcher(classFile).find();
@@ -75,5 +87,23 @@ public final class StaffPeers {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /**
+   * The staff's solution of the lab on which others stand.
+   *
+   * @throws SolutionException if the course doesn't hand it out
+   */
+  public static Solution of(LabKit kit, String title, Path root) {
+    if (!Files.isRegularFile(root.resolve(BELOW))) {
+      throw new SolutionException(
+          "reference: your course doesn't hand out the staff's %s; use your own".formatted(title));
+    }
+    Map<String, byte[]> classes = ClassFiles.inJar(root.resolve(BELOW));
+    String any = classes.keySet().iterator().next();
+    String folder = any.substring(0, any.lastIndexOf('.'));
+    Sources none = new Sources("reference", folder, Map.of(), List.of(), kit);
+    return SolutionBuilder.build(
+        none, kit.servers().get(0).in(any), Digest.ofBytes(classes), classes);
   }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -303,10 +304,17 @@ class CourseFileTest {
     Path project = ProjectRoot.ofProcess();
     List<Assignment> shards = List.of(Assignment.of("shards", project));
 
-    assertThatThrownBy(() -> LabBases.require(shards, false, project))
+    assertThatThrownBy(() -> LabBases.require(shards, Set.of(), project))
         .hasMessageContaining("can't do shards without A");
-    LabBases.require(shards, true, project);
-    LabBases.require(List.of(Assignment.of("raft", project)), false, project);
+    LabBases.require(shards, Set.of("paxos"), project);
+    LabBases.require(List.of(Assignment.of("raft", project)), Set.of(), project);
+    List<Assignment> kv = List.of(Assignment.of("kv", project));
+    assertThatThrownBy(() -> LabBases.require(kv, Set.of("paxos"), project))
+        .hasMessageEndingWith("hand out the staff's Raft with \"raft\": \"reference\"");
+    LabBases.require(kv, Set.of("raft"), project);
+    List<Assignment> snapshots = List.of(Assignment.of("snapshots", project));
+    assertThatThrownBy(() -> LabBases.require(snapshots, Set.of("raft"), project))
+        .hasMessageEndingWith("\"labs\": \"raft snapshots\"");
   }
 
   @Test

@@ -450,7 +450,7 @@ class ReportTest {
     assertThat(new RunAgain(ROOT, ROOT, "Bo's $(id)").replay(ROOT.resolve("t.jsonl")))
         .as("a shell takes the name as it is")
         .isEqualTo("./lab replay t.jsonl --solution 'Bo'\\''s $(id)'");
-    RunAgain onOthers = new RunAgain(ROOT, ROOT, "skeleton").onPeersOf("reference");
+    RunAgain onOthers = new RunAgain(ROOT, ROOT, "skeleton").onPeersOf("reference", false);
     assertThat(onOthers.debug(ROOT.resolve("t.jsonl")).get(0))
         .isEqualTo("./lab replay t.jsonl --solution skeleton --paxos reference --debug");
   }

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.junit.ProjectRoot;
+import paxoslab.trace.Header;
 
 /** By what a course has the servers of kv agree. */
 class CourseLogTest {
@@ -36,5 +40,25 @@ class CourseLogTest {
   @Test
   void isUpToTheLabWithoutACourse() {
     assertThat(CourseLog.of("kv", root)).isEmpty();
+  }
+
+  @Test
+  void courseInAnotherFileDecidesForWhoeverNamesIt() throws IOException {
+    Path project = ProjectRoot.ofProcess();
+    Path file = root.resolve("term.json");
+    Files.writeString(file, "{\"labs\": \"shards\", \"raft\": \"reference\"}");
+    assertThat(Labs.find("shards", project, file).below()).isNotNull();
+    assertThat(Labs.find("shards", project).below()).isNull();
+  }
+
+  @Test
+  void recordedRunKeepsTheLogOnWhichItWasPlayed() {
+    Header run = FaultyRun.of("kv", "client-gives-up", "J01", 1).trace().header();
+    assertThat(run.params()).containsEntry(Header.ON, "raft");
+    Map<String, String> params = new HashMap<>(run.params());
+    params.remove(Header.ON);
+    Header onPaxos =
+        new Header("J01", "", 1, params, run.nodes(), null, null, run.rpcTimeoutMicros());
+    assertThat(Labs.find(onPaxos, ProjectRoot.ofProcess()).below()).isNull();
   }
 }

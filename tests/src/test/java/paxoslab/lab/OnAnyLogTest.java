@@ -5,20 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.faults.FaultFile;
+import paxoslab.faults.FaultTrial;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.LessonRunner;
+import paxoslab.junit.Nightly;
 import paxoslab.junit.ProjectRoot;
+import paxoslab.junit.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
+import paxoslab.trace.DiskRecords;
 import paxoslab.trace.Finding;
 
 /** A service that is written once runs on servers that agree by Paxos or by Raft. */
@@ -63,20 +72,85 @@ class OnAnyLogTest {
     }
   }
 
-  @Test
-  void mistakeInRaftIsNamedThereAndNotInTheService() {
-    InstalledLab kv = Labs.find("kv", PROJECT);
-    InstalledLab raft = Objects.requireNonNull(kv.below());
-    Sources correct = raft.referenceAsStudents(PROJECT);
-    FaultFile fault = FaultFile.read(raft.faults().resolve("answer-before-commit.fault"));
-    Solution wrong = SolutionCompiler.compile(correct.with("hasty", fault.apply(correct.files())));
-    Solution servers = SolutionCompiler.compile(kv.withoutPeers(InstalledLab.REFERENCE, PROJECT));
+  /** The first failure of the store's lessons with these ids; null if they pass. */
+  private static @Nullable Finding failure(Solution store, Solution raft, String ids) {
     try (CarrierPool pool = new CarrierPool()) {
-      LessonMethod first = LessonMethod.of(kv).get(0);
-      Finding finding =
-          new LessonRunner(servers.onPeersOf(wrong), pool).run(first, 1).failure().orElseThrow();
-      assertThat(finding.rule()).isEqualTo("majority-first");
-      assertThat(finding.text()).contains("before a majority had");
+      LessonRunner runner = new LessonRunner(store.onPeersOf(raft), pool);
+      return LessonMethod.of(Labs.find("kv", PROJECT)).stream()
+          .filter(lesson -> ids.contains(lesson.id()))
+          .flatMap(lesson -> runner.run(lesson, 1).failure().stream())
+          .findFirst()
+          .orElse(null);
+    }
+  }
+
+  private static Sources store() {
+    return Labs.find("kv", PROJECT).withoutPeers(InstalledLab.REFERENCE, PROJECT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "raft, answer-before-commit, J01, majority-first",
+    "snapshots, snapshot-is-one-entry-behind, J02, snapshot-state",
+    "snapshots, server-begins-without-its-snapshot, J08, snapshot-state"
+  })
+  void mistakeInRaftIsNamedThereAndNotInTheService(
+      String name, String fault, String lesson, String rule) {
+    InstalledLab raft = Labs.find(name, PROJECT);
+    Solution wrong =
+        new FaultTrial(raft.referenceAsStudents(PROJECT), List.of())
+            .broken(FaultFile.read(raft.faults().resolve(fault + ".fault")));
+    assertThat(failure(SolutionCompiler.compile(store()), wrong, lesson))
+        .extracting(Finding::rule)
+        .isEqualTo(rule);
+  }
+
+  /** Rafts without snapshots, with snapshots of their text, and with those of any machine. */
+  @ParameterizedTest
+  @ValueSource(strings = {"raft/tasks", "snapshots/tasks", "snapshots/callbacks"})
+  void storeRunsUnchangedOn(String style) {
+    String ids = Nightly.IS_ON ? "J01 J02 J03 J04 J05 J06 J07 J08 J09 J10" : "J08";
+    assertThat(failure(SolutionCompiler.compile(store()), raft(style), ids)).isNull();
+  }
+
+  private static Solution raft(String style) {
+    String folder = PROJECT.resolve("tests/src/test/labs").resolve(style).toString();
+    return SolutionCompiler.compile(Labs.find("raft", PROJECT).sources(folder, PROJECT));
+  }
+
+  @Test
+  void storeThatCatchesUpReadsWithoutAnEntry() {
+    Map<String, String> files = new TreeMap<>(store().files());
+    files.compute(
+        "StoreServer.java",
+        (name, text) ->
+            text.replace("new Values()", "own")
+                .replace("  @Override", "  private final Values own = new Values();\n  @Override")
+                .replace(
+                    "    return values.submit",
+                    """
+                    if (operation.kind() == Operation.Kind.GET) {
+                      values.catchUp();
+                      return new Answer(true, own.get(operation.key()));
+                    }
+                    return values.submit\
+                    """));
+    files.compute(
+        "Values.java",
+        (name, text) ->
+            text.replaceFirst(
+                "}\\s*$",
+                "String get(String key) { return values.getOrDefault(key, new Value(key, \"\")).text(); } }"));
+    Solution reading = SolutionCompiler.compile(store().with("reading", files));
+    try (CarrierPool pool = new CarrierPool()) {
+      LessonRunner runner = new LessonRunner(reading.onPeersOf(raft("snapshots/callbacks")), pool);
+      SeedRun run = runner.run(LessonMethod.of(Labs.find("kv", PROJECT)).get(0), 1);
+      assertThat(run.failure()).isEmpty();
+      // The leader's first entry, a put and two appends; none for the three gets.
+      DiskRecords disks = new DiskRecords(run.trace().events());
+      assertThat(IntStream.range(0, 3).mapToObj(disks::values).map(String::valueOf))
+          .anyMatch(disk -> disk.contains("lastIncludedIndex=4"))
+          .noneMatch(disk -> disk.contains("lastIncludedIndex=5"));
     }
   }
 }

@@ -58,7 +58,7 @@ public final class GalleryRuns {
   private static @Nullable LessonMethod scene(Header header, Path root) {
     return !Labs.names(root).contains(header.lab())
         ? null
-        : LessonMethod.withScenes(Labs.find(header.lab(), root)).stream()
+        : LessonMethod.withScenes(Labs.find(header, root)).stream()
             .filter(lesson -> lesson.isScene() && lesson.id().equals(header.scenario()))
             .findFirst()
             .orElse(null);

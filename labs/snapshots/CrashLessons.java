@@ -1,0 +1,81 @@
+package snapshots;
+
+import static paxoslab.graded.Durations.millis;
+import static paxoslab.graded.Durations.seconds;
+import static paxoslab.graded.MessageFilter.repliesTo;
+import static raft.Steps.firstLeader;
+import static raft.Steps.write;
+import static snapshots.Logs.MANY;
+import static snapshots.Logs.expectShort;
+import static snapshots.Logs.fill;
+
+import paxoslab.junit.Lesson;
+import paxoslab.junit.Servers;
+import paxoslab.junit.Service;
+import paxoslab.junit.Topic;
+import paxoslab.sim.Channel;
+import raft.HonestRaft;
+import raft.api.SnapshotArgs;
+import raft.api.Writer;
+
+/** Servers come back with a snapshot and a short log. */
+@Topic(value = "Crashes", stage = 3)
+class CrashLessons {
+  @Lesson(id = "U07", points = 5, title = "All servers crash, and begin with their snapshots")
+  void allCrash(@Servers(value = 3, clients = 2) Service<Writer> raft) {
+    fill(raft, 1, 1);
+    for (int round = 0; round < 2; round++) {
+      fill(raft, 0, MANY);
+      raft.run(millis(300));
+      for (int server = 0; server < raft.servers(); server++) {
+        raft.crash(server);
+      }
+      raft.run(millis(100));
+      for (int server = 0; server < raft.servers(); server++) {
+        raft.restart(server);
+      }
+    }
+    fill(raft, 0, 1);
+    expectShort(raft);
+  }
+
+  @Lesson(id = "U08", points = 5, seeds = 6, title = "A follower crashes as it takes a snapshot")
+  void followerCrashes(@Servers(value = 3, clients = 1) Service<Writer> raft) {
+    int away = (firstLeader(raft) + 1) % 3;
+    fill(raft, 0, 2);
+    raft.crash(away);
+    fill(raft, 0, MANY);
+    raft.rule(repliesTo(SnapshotArgs.class).from(away).crash(millis(5)));
+    raft.restart(away);
+    raft.run(seconds(1));
+    raft.clearRules();
+    fill(raft, 0, 1);
+    expectShort(raft);
+  }
+
+  @Lesson(id = "U09", points = 5, seeds = 12, title = "One server is yours, and gets any snapshot")
+  void anySnapshot(@Servers(value = 3, clients = 3) Service<Writer> raft) {
+    raft.storm(0, HonestRaft::withSnapshots).withCrashes().play();
+    fill(raft, 0, MANY);
+    raft.run(seconds(1));
+    expectShort(raft, 0);
+  }
+
+  @Lesson(id = "U10", points = 5, seeds = 5, title = "Everything at once")
+  void everythingAtOnce(@Servers(value = 5, clients = 3) Service<Writer> raft) {
+    raft.channel(Channel.hostile());
+    for (int round = 0; round < 4; round++) {
+      write(raft, 4 * round, 4 * round + 3);
+      raft.run(millis(raft.random().nextInt(1_500)));
+      int server = raft.random().nextInt(raft.servers());
+      raft.crash(server);
+      raft.run(millis(raft.random().nextInt(3_000)));
+      raft.restart(server);
+    }
+    raft.channel(Channel.reliable());
+    raft.await();
+    raft.run(seconds(2));
+    fill(raft, 0, 1);
+    expectShort(raft);
+  }
+}

@@ -1,0 +1,59 @@
+package snapshots;
+
+import static paxoslab.graded.Durations.millis;
+import static paxoslab.graded.Durations.seconds;
+import static paxoslab.graded.MessageFilter.repliesTo;
+import static paxoslab.graded.MessageFilter.requests;
+import static raft.Steps.firstLeader;
+import static raft.Steps.leader;
+import static raft.Steps.write;
+import static snapshots.Logs.MANY;
+import static snapshots.Logs.expectShort;
+import static snapshots.Logs.fill;
+import static snapshots.Logs.makeLeader;
+
+import java.util.List;
+import paxoslab.junit.Lesson;
+import paxoslab.junit.Servers;
+import paxoslab.junit.Service;
+import paxoslab.junit.Topic;
+import raft.api.EntriesArgs;
+import raft.api.SnapshotArgs;
+import raft.api.Writer;
+
+/** Messages arrive that a snapshot has overtaken. */
+@Topic(value = "Late messages", stage = 2)
+class LateLessons {
+  @Lesson(id = "U05", points = 5, title = "Entries arrive again, when they are in a snapshot")
+  void lateEntries(@Servers(value = 3, clients = 3) Service<Writer> raft) {
+    firstLeader(raft);
+    raft.rule(requests(EntriesArgs.class).twice(millis(400)));
+    fill(raft, 0, MANY);
+    raft.run(seconds(1));
+    raft.clearRules();
+    // Now the leader doesn't learn what one follower has, and sends snapshots that end before that.
+    raft.rule(repliesTo(EntriesArgs.class).from((leader(raft) + 1) % 3).late(millis(300)));
+    write(raft, 1, MANY);
+    raft.await();
+    expectShort(raft);
+  }
+
+  @Lesson(id = "U06", points = 5, title = "A snapshot arrives again, when it is old")
+  void lateSnapshot(@Servers(value = 3, clients = 1) Service<Writer> raft) {
+    int away = (firstLeader(raft) + 1) % 3;
+    // The first copy comes when some entries follow the snapshot, the second after the next one.
+    for (int words : List.of(3, MANY)) {
+      raft.crash(away);
+      fill(raft, 0, MANY);
+      raft.rule(requests(SnapshotArgs.class).twice(seconds(2)));
+      raft.restart(away);
+      raft.run(seconds(1));
+      fill(raft, 0, words);
+      raft.run(seconds(2));
+      raft.clearRules();
+    }
+    makeLeader(raft, away);
+    fill(raft, 0, 1);
+    expectShort(raft);
+  }
+}

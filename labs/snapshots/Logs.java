@@ -1,0 +1,78 @@
+package snapshots;
+
+import static paxoslab.graded.Durations.millis;
+import static raft.Steps.cutOff;
+import static raft.Steps.leader;
+import static raft.Steps.leaderAfter;
+import static raft.Steps.term;
+
+import java.util.List;
+import paxoslab.junit.Service;
+import raft.api.EntriesArgs;
+import raft.api.Entry;
+import raft.api.Snapshot;
+import raft.api.Writer;
+
+/** Steps that several lessons take, and the question whether a log is short. */
+final class Logs {
+  /** After so many words each server has dropped entries. */
+  static final int MANY = Snapshot.MOST_ENTRIES + 5;
+
+  private Logs() {}
+
+  /** A client writes so many words, such as a7 and a8, and the lesson waits for them. */
+  static void fill(Service<Writer> raft, int client, int words) {
+    for (int word = 0; word < words; word++) {
+      String text = "%c%d".formatted('a' + client, word);
+      raft.client(client).ask(c -> c.write(text));
+    }
+    raft.await(List.of(raft.client(client)));
+  }
+
+  /** A server that keeps its whole log breaks no law, so each lesson ends with this. */
+  static void expectShort(Service<Writer> raft) {
+    raft.run(millis(1_000));
+    for (int server = 0; server < raft.servers(); server++) {
+      expectShort(raft, server);
+    }
+  }
+
+  static void expectShort(Service<Writer> raft, int server) {
+    String name = raft.name(server);
+    int committed = raft.latest(EntriesArgs.class).map(EntriesArgs::leaderCommit).orElse(0);
+    int last =
+        raft.onDisk(server, Snapshot.class).stream()
+            .mapToInt(Snapshot::lastIncludedIndex)
+            .max()
+            .orElse(0);
+    raft.expect(
+        committed - last <= Snapshot.MOST_ENTRIES,
+        "%s's disk has %s, although %d entries are committed; at most %d may follow a snapshot"
+            .formatted(
+                name,
+                last == 0 ? "no Snapshot" : "a snapshot up to entry " + last,
+                committed,
+                Snapshot.MOST_ENTRIES),
+        "When does a server make a snapshot, as a leader and as a follower, and where is it kept?");
+    int entries = raft.onDisk(server, Entry.class).size();
+    raft.expect(
+        entries <= Snapshot.MOST_ENTRIES,
+        "%s's disk still has %d entries beside its snapshot up to entry %d; it may keep %d"
+            .formatted(name, entries, last, Snapshot.MOST_ENTRIES),
+        "What does a server delete from its disk once it has a snapshot?");
+  }
+
+  /** This one of three servers takes over: the leader is cut off, and the third lacks a word. */
+  static void makeLeader(Service<Writer> raft, int server) {
+    int old = leader(raft);
+    if (old != server) {
+      cutOff(raft, "", 3 - server - old);
+      fill(raft, raft.clients() - 1, 1);
+    }
+    if (leader(raft) == old && old != server) {
+      cutOff(raft, "", old);
+      leaderAfter(term(raft), raft);
+    }
+    raft.heal();
+  }
+}

@@ -1,0 +1,90 @@
+package snapshots;
+
+import static paxoslab.graded.Durations.millis;
+import static paxoslab.graded.Durations.seconds;
+import static paxoslab.graded.MessageFilter.repliesTo;
+import static paxoslab.graded.MessageFilter.requests;
+import static raft.Steps.cutOff;
+import static raft.Steps.firstLeader;
+import static raft.Steps.leader;
+import static raft.Steps.leaderAfter;
+import static raft.Steps.term;
+import static raft.Steps.write;
+import static snapshots.Logs.MANY;
+import static snapshots.Logs.expectShort;
+import static snapshots.Logs.fill;
+import static snapshots.Logs.makeLeader;
+
+import paxoslab.junit.Lesson;
+import paxoslab.junit.Servers;
+import paxoslab.junit.Service;
+import paxoslab.junit.Topic;
+import raft.api.EntriesArgs;
+import raft.api.WriteArgs;
+import raft.api.Writer;
+
+/** Servers drop the beginning of their logs, and followers that lack it get a snapshot. */
+@Topic(value = "Short logs", stage = 1)
+class ShortLogLessons {
+  @Lesson(id = "U01", points = 5, title = "Logs stay short")
+  void shortLogs(@Servers(value = 3, clients = 1) Service<Writer> raft) {
+    for (int round = 0; round < 2; round++) {
+      fill(raft, 0, MANY);
+      expectShort(raft);
+    }
+  }
+
+  @Lesson(id = "U02", points = 5, title = "A follower was away, and its entries are gone")
+  void wasAway(@Servers(value = 3, clients = 1) Service<Writer> raft) {
+    int away = (firstLeader(raft) + 1) % 3;
+    fill(raft, 0, 2);
+    cutOff(raft, "", away);
+    fill(raft, 0, MANY);
+    raft.heal();
+    raft.run(seconds(3));
+    fill(raft, 0, 1);
+    expectShort(raft);
+    makeLeader(raft, away);
+    fill(raft, 0, MANY);
+    expectShort(raft);
+  }
+
+  /** Whenever a server makes its snapshot, some election finds no entry after it. */
+  @Lesson(id = "U03", points = 5, title = "An election after each word")
+  void elections(@Servers(value = 3, clients = 1) Service<Writer> raft) {
+    for (int word = 1; word <= MANY; word++) {
+      write(raft, word, word);
+      raft.await();
+      // One follower learns only from the next leader that the word is committed.
+      raft.rule(requests(EntriesArgs.class).to((leader(raft) + 1) % 3).lost());
+      raft.run(millis(150));
+      raft.clearRules();
+      cutOff(raft, "", leader(raft));
+      leaderAfter(term(raft), raft);
+      raft.heal();
+    }
+    fill(raft, 0, 1);
+    expectShort(raft);
+  }
+
+  @Lesson(id = "U04", points = 5, title = "A client asks again, and its entry is gone")
+  void asksAgain(@Servers(value = 3, clients = 2) Service<Writer> raft) {
+    int away = (firstLeader(raft) + 1) % 3;
+    int client = raft.node("c0");
+    fill(raft, 0, 1);
+    cutOff(raft, "", away);
+    raft.rule(repliesTo(WriteArgs.class).to(client).lost());
+    raft.client(0).ask(c -> c.write("once"));
+    raft.run(millis(50));
+    raft.rule(requests(WriteArgs.class).from(client).lost());
+    fill(raft, 1, MANY);
+    // Only a snapshot tells this follower that the word is done.
+    raft.heal();
+    raft.run(seconds(3));
+    makeLeader(raft, away);
+    raft.clearRules();
+    raft.await();
+    fill(raft, 1, MANY);
+    expectShort(raft);
+  }
+}

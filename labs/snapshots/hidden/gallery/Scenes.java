@@ -1,0 +1,43 @@
+package snapshots.hidden.gallery;
+
+import static paxoslab.graded.Durations.millis;
+import static paxoslab.graded.MessageFilter.requests;
+import static raft.Steps.firstLeader;
+
+import paxoslab.junit.Lesson;
+import paxoslab.junit.Servers;
+import paxoslab.junit.Service;
+import raft.api.SnapshotArgs;
+import raft.api.Writer;
+
+/** Short runs for a lecture on snapshots. The staff's servers make one after ten entries. */
+class Scenes {
+  @Lesson(id = "catching-up", title = "A follower needs entries that are gone")
+  void catchingUp(@Servers(value = 3, clients = 1) Service<Writer> raft) {
+    raft.restart(missesTenWords(raft));
+    raft.run(millis(120));
+    write(raft, "k");
+  }
+
+  @Lesson(id = "late-snapshot", title = "An old snapshot arrives again")
+  void lateSnapshot(@Servers(value = 3, clients = 1) Service<Writer> raft) {
+    int away = missesTenWords(raft);
+    raft.rule(requests(SnapshotArgs.class).twice(millis(300)));
+    raft.restart(away);
+    raft.run(millis(120));
+    write(raft, "klmnopqrst");
+    raft.run(millis(400));
+  }
+
+  private static int missesTenWords(Service<Writer> raft) {
+    int away = (firstLeader(raft) + 1) % 3;
+    raft.crash(away);
+    write(raft, "abcdefghij");
+    return away;
+  }
+
+  private static void write(Service<Writer> raft, String letters) {
+    letters.chars().forEach(letter -> raft.client(0).ask(c -> c.write(Character.toString(letter))));
+    raft.await();
+  }
+}

@@ -1,0 +1,72 @@
+package paxoslab.lab;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+import paxoslab.intake.DecodedText;
+import paxoslab.solution.SolutionException;
+
+/**
+ * A lab in which students go on with the classes of an earlier one. It has lessons, a handout and a
+ * solution of its own; messages, laws and stubs are the earlier lab's.
+ *
+ * @param base the folder of the earlier lab
+ * @param begunWith a text that students' sources have once they have begun this lab
+ */
+public record Continuation(Path base, String begunWith) {
+  /** The file in a lab's folder that says so. */
+  static final String FILE = "continues.properties";
+
+  /**
+   * What the lab in a folder continues; empty if it begins with stubs of its own.
+   *
+   * @throws SolutionException if the file lacks a line, or the earlier lab isn't there
+   */
+  public static Optional<Continuation> of(Path folder) {
+    if (!Files.isRegularFile(folder.resolve(FILE))) {
+      return Optional.empty();
+    }
+    String shown = "%s/%s/%s".formatted(Labs.FOLDER, folder.getFileName(), FILE);
+    String lab = line(folder, "lab");
+    String begunWith = line(folder, "begunWith");
+    if (lab.isEmpty() || begunWith.isEmpty()) {
+      throw new SolutionException(
+          shown + " needs two lines, such as \"lab = raft\" and \"begunWith = Snapshot\"");
+    } else if (!Files.isDirectory(folder.resolveSibling(lab).resolve(InstalledLab.API))) {
+      throw new SolutionException(
+          "%s: there is no lab %s with messages of its own beside this one".formatted(shown, lab));
+    }
+    return Optional.of(new Continuation(folder.resolveSibling(lab), begunWith));
+  }
+
+  /** The folder of a lab that continues this one and has a solution; else this folder itself. */
+  static Path furthest(Path folder) {
+    String name = folder.getFileName().toString();
+    try (Stream<Path> others = Files.list(folder.resolve("..").normalize())) {
+      return others
+          .filter(other -> Files.isRegularFile(other.resolve(FILE)))
+          .filter(other -> line(other, "lab").equals(name))
+          .filter(other -> Files.isDirectory(other.resolve(InstalledLab.REFERENCE)))
+          .sorted()
+          .findFirst()
+          .orElse(folder);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String line(Path folder, String key) {
+    Properties lines = new Properties();
+    try {
+      lines.load(new StringReader(DecodedText.of(Files.readAllBytes(folder.resolve(FILE))).text()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return lines.getProperty(key, "").strip();
+  }
+}

@@ -1,0 +1,52 @@
+package paxoslab.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import paxoslab.course.HeldLab;
+import paxoslab.junit.LessonMethod;
+import paxoslab.junit.ProjectRoot;
+import paxoslab.rules.RuleEntry;
+
+/** In the lab on snapshots, students go on with their classes of the Raft lab. */
+class ContinuationTest {
+  private static final Path ROOT = ProjectRoot.ofProcess();
+
+  private final InstalledLab raft = Labs.find("raft", ROOT);
+  private final InstalledLab snapshots = Labs.find("snapshots", ROOT);
+
+  @Test
+  void lessonsAreItsOwnAndClassesThoseOfTheEarlierLab() {
+    assertThat(LessonMethod.of(snapshots)).isNotEmpty().allMatch(its -> its.id().startsWith("U"));
+    assertThat(snapshots.studentPackage()).isEqualTo("paxoslab.student.raft");
+  }
+
+  @Test
+  void onlyItsOwnPageOfRulesListsItsLaws() {
+    assertThat(raft.laws()).extracting(RuleEntry::id).contains("snapshot-state");
+    assertThat(raft.taughtLaws()).extracting(RuleEntry::id).doesNotContain("snapshot-state");
+    assertThat(snapshots.taughtLaws())
+        .extracting(RuleEntry::id)
+        .contains("snapshot-state", "one-vote");
+  }
+
+  @Test
+  void finishedRaftHasNotBegunIt() {
+    HeldLab held = new HeldLab("snapshots", snapshots);
+    assertThat(held.isBegunIn(ROOT.resolve("tests/src/test/labs/raft/tasks"))).isFalse();
+    assertThat(held.isBegunIn(ROOT.resolve("tests/src/test/labs/snapshots/tasks"))).isTrue();
+  }
+
+  @Test
+  void earlierLabThatIsNotThereIsNamed(@TempDir Path labs) throws IOException {
+    Path folder = Files.createDirectories(labs.resolve("more"));
+    Files.writeString(folder.resolve(Continuation.FILE), "lab = gone\r\nbegunWith = More\r\n");
+    assertThatThrownBy(() -> Continuation.of(folder))
+        .hasMessageStartingWith("labs/more/continues.properties: there is no lab gone ");
+  }
+}
