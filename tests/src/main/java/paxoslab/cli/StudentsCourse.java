@@ -8,9 +8,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,9 +63,6 @@ record StudentsCourse(CourseFile course, JsonObject json) {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,8}$");
   private static final Set<String> TOPICS =
       Part.A.lessons().stream().map(LessonMethod::topic).collect(Collectors.toSet());
-  private static final DateTimeFormatter HOUR = DateTimeFormatter.ofPattern("HH:mm");
-  private static final DateTimeFormatter DATE =
-      DateTimeFormatter.ofPattern("EEEE, d MMMM uuuu, HH:mm 'UTC'xxx", Locale.ENGLISH);
 
   /** What belongs to labs that the course doesn't teach. */
   static Untaught untaught(Path root) throws IOException {
@@ -274,15 +268,11 @@ record StudentsCourse(CourseFile course, JsonObject json) {
     return (about + " " + rubric.late().inWords()).strip() + "\n";
   }
 
-  /** The date as the course wrote it, and in UTC, as grade pages tell it. */
-  private static String due(JsonObject json) {
-    if (!json.has("due")) {
-      return "";
-    }
-    OffsetDateTime date = OffsetDateTime.parse(text(json, "due"));
-    OffsetDateTime utc = date.withOffsetSameInstant(ZoneOffset.UTC);
-    boolean same = date.toLocalTime().equals(utc.toLocalTime());
-    return ", due " + DATE.format(date) + (same ? "" : " (" + HOUR.format(utc) + " UTC)");
+  /** The date as grade pages tell it. */
+  private String due(JsonObject of) {
+    return of.has("due")
+        ? ", due " + course.rubric().orElseThrow().zone().text(text(of, "due"))
+        : "";
   }
 
   /** The ids of the lessons that students must not see. */

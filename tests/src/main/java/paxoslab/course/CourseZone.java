@@ -53,6 +53,11 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
     return TEXT.format(time) + " (UTC" + name + ")";
   }
 
+  /** The same for a due date as a valid rubric writes it. */
+  public String text(String due) {
+    return text(WrittenTimes.withOffset(due).orElseThrow().toInstant());
+  }
+
   /** The day for people, such as {@code 8 October 2026}. */
   public String day(Instant moment) {
     return TEXT.format(at(moment)).replaceFirst("^\\S+ (.*),.*$", "$1");

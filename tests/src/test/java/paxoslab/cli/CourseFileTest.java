@@ -24,7 +24,7 @@ import paxoslab.store.Part;
 class CourseFileTest {
   private static final String COURSE =
       """
-      {"assignment": "Systems", "due": "2027-01-15T23:59:00+01:00", "hints": "steps",
+      {"assignment": "Systems", "due": "2027-01-15 23:59:00 +0100", "hints": "steps",
        "late": {"freeDays": 1, "percentPerDay": 10}, "leaveOut": "B C D E F G A11",
        "secret": {"share": 40}, "lessons": [
          {"id": "A01", "points": 20, "secretPoints": 7}, {"id": "K01", "points": 1},
@@ -110,9 +110,8 @@ class CourseFileTest {
     assertThat(course.hints(Part.A.lessons())).isEqualTo(Hints.RULE);
     assertThat(course.hints(Part.B.lessons())).isEqualTo(Hints.STEPS);
     assertThat(text(StudentsCourse.files(root), "handout.md"))
-        .contains(
-            "**Systems**. Part A: due Friday, 8 January 2027", "| One proposer | A01 to A11 |")
-        .contains("Part B: due Monday, 8 February 2027");
+        .contains("**Systems**. Part A: due Friday 8 January 2027", "| One proposer | A01 to A11 |")
+        .contains("Part B: due Monday 8 February 2027");
   }
 
   @Test
@@ -148,7 +147,7 @@ class CourseFileTest {
     assertThat(first.due()).isEqualTo("2027-01-08T00:00:00Z");
     assertThat(first.assignment()).isEqualTo("Systems, Week 1");
     assertThat(text(StudentsCourse.files(root), "handout.md"))
-        .contains("Week 1: lessons A B, due Friday, 8 January 2027, 00:00 UTC+00:00.");
+        .contains("Week 1: lessons A B, due Friday 8 January 2027, 00:00 (UTC).");
     assertThatThrownBy(() -> course.rubric().orElseThrow().at("Week 3"))
         .hasMessage("the course has no stage 'Week 3'; it has Week 1, Week 2");
   }
@@ -193,7 +192,7 @@ class CourseFileTest {
             """
             # Lab
 
-            **Systems**, due Friday, 15 January 2027, 23:59 UTC+01:00 (22:59 UTC). Late work: one day costs \
+            **Systems**, due Friday 15 January 2027, 23:59 (UTC+01:00). Late work: one day costs \
             nothing; each further day costs 10 %.
 
             | topic | lessons | points |
