@@ -31,7 +31,6 @@ import paxoslab.course.ResultFolder;
 import paxoslab.course.Submission;
 import paxoslab.course.Verdicts;
 import paxoslab.course.WorkerLauncher;
-import paxoslab.lab.InstalledLab;
 
 /** Types a term's commands, with workers that read the points off the sources. */
 final class TermGrading implements WorkerCommands.Maker {
@@ -137,7 +136,7 @@ final class TermGrading implements WorkerCommands.Maker {
   private void write(Path download, Delivered one, int lab, int points) throws IOException {
     String name = TermWorld.LABS.get(lab);
     String code = "int points_%s_%d = 1;".formatted(name, points);
-    String inPackage = lab < 3 ? "paxoslab.student" : InstalledLab.studentPackage(name);
+    String inPackage = lab < 3 ? "paxoslab.student" : "paxoslab.student." + name;
     write(
         download,
         one,
