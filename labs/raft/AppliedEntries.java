@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
@@ -30,7 +29,19 @@ final class AppliedEntries {
   }
 
   /** The first difference between a server's text and its log. */
-  private record Difference(Place logs, Place texts) {}
+  private sealed interface Difference {}
+
+  /** The text has an operation again that an earlier entry has done. */
+  private record Twice(Place first, Place again) implements Difference {}
+
+  /** The text has another entry that the server had at this index. */
+  private record Other(Place logs, Place texts) implements Difference {}
+
+  /** The text lacks the word of an entry. */
+  private record LeftOut(Place place) implements Difference {}
+
+  /** The text goes on after the entry for which it is the answer. */
+  private record Longer(Place place) implements Difference {}
 
   private final ServerLogs<List<Integer>> logs;
   private final Map<Place, Entry> entries = new HashMap<>();
@@ -41,57 +52,94 @@ final class AppliedEntries {
   private final Map<String, List<Told>> told = new HashMap<>();
   private final Map<Place, Moment> sent = new HashMap<>();
 
+  /** All requests of clients, and the latest one of each client. */
+  private final Set<WriteArgs> asked = new HashSet<>();
+
+  private final Map<Integer, WriteArgs> awaited = new HashMap<>();
+
   private AppliedEntries(ServerLogs<List<Integer>> logs) {
     this.logs = logs;
   }
 
-  static Law confirmedFirst(ServerLogs<List<Integer>> logs) {
+  /** The two laws that read texts. */
+  record Laws(Law confirmedFirst, Law countsOnce) {}
+
+  static Laws laws(ServerLogs<List<Integer>> logs) {
     AppliedEntries applied = new AppliedEntries(logs);
-    return applied
-        .follows(
-            Law.of(
-                    "confirmed-first",
-                    "A follower applies an entry once its leader has confirmed that both have the"
-                        + " same.")
-                .from("Raft, figure 2, AppendEntries 5")
-                .asks(
-                    "Which is the last entry that the message confirmed, and how far does {p}"
-                        + " commit?"))
-        .receives(EntriesArgs.class, applied::hears)
-        .restarts(now -> applied.told.remove(now.node()))
+    return new Laws(applied.confirmedFirst(), applied.countsOnce());
+  }
+
+  private Law confirmedFirst() {
+    return Law.of(
+            "confirmed-first",
+            "A follower applies an entry once its leader has confirmed that both have the same.")
+        .from("Raft, figure 2, AppendEntries 5")
+        .asks("Which is the last entry that the message confirmed, and how far does {p} commit?")
+        .sends(EntriesArgs.class, this::sends)
+        .receives(EntriesArgs.class, this::hears)
+        .restarts(now -> told.remove(now.node()))
         .answers(
             WriteArgs.class,
             (now, write, reply) -> {
-              if (reply.ok()) {
-                applied.compare(
-                    now.node(), reply.text(), (its, twice) -> applied.explain(now, its, twice));
+              if (!reply.ok()) {
+                return;
+              }
+              Set<Place> own = logs.entriesOf(RaftLaws.operation(write)).keySet();
+              if (own.stream().noneMatch(place -> logs.isOnMajority(now, place))) {
+                own.forEach(place -> answeredAlone(now, place, reply.text()));
+              }
+              if (compare(now.node(), write, reply.text()) instanceof Other its) {
+                tooEarly(now, its.texts())
+                    .ifPresent(deed -> deed.at().explains(now, deed.text(), sent.get(its.texts())));
               }
             });
   }
 
-  static Law countsOnce(ServerLogs<List<Integer>> logs) {
-    AppliedEntries applied = new AppliedEntries(logs);
-    return applied
-        .follows(
-            Law.of(
-                    "counts-once",
-                    "Each server remembers which operations are done, whoever led then.")
-                .from("handout, section 3")
-                .asks("Which servers know after an entry was applied that its operation is done?"))
+  private Law countsOnce() {
+    return Law.of(
+            "counts-once",
+            "Each server applies each operation of its log once, and remembers its answer, whoever"
+                + " led then.")
+        .from("handout, section 3")
+        .asks("What does each server remember of an entry that it applies, and what does it compare?")
+        .sends(
+            WriteArgs.class,
+            (now, write) -> {
+              if (asked.add(write)) {
+                awaited.put(write.clientId(), write);
+              }
+            })
         .answers(
             WriteArgs.class,
             (now, write, reply) -> {
-              if (reply.ok()) {
-                applied.compare(
-                    now.node(),
-                    reply.text(),
-                    (its, twice) -> {
-                      if (twice) {
-                        applied.countedTwice(now, its);
-                      }
-                    });
+              // Nobody reads the answer to a late copy of an earlier request.
+              if (!reply.ok() || !write.equals(awaited.get(write.clientId()))) {
+                return;
+              }
+              Difference found = compare(now.node(), write, reply.text());
+              if (found instanceof Twice its) {
+                countedTwice(now, its);
+              } else if (found instanceof LeftOut its) {
+                leftOut(now, its.place());
+              } else if (found instanceof Longer its) {
+                now.explains(
+                    now,
+                    "%s answered %s with a later text than that right after its entry %d."
+                        .formatted(now.node(), now.other(), its.place().index()),
+                    sent.get(its.place()));
+              }
+              if (!reply.text().contains(write.word())
+                  && logs.entriesOf(RaftLaws.operation(write)).keySet().stream()
+                      .noneMatch(place -> logs.isOnMajority(now, place))) {
+                takenForDone(now, write, reply.text());
               }
             });
+  }
+
+  private void sends(Moment now, EntriesArgs args) {
+    latest.merge(now.node(), args.term(), Math::max);
+    CommitLaws.read(args, entries);
+    RaftLaws.piece(args).places().forEach(place -> sent.putIfAbsent(place, now));
   }
 
   private void hears(Moment now, EntriesArgs args) {
@@ -99,37 +147,35 @@ final class AppliedEntries {
     told.computeIfAbsent(now.node(), any -> new ArrayList<>()).add(new Told(args, now));
   }
 
-  private Law follows(Law law) {
-    return law.sends(
-        EntriesArgs.class,
-        (now, args) -> {
-          latest.merge(now.node(), args.term(), Math::max);
-          CommitLaws.read(args, entries);
-          RaftLaws.piece(args).places().forEach(place -> sent.putIfAbsent(place, now));
-        });
+  /** The log of a server's latest leader, as far as messages have shown its entries. */
+  private List<Place> log(String node) {
+    return logs.of(latest.getOrDefault(node, 0));
   }
 
-  /** Finds the first word of a server's text that doesn't come from its log. */
-  private void compare(String node, String text, BiConsumer<Difference, Boolean> found) {
+  /** Finds the first word of a server's text that doesn't come from its log; null if all do. */
+  private @Nullable Difference compare(String node, WriteArgs write, String text) {
     Map<List<Integer>, Place> done = new HashMap<>();
+    @Nullable Difference longer = null;
     int at = 0;
-    for (int index = 1; at < text.length(); index++) {
-      Place place = logs.at(latest.getOrDefault(node, 0), index).orElse(null);
-      @Nullable Entry entry = place == null ? null : entries.get(place);
-      if (entry == null) {
-        return;
+    for (Place place : log(node)) {
+      @Nullable Entry entry = entries.get(place);
+      if (entry == null || at == text.length()) {
+        break;
       }
       Place earlier = done.putIfAbsent(operation(entry), place);
+      Place own = done.get(RaftLaws.operation(write));
       if (earlier != null && !entry.word().isEmpty() && text.startsWith(entry.word(), at)) {
-        found.accept(new Difference(place, earlier), true);
-        return;
+        return new Twice(earlier, place);
       } else if (earlier == null && !text.startsWith(entry.word(), at)) {
-        other(node, place, text.substring(at), done.keySet())
-            .ifPresent(its -> found.accept(new Difference(place, its), false));
-        return;
+        return other(node, place, text.substring(at), done.keySet())
+            .<Difference>map(its -> new Other(place, its))
+            .orElse(text.contains(entry.word()) ? null : new LeftOut(place));
+      } else if (earlier == null && own != null && !own.equals(place) && !entry.word().isEmpty()) {
+        longer = new Longer(own);
       }
       at += earlier == null ? entry.word().length() : 0;
     }
+    return longer;
   }
 
   /** Another entry that the server had at this index, and with which the text goes on. */
@@ -148,57 +194,131 @@ final class AppliedEntries {
     return List.of(entry.clientId(), entry.opId());
   }
 
-  private void countedTwice(Moment now, Difference its) {
-    String word = entries.get(its.logs()).word();
-    Moment first = sent.get(its.texts());
-    Moment again = sent.get(its.logs());
+  private void countedTwice(Moment now, Twice its) {
+    Entry entry = entries.get(its.again());
+    Moment first = sent.get(its.first());
+    boolean wentOn =
+        log(now.node()).subList(its.first().index(), its.again().index()).stream()
+            .map(entries::get)
+            .anyMatch(next -> next.clientId() == entry.clientId() && next.opId() != entry.opId());
+    String cause = "doesn't notice an operation that is in its log again";
+    if (wentOn) {
+      cause = "took a late copy of a client's earlier operation for a new one";
+    } else if (now.crashedSince(first)) {
+      cause = "didn't know after a crash which operations were done";
+    } else if (!first.node().equals(now.node())) {
+      cause = "didn't know of an operation that was done while %s led".formatted(first.node());
+    }
     now.explains(
         now,
-        "%s counted \"%s\" twice: its client had asked again, so it is in the log as entries %d and %d."
-            .formatted(now.node(), word, its.texts().index(), its.logs().index()),
+        "%s %s: it counted \"%s\" twice, as entries %d and %d."
+            .formatted(now.node(), cause, entry.word(), its.first().index(), its.again().index()),
         first,
-        again);
+        sent.get(its.again()));
   }
 
-  /** The first message that may have made the server apply its own entry. */
-  private void explain(Moment now, Difference its, boolean twice) {
-    int index = its.logs().index();
-    Moment had = sent.get(its.texts());
-    if (twice || had == null) {
-      return;
+  private void leftOut(Moment now, Place place) {
+    now.explains(
+        now,
+        "%s didn't apply entry %d of its log%s: its text lacks %s."
+            .formatted(
+                now.node(),
+                place.index(),
+                now.crashedSince(sent.get(place)) ? " after a crash" : "",
+                CommitLaws.word(place, entries)),
+        sent.get(place));
+  }
+
+  /** A server says that a word is done which no majority has, and its own text lacks. */
+  private void takenForDone(Moment now, WriteArgs write, String text) {
+    log(now.node()).stream()
+        .filter(entries::containsKey)
+        .filter(place -> entries.get(place).opId() == write.opId())
+        .filter(place -> entries.get(place).clientId() != write.clientId())
+        .filter(place -> sent.get(place).node().equals(now.node()))
+        .filter(place -> text.endsWith(entries.get(place).word()))
+        .findFirst()
+        .ifPresent(
+            place ->
+                now.breaks(
+                    "%s took %s's \"%s\" for done when it had applied %s, which has the same opId but is another client's."
+                        .formatted(
+                            now.node(), now.other(), write.word(), CommitLaws.word(place, entries)),
+                    sent.get(place)));
+  }
+
+  private List<Told> told(Moment now) {
+    return told.getOrDefault(now.node(), List.of());
+  }
+
+  /** A server answers for an entry that no majority has: has it applied that entry itself? */
+  private void answeredAlone(Moment now, Place own, String text) {
+    String leaders =
+        logs.at(latest.getOrDefault(now.node(), 0), own.index())
+            .filter(place -> !place.equals(own))
+            .map(entries::get)
+            .map(Entry::word)
+            .orElse("");
+    boolean isOwn = text.endsWith(entries.get(own).word());
+    if (isOwn && (leaders.isEmpty() || !text.contains(leaders))) {
+      tooEarly(now, own)
+          .filter(deed -> deed.isProven() || !entries.get(own).word().isEmpty())
+          .ifPresent(deed -> deed.at().breaks(deed.text(), sent.get(own), now));
     }
-    Set<Integer> replaced = new HashSet<>();
-    for (Told message : told.getOrDefault(now.node(), List.of())) {
+  }
+
+  /**
+   * Why a server has applied an entry that its leader doesn't have.
+   *
+   * @param isProven false if the same message brought the leader's entry
+   */
+  private record Deed(Moment at, String text, boolean isProven) {}
+
+  private Optional<Deed> tooEarly(Moment now, Place own) {
+    int index = own.index();
+    String server = now.node();
+    String word = entries.get(own).word().isEmpty() ? "read" : CommitLaws.word(own, entries);
+    List<Told> news = new ArrayList<>();
+    for (Told message : told(now)) {
       EntriesArgs args = message.args();
-      boolean covers = args.prevLogIndex() < index && index <= message.end();
-      if (message.since().follows(had)
-          && args.term() > its.texts().term()
-          && args.leaderCommit() >= index
-          && replaced.isEmpty()) {
-        String more =
-            covers
-                ? "It did so before it took that message's own entries, which have %s there."
-                    .formatted(CommitLaws.word(its.logs(), entries))
-                : message.end() == 0
-                    ? "That message confirmed no entry."
-                    : "That message confirmed no entry after %d.".formatted(message.end());
-        message
-            .since()
-            .explains(
-                now,
-                "%s committed its own %s when %s told it that entries up to %d are committed. %s"
-                    .formatted(
-                        now.node(),
-                        CommitLaws.word(its.texts(), entries),
-                        message.since().other(),
-                        args.leaderCommit(),
-                        more),
-                had);
-        return;
-      }
-      if (covers && args.term() > its.texts().term()) {
-        replaced.add(args.term());
+      if (message.since().follows(sent.get(own)) && args.term() > own.term()) {
+        if (args.leaderCommit() >= index) {
+          news.add(message);
+        }
+        if (args.prevLogIndex() < index && index <= message.end()) {
+          break;
+        }
       }
     }
+    Told message =
+        news.stream().filter(its -> its.end() < index).findFirst().orElse(news.isEmpty() ? null : news.get(0));
+    if (message == null) {
+      return unasked(now, own, word);
+    }
+    String leader = message.since().other();
+    int committed = message.args().leaderCommit();
+    String text =
+        message.end() < index
+            ? "%s committed an entry that %s's message didn't cover: %2$s had committed up to entry %d, but its message ended with entry %d, and %1$s applied its own %s as entry %d."
+                .formatted(server, leader, committed, message.end(), word, index)
+            : "%s committed before it had compared its log with %s's: %2$s had committed up to entry %d, and %1$s applied its own %s as entry %d."
+                .formatted(server, leader, committed, word, index);
+    boolean brings = message.args().prevLogIndex() < index && index <= message.end();
+    return Optional.of(new Deed(message.since(), text, !brings));
+  }
+
+  /** No leader had committed as far while the server had that entry. */
+  private Optional<Deed> unasked(Moment now, Place own, String word) {
+    Moment had = sent.get(own);
+    boolean replaced = logs.replaced(now.node(), own).isPresent();
+    String when = now.crashedSince(had) ? "after a crash" : "as a follower";
+    return !replaced || (had.node().equals(now.node()) && !now.crashedSince(had))
+        ? Optional.empty()
+        : Optional.of(
+            new Deed(
+                now,
+                "%s applied %s, entry %d, %s, although no leader had committed it: later it was replaced."
+                    .formatted(now.node(), word, own.index(), when),
+                false));
   }
 }

@@ -39,9 +39,10 @@ public final class HonestRaft implements HonestServer {
   private String votedFor = "";
 
   /** Asks for votes again and again in one term. */
-  private boolean patient;
+  private final boolean patient;
 
   private boolean leads;
+  private boolean commitsBeyond;
   private List<Entry> log = List.of();
   private int committed;
 
@@ -54,6 +55,7 @@ public final class HonestRaft implements HonestServer {
     this.raft = raft;
     this.me = me;
     this.name = raft.name(me);
+    this.patient = me % 2 == 0;
   }
 
   /** One that also sends snapshots, of any entries that are committed. */
@@ -164,7 +166,6 @@ public final class HonestRaft implements HonestServer {
    */
   private void stand(Random random) {
     int latest = raft.latest(VoteArgs.class).map(VoteArgs::term).orElse(0);
-    patient = random.nextInt(8) == 0 ? !patient : patient;
     if (!votedFor.equals(name) || !patient) {
       learn(latest > term && random.nextBoolean() ? latest : term + 1);
     }
@@ -201,6 +202,7 @@ public final class HonestRaft implements HonestServer {
     // A snapshot is news to a follower that has its entries, and doesn't know they are committed.
     int told =
         random.nextInt(4) > (sendsSnapshots ? 2 : 0) ? committed : random.nextInt(committed + 1);
+    told = commitsBeyond() ? told : Math.min(told, end);
     List<Entry> entries = log.subList(after, end);
     EntriesArgs args = new EntriesArgs(term, name, after, place(after).term(), entries, told);
     raft.say(
@@ -246,6 +248,20 @@ public final class HonestRaft implements HonestServer {
       }
     }
     return new Snapshot(last, place(last).term(), text, List.copyOf(latest.values()));
+  }
+
+  /**
+   * True once the student's leader has told a commit index beyond its message's last entry. If it
+   * never does, its followers may commit up to the end of their logs, and no client would suffer.
+   */
+  private boolean commitsBeyond() {
+    commitsBeyond =
+        commitsBeyond
+            || raft.latest(
+                    EntriesArgs.class,
+                    sent -> sent.leaderCommit() > sent.prevLogIndex() + sent.entries().size())
+                .isPresent();
+    return commitsBeyond;
   }
 
   private void commit(int index) {

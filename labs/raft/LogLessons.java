@@ -75,6 +75,7 @@ class LogLessons {
   void lateCopies(@Servers(value = 3, clients = 2) Service<Writer> raft) {
     firstLeader(raft);
     raft.rule(requests(EntriesArgs.class).twice(millis(400)));
+    raft.rule(requests(WriteArgs.class).twice(millis(600)));
     write(raft, 1, 4);
     raft.await();
     raft.run(seconds(1));
@@ -97,14 +98,18 @@ class LogLessons {
     raft.await();
   }
 
-  @Lesson(id = "T15", points = 4, title = "It leads again, and a follower has less than before")
+  @Lesson(id = "T15", points = 4, seeds = 12, title = "It leads again, and a follower has less than before")
   void leadsAgain(@Servers(value = 5, clients = 3) Service<Writer> raft) {
     List<HonestRaft> others = HonestRaft.beside(0, raft);
     // All vote for s0, and only s1 stores what it sends.
     List.of(2, 3, 4).forEach(other -> raft.rule(requests(EntriesArgs.class).to(other).lost()));
     firstLeader(raft);
+    if (raft.random().nextLong() % 2 == 0) {
+      // The answers of s1 are under way until s0 leads again.
+      raft.clog(1, 0);
+    }
     write(raft, 1, 1);
-    raft.run(millis(200));
+    raft.run(millis(20));
     raft.clearRules();
     // s2 has nothing of it, and leads: s0 and s1 follow.
     raft.rule(requests(VoteArgs.class).to(0).lost());
@@ -116,6 +121,7 @@ class LogLessons {
     // Now s0 leads again, and only s4 says that it has stored anything.
     List.of(1, 2, 3).forEach(other -> raft.rule(repliesTo(EntriesArgs.class).from(other).lost()));
     leaderAfter(term(raft), raft);
+    raft.unclog(1, 0);
     raft.run(millis(300));
     raft.clearRules();
     raft.await();

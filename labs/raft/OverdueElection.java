@@ -1,9 +1,10 @@
 package raft;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
@@ -21,13 +22,45 @@ final class OverdueElection {
    */
   private static final Duration LONGEST = Duration.ofMillis(2 * 600 + 500 + 100);
 
+  /** Milliseconds after which one that draws a new timeout at each term has stood as well. */
+  private static final int STALLED = 3_000;
+
   private static final class Timer {
     private int term;
+
+    /** The latest message that may have reset it, and the latest one since that mustn't. */
     private @Nullable Moment reset;
+
     private @Nullable Moment since;
+
+    /** The latest message that had to reset it, and what the server did then. */
+    private @Nullable Moment due;
+
+    private Deed deed = Deed.FOLLOWED;
+    private int stood;
+
+    /** The term that it led, if it hasn't stood since; else 0. */
+    private int led;
+
+    /** Its latest request for votes, and its refusals since the timer was due. */
+    private @Nullable Moment asked;
+
+    private int refused;
+
+    /** Only its next election shows that the timer runs at all. */
+    private @Nullable Runnable breach;
   }
 
-  private final Map<String, Timer> timers = new HashMap<>();
+  private enum Deed {
+    FOLLOWED,
+    STOOD,
+    LED
+  }
+
+  private final Map<String, Timer> timers = new TreeMap<>();
+
+  /** True once any server has stood twice in a row. */
+  private boolean standsAgain;
 
   private OverdueElection() {}
 
@@ -35,61 +68,142 @@ final class OverdueElection {
     OverdueElection all = new OverdueElection();
     return Law.of(
             "overdue-election",
-            "Only its leader, a vote that it gives, and its own election reset a server's timer.")
-        .from("Raft, figure 2, Followers 2")
-        .asks("Which messages reset {p}'s election timer?")
-        .sends(VoteArgs.class, (now, own) -> all.resets(now, own.term()))
-        .sends(EntriesArgs.class, (now, own) -> all.resets(now, own.term()))
-        .restarts(now -> all.resets(now, 0))
+            "A server that hears no leader stands for election: only its leader, a vote that it"
+                + " gives, and its own election reset its timer.")
+        .from("Raft, figure 2, Followers 2 and Candidates 4")
+        .asks("Which messages reset {p}'s election timer, and in which roles does it run?")
+        .sends(VoteArgs.class, (now, own) -> all.stands(now, own.term()))
+        .sends(
+            EntriesArgs.class,
+            (now, own) -> {
+              all.resets(now, own.term(), Deed.LED);
+              all.of(now).led = own.term();
+            })
+        .restarts(
+            now -> {
+              all.of(now).led = 0;
+              all.of(now).breach = null;
+              all.resets(now, 0, Deed.FOLLOWED);
+            })
         .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term() - 1))
-        .receives(EntriesArgs.class, (now, args) -> all.learns(now, args.term()))
+        .receives(
+            EntriesArgs.class,
+            (now, args) -> {
+              if (args.term() >= all.of(now).term) {
+                all.resets(now, args.term(), Deed.FOLLOWED);
+              }
+            })
         .receivesAnswer(VoteArgs.class, (now, vote, reply) -> all.learns(now, reply.term() - 1))
         .receivesAnswer(EntriesArgs.class, (now, args, reply) -> all.learns(now, reply.term() - 1))
         .answers(
             EntriesArgs.class,
             (now, args, reply) -> {
               if (reply.term() > args.term()) {
-                String what = "the last message came from %s, whose term %d was over";
-                all.ignores(now, what.formatted(now.other(), args.term()));
+                String what = "%s let messages of %s reset its timer, although their term %d was over";
+                all.ignores(now, what.formatted(now.node(), now.other(), args.term()));
               }
             })
         .answers(
             VoteArgs.class,
             (now, vote, reply) -> {
-              if (reply.ok()) {
-                all.resets(now, vote.term());
-              } else {
-                all.ignores(now, "it had just refused its vote to " + now.other());
+              if (!reply.ok()) {
+                all.of(now).refused++;
+                all.ignores(now, refusals(now.node()));
+              } else if (!now.other().equals(now.node())) {
+                all.resets(now, vote.term(), Deed.FOLLOWED);
               }
-            });
+            })
+        .stalls(end -> all.timers.values().forEach(timer -> all.stalled(end, timer)));
   }
 
-  private void resets(Moment now, int term) {
-    Timer timer = timers.computeIfAbsent(now.node(), any -> new Timer());
-    timer.term = Math.max(timer.term, term);
-    timer.reset = now;
-    timer.since = null;
+  private static String refusals(String server) {
+    return server + " let requests for votes that it refused reset its timer";
   }
 
-  /** A leader of this term, or the news that this term is over, resets a timer. */
-  private void learns(Moment now, int term) {
-    if (term >= timers.computeIfAbsent(now.node(), any -> new Timer()).term) {
-      resets(now, term);
-    }
+  private Timer of(Moment now) {
+    return timers.computeIfAbsent(now.node(), any -> new Timer());
   }
 
-  private void ignores(Moment now, String last) {
-    Timer timer = timers.computeIfAbsent(now.node(), any -> new Timer());
-    if (timer.reset == null || timer.since == null) {
-      timer.since = now;
+  private void stands(Moment now, int term) {
+    Timer timer = of(now);
+    timer.asked = now;
+    if (term == timer.stood && timer.deed == Deed.STOOD) {
+      learns(now, term);
       return;
     }
-    Duration waited = now.time().minus(timer.reset.time());
-    if (waited.compareTo(LONGEST) > 0) {
-      now.breaks(
-          "%s heard no leader for %d ms, and didn't stand for election: %s."
-              .formatted(now.node(), waited.toMillis(), last),
-          List.of(timer.reset, timer.since));
+    if (timer.breach != null) {
+      timer.breach.run();
+    }
+    standsAgain |= timer.deed == Deed.STOOD;
+    timer.led = 0;
+    timer.stood = term;
+    resets(now, term, Deed.STOOD);
+  }
+
+  private void resets(Moment now, int term, Deed deed) {
+    Timer timer = of(now);
+    learns(now, Math.max(timer.term, term));
+    timer.due = now;
+    timer.deed = deed;
+    timer.refused = 0;
+  }
+
+  /** The news that this term is over may reset a timer. */
+  private void learns(Moment now, int term) {
+    Timer timer = of(now);
+    if (term >= timer.term) {
+      timer.term = term;
+      timer.reset = now;
+      timer.since = null;
+    }
+  }
+
+  private void ignores(Moment now, String cause) {
+    Timer timer = of(now);
+    if (timer.reset == null || timer.since == null) {
+      timer.since = now;
+    } else if (timer.breach == null && now.time().minus(timer.reset.time()).compareTo(LONGEST) > 0) {
+      String text = overdue(stopped(now.node(), timer).orElse(cause), now.millisSince(timer.reset));
+      List<Moment> proof = List.of(timer.reset, timer.since);
+      timer.breach = () -> now.breaks(text, proof);
+    }
+  }
+
+  /** A candidate whose timer may not run at all. */
+  private Optional<String> stopped(String server, Timer timer) {
+    if (timer.deed == Deed.STOOD && !standsAgain) {
+      return Optional.of(
+          "%s didn't win term %d, and its timer hasn't run out since".formatted(server, timer.stood));
+    }
+    return Optional.empty();
+  }
+
+  private static String overdue(String cause, long millis) {
+    return "%s: it heard no leader for %d ms, and didn't stand for election.".formatted(cause, millis);
+  }
+
+  private void stalled(Moment end, Timer timer) {
+    Moment due = timer.due;
+    boolean leads = timer.deed == Deed.LED && timer.reset == due;
+    if (due == null || due.isDown() || leads || end.millisSince(due) < STALLED) {
+      return;
+    }
+    String server = due.node();
+    Moment asked = timer.asked;
+    if (asked != null && asked.millisSince(due) > STALLED / 2) {
+      asked.breaks(
+          "%s asks for votes in term %d again and again: each election needs a new term."
+              .formatted(server, timer.stood),
+          due);
+    } else {
+      // Only refusals that follow each other within a timeout can keep a timer from running out.
+      boolean often = timer.refused * 600L > end.millisSince(due);
+      String since = timer.led > 0 ? "it led term " + timer.led : "this message";
+      String cause =
+          often
+              ? refusals(server)
+              : stopped(server, timer).orElse(server + "'s timer hasn't run out since " + since);
+      due.breaksByItself(overdue(cause, end.millisSince(due)));
     }
   }
 }

@@ -30,6 +30,13 @@ final class RefusedVotes {
   private final Set<List<Object>> voted = new HashSet<>();
   private final Map<String, Set<WriteArgs>> asked = new HashMap<>();
 
+  private record Given(int term, String candidate) {}
+
+  /** By server: its latest vote. */
+  private final Map<String, Given> latest = new HashMap<>();
+
+  private boolean changesCandidate;
+
   private RefusedVotes(ServerLogs<List<Integer>> logs) {
     this.logs = logs;
   }
@@ -41,7 +48,7 @@ final class RefusedVotes {
             "A server that hasn't voted in a term votes for a candidate whose log is up-to-date.")
         .from("Raft, figure 2, RequestVote 2, and section 5.4.1")
         .asks("Which of two logs is more up-to-date if the longer one ends with an older term?")
-        .sends(VoteArgs.class, (now, own) -> votes.voted.add(List.of(now.node(), own.term())))
+        .sends(VoteArgs.class, votes::votes)
         .receives(EntriesArgs.class, (now, args) -> votes.refusals.remove(now.node()))
         .restarts(now -> votes.refusals.remove(now.node()))
         .receives(
@@ -52,11 +59,20 @@ final class RefusedVotes {
             VoteArgs.class,
             (now, vote, reply) -> {
               if (reply.ok()) {
-                votes.voted.add(List.of(now.node(), vote.term()));
+                votes.votes(now, vote);
               } else if (reply.term() == vote.term()) {
                 votes.refused(now, vote);
               }
             });
+  }
+
+  private void votes(Moment now, VoteArgs vote) {
+    voted.add(List.of(now.node(), vote.term()));
+    Given old = latest.put(now.node(), new Given(vote.term(), vote.candidateId()));
+    changesCandidate |=
+        old != null
+            && !old.candidate().equals(vote.candidateId())
+            && !vote.candidateId().equals(now.node());
   }
 
   private void refused(Moment now, VoteArgs vote) {
@@ -71,9 +87,15 @@ final class RefusedVotes {
     Map<Integer, Moment> terms = refusals.computeIfAbsent(now.node(), any -> new LinkedHashMap<>());
     if (terms.putIfAbsent(vote.term(), now) == null && terms.size() == TERMS) {
       List<Moment> all = List.copyOf(terms.values());
+      Given old = latest.get(now.node());
+      // A server that has ever changed its candidate doesn't stick to its first one.
+      String cause =
+          old == null || changesCandidate || old.candidate().equals(vote.candidateId())
+              ? "%s refused its vote to %s".formatted(now.node(), vote.candidateId())
+              : "%s kept its vote of term %d in later terms: in term %d it refused %s"
+                  .formatted(now.node(), old.term(), vote.term(), vote.candidateId());
       now.breaks(
-          "%s refused its vote to %s, whose log %s; its own %s."
-              .formatted(now.node(), vote.candidateId(), words(end), words(own)),
+          "%s, whose log %s; its own %s.".formatted(cause, words(end), words(own)),
           all.subList(0, TERMS - 1));
     }
   }

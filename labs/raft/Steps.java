@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import paxoslab.junit.Service;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
+import raft.api.VoteReply;
 import raft.api.Writer;
 
 /** Steps that several lessons take, and questions about their leader. */
@@ -30,13 +31,17 @@ public final class Steps {
   public static int leaderAfter(int term, Service<Writer> raft) {
     runUntil(raft, () -> term(raft) > term);
     int stood = raft.latest(VoteArgs.class).map(VoteArgs::term).orElse(0);
+    String votes =
+        raft.latest(VoteReply.class, reply -> reply.ok() && reply.term() > term)
+            .map(reply -> "none got a majority; the last vote was given in term " + reply.term())
+            .orElse("nobody gave any of them a vote");
     raft.expect(
         term(raft) > term,
         "no leader was elected within 5 s%s: %s"
             .formatted(
                 term == 0 ? "" : " after that of term " + term,
                 stood > term
-                    ? "there were candidates up to term " + stood + ", and none has won"
+                    ? "there were candidates up to term %d, and %s".formatted(stood, votes)
                     : "nobody has stood for election"));
     return leader(raft);
   }

@@ -17,6 +17,11 @@ final class StepsDown {
     private int stood;
     private final Set<String> asked = new HashSet<>();
     private int led;
+
+    /** Its latest message as a leader, and whether it has ever sent two at the same time. */
+    private @Nullable Moment sent;
+
+    private boolean sendsAtOnce;
     private final Map<Integer, Moment> agreed = new HashMap<>();
     private final Map<Integer, Moment> learned = new HashMap<>();
   }
@@ -54,7 +59,7 @@ final class StepsDown {
               }
             })
         .sends(VoteArgs.class, (now, vote) -> all.stands(now, vote.term()))
-        .sends(EntriesArgs.class, (now, args) -> all.leads(now, args.term()))
+        .sends(EntriesArgs.class, (now, args) -> all.leads(now, args))
         .restarts(now -> all.servers.remove(now.node()));
   }
 
@@ -71,7 +76,7 @@ final class StepsDown {
         && !own.asked.contains(now.other())) {
       // Its list of servers goes on where the election of the earlier term had stopped.
       now.breaks(
-          "%s stood in term %d, and asked %s only when it was in term %d, in which it had said yes to %s."
+          "%s asked one server after the other, and went on when its term %d was over: it asked %s in term %d, in which it had said yes to %s."
               .formatted(now.node(), own.stood, now.other(), term, agreed.other()),
           agreed);
     } else if (term > own.stood) {
@@ -81,15 +86,27 @@ final class StepsDown {
     own.asked.add(now.other());
   }
 
-  private void leads(Moment now, int term) {
+  private void leads(Moment now, EntriesArgs args) {
     Own own = of(now);
+    int term = args.term();
     @Nullable Moment since = own.learned.get(term);
     if (own.led > 0 && term > own.led && term > own.stood && since != null) {
+      String deed = "went on leading";
+      if (args.entries().stream().anyMatch(entry -> entry.term() == term) && !own.agreed.containsKey(term)) {
+        deed = "added a word to its log";
+      } else if (!own.sendsAtOnce) {
+        deed = "waited for one server after the other, and went on";
+      }
       now.breaks(
-          "%s acted as the leader of term %d, of which it had only heard from %s; it had led term %d."
-              .formatted(now.node(), term, since.other(), own.led),
+          "%s %s when its term %d was over: it sent as the leader of term %d, of which it had only heard from %s."
+              .formatted(now.node(), deed, own.led, term, since.other()),
           since);
     }
+    own.sendsAtOnce |=
+        own.sent != null
+            && own.sent.time().equals(now.time())
+            && !own.sent.other().equals(now.node());
+    own.sent = now;
     own.led = Math.max(own.led, term);
   }
 }

@@ -1,10 +1,10 @@
 package raft;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
@@ -31,7 +31,7 @@ final class WonElections {
     }
   }
 
-  private final Map<String, Election> elections = new HashMap<>();
+  private final Map<String, Election> elections = new TreeMap<>();
 
   private WonElections() {}
 
@@ -77,10 +77,10 @@ final class WonElections {
             (now, vote, reply) -> {
               all.learns(now, reply.term());
               Election its = all.elections.get(now.node());
-              if (its != null && reply.ok() && vote.term() == its.term && its.won == null) {
+              if (its != null && reply.ok() && vote.term() == its.term) {
                 its.votes.add(now.other());
                 its.votes.add(now.node());
-                its.won = its.votes.size() >= now.majority() ? now : null;
+                its.won = its.won == null && its.votes.size() >= now.majority() ? now : its.won;
               }
             })
         .sends(
@@ -93,7 +93,12 @@ final class WonElections {
               }
             })
         .sends(VoteArgs.class, all::stands)
-        .restarts(now -> all.elections.remove(now.node()));
+        .restarts(now -> all.elections.remove(now.node()))
+        .stalls(
+            end ->
+                all.elections.values().stream()
+                    .filter(its -> !its.over && its.won != null && !its.won.isDown())
+                    .forEach(its -> silent(end, its)));
   }
 
   private void learns(Moment now, int term) {
@@ -107,10 +112,9 @@ final class WonElections {
   private static void silent(Moment now, Election its) {
     Moment won = its.won;
     if (won != null && !its.leads && now.time().minus(won.time()).compareTo(TO_BEGIN) > 0) {
-      now.breaks(
-          "%s got %d votes in term %d, which is a majority, and sent no heartbeat for %d ms."
-              .formatted(
-                  now.node(), its.votes.size(), its.term, now.time().minus(won.time()).toMillis()),
+      won.sent().breaks(
+          "%s got %d of %d votes in term %d, and sent no heartbeat for %d ms."
+              .formatted(won.node(), its.votes.size(), now.servers(), its.term, now.millisSince(won)),
           won);
     }
   }
@@ -122,7 +126,7 @@ final class WonElections {
     }
     if (its != null && its.toItself != null && !its.over && !its.followers.isEmpty()) {
       now.breaks(
-          "%s led term %d, sent a heartbeat to itself as well, and then stood for election again, although nobody had told it of a later term."
+          "%s stepped down at its own heartbeat: it led term %d, sent one to itself, and stood for election again, although nobody had told it of a later term."
               .formatted(now.node(), its.term),
           its.toItself);
     } else if (its != null && !its.over) {

@@ -50,6 +50,7 @@ record Block(Explanation told) {
     return (told.run.isEmpty() ? "" : paragraph("Shortest run", told.run + stars))
         + (whole || steps.isEmpty() ? "" : MARGIN + "What led there\n")
         + story()
+        + paragraph("In detail", told.numbers())
         + lines("Quorums", told.quorums().stream().flatMap(Block::wrap));
   }
 

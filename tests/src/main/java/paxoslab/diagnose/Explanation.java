@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import paxoslab.api.Request;
 import paxoslab.check.StoreChecks;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
@@ -13,6 +14,9 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.LabRequest;
+import paxoslab.wire.Value;
 
 /**
  * Why a lesson failed: a finding, told from its trace. Methods that begin with "with" add what the
@@ -23,6 +27,9 @@ public final class Explanation {
   private static final int LONGEST_STORY = 12;
 
   private static final int LONGEST_WHOLE_STORY = 24;
+
+  /** A message's words have room for so many numbers. */
+  private static final int TOLD_IN_WORDS = 2;
 
   final Heading heading;
   final Finding finding;
@@ -168,6 +175,26 @@ public final class Explanation {
         : story.stream()
             .map(step -> step.id() == lost ? step.at("← " + line.replaceFirst(".*, ", "")) : step)
             .toList();
+  }
+
+  /**
+   * The numbers in the lab's request at which the finding shows, if it has more than its words can
+   * tell; else empty.
+   */
+  String numbers() {
+    Request<?> asked =
+        index.event(finding.at()).flatMap(index::request).map(Send::msg).orElse(null);
+    if (finding.law() == null || !(asked instanceof LabRequest lab)) {
+      return "";
+    }
+    List<String> numbers =
+        lab.body().fields().stream()
+            .filter(part -> part.value() instanceof Value.Scalar)
+            .map(part -> part.name() + " " + part.value())
+            .toList();
+    return numbers.size() <= TOLD_IN_WORDS
+        ? ""
+        : "event %d has %s".formatted(finding.at(), String.join(", ", numbers));
   }
 
   /** The voters for each value, where that is the point; or empty. */

@@ -52,6 +52,11 @@ public record Finding(
     return new Finding(rule, Severity.ADVICE, at, peer, text, evidence, where, cause, marks, law);
   }
 
+  /** The same as something that didn't happen in time. */
+  public Finding asBound() {
+    return new Finding(rule, Severity.BOUND, at, peer, text, evidence, where, cause, marks, law);
+  }
+
   /** The same at another event, of another peer. */
   public Finding at(int event, int by) {
     return new Finding(rule, severity, event, by, text, evidence, where, cause, marks, law);

@@ -1,0 +1,129 @@
+package raft;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+import raft.api.EntriesArgs;
+import raft.api.VoteArgs;
+
+/** A server that leads without a majority of the votes, and what it has counted instead. */
+final class CountedVotes {
+  private record Answer(int term, boolean ok, Moment since) {
+    String voter() {
+      return since.other();
+    }
+  }
+
+  /** A winner may wait so many milliseconds for its disk before it sends anything. */
+  private static final int AT_ONCE = 5;
+
+  private final Map<String, List<Answer>> answers = new HashMap<>();
+
+  /** By server and term: when it first heard of that term from somebody else. */
+  private final Map<List<Object>, Moment> learned = new HashMap<>();
+
+  /** By server and term: true once it is known to have won. */
+  private final Map<List<Object>, Boolean> stood = new HashMap<>();
+
+  private CountedVotes() {}
+
+  static Law law() {
+    CountedVotes all = new CountedVotes();
+    return Law.of("elected", "A server leads only with the votes of a majority.")
+        .from("Raft, figure 2, Candidates")
+        .asks("Which answers does {p} count, and is it still in the term in which it asked?")
+        .sends(
+            VoteArgs.class,
+            (now, vote) -> all.stood.putIfAbsent(List.of(now.node(), vote.term()), false))
+        .receives(EntriesArgs.class, (now, args) -> all.learns(now, args.term()))
+        .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term()))
+        .receivesAnswer(EntriesArgs.class, (now, args, reply) -> all.learns(now, reply.term()))
+        .receivesAnswer(
+            VoteArgs.class,
+            (now, vote, reply) -> {
+              all.learns(now, reply.term());
+              all.of(now).add(new Answer(vote.term(), reply.ok(), now));
+            })
+        .sends(EntriesArgs.class, (now, args) -> all.leads(now, args.term()));
+  }
+
+  private void learns(Moment now, int term) {
+    learned.putIfAbsent(List.of(now.node(), term), now);
+  }
+
+  private List<Answer> of(Moment now) {
+    return answers.computeIfAbsent(now.node(), any -> new ArrayList<>());
+  }
+
+  private List<Answer> where(Moment now, Predicate<Answer> test) {
+    return of(now).stream().filter(test).toList();
+  }
+
+  private void leads(Moment now, int term) {
+    List<Object> election = List.of(now.node(), term);
+    if (stood.getOrDefault(election, false)) {
+      return;
+    }
+    List<Answer> votes = where(now, its -> its.ok() && its.term() == term);
+    Set<String> voters =
+        Stream.concat(Stream.of(now.node()), votes.stream().map(Answer::voter))
+            .collect(Collectors.toSet());
+    Moment heard = learned.get(election);
+    if (voters.size() >= now.majority()) {
+      stood.put(election, true);
+    } else if (!stood.containsKey(election) && heard != null) {
+      now.breaks(
+          "%s sent entries as the leader of term %d, and had only heard of that term from %s."
+              .formatted(now.node(), term, heard.other()),
+          heard);
+    } else {
+      miscounts(now, term, votes, voters.size());
+    }
+  }
+
+  private void miscounts(Moment now, int term, List<Answer> votes, int voters) {
+    String only = voters == 1 ? "its own vote" : voters + " votes";
+    String leads = "leads term %d with only %s".formatted(term, only);
+    List<Moment> proof = new ArrayList<>(votes.stream().map(Answer::since).toList());
+    List<Answer> earlier =
+        where(now, its -> its.ok() && its.term() < term && !now.crashedSince(its.since()));
+    List<Answer> recent = where(now, its -> now.millisSince(its.since()) <= AT_ONCE);
+    Answer last = recent.isEmpty() ? null : recent.get(recent.size() - 1);
+    List<Answer> refusals = where(now, its -> !its.ok() && its.term() == term);
+    String cause;
+    if (last != null && last.ok() && last.term() < term) {
+      cause = "counted a vote of term %d in term %d".formatted(last.term(), term);
+      proof.add(last.since());
+    } else if (votes.stream().map(Answer::voter).distinct().count() < votes.size()) {
+      cause = twice(votes).equals(now.node()) ? "counted its own vote twice" : "counted the vote of %s twice".formatted(twice(votes));
+    } else if (!refusals.isEmpty() && voters + refusals.size() >= now.majority()) {
+      cause = "counted the refusal of %s as a vote".formatted(refusals.get(0).voter());
+      proof.add(refusals.get(0).since());
+    } else if (!earlier.isEmpty()) {
+      Answer old = earlier.get(earlier.size() - 1);
+      cause = "still counted the votes of its election in term %d".formatted(old.term());
+      proof.add(old.since());
+    } else {
+      now.breaks("%s %s: a majority is %d.".formatted(now.node(), leads, now.majority()), proof);
+      return;
+    }
+    now.breaks(
+        "%s %s: it %s, and a majority is %d.".formatted(now.node(), cause, leads, now.majority()),
+        proof);
+  }
+
+  private static String twice(List<Answer> votes) {
+    List<String> voters = votes.stream().map(Answer::voter).toList();
+    return voters.stream()
+        .filter(voter -> voters.indexOf(voter) != voters.lastIndexOf(voter))
+        .findFirst()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,130 @@
+package raft;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+import raft.api.EntriesArgs;
+import raft.api.VoteArgs;
+
+/**
+ * A leader that leaves a follower without heartbeats. That only explains a failed run: a leader may
+ * wait for a lost answer before it sends the next message, or give up without a majority.
+ */
+final class Heartbeats {
+  /** Milliseconds: the shortest election timeout, less some time for the disk. */
+  private static final int TIMEOUT = 290;
+
+  /** A leader that has sent or heard something within so many milliseconds is at work. */
+  private static final int AT_WORK = 1_000;
+
+  /** A pause of so many milliseconds has no excuse; nor does an older one explain the run's end. */
+  private static final int LONG = 3_000;
+
+  /** The latest term that a server has led. */
+  private static final class Leader {
+    private final int term;
+    private final Map<String, Moment> sent = new TreeMap<>();
+    private final Map<String, Moment> answered = new TreeMap<>();
+
+    Leader(int term) {
+      this.term = term;
+    }
+
+    boolean waitsFor(String follower) {
+      Moment answer = answered.get(follower);
+      return answer == null || !answer.follows(sent.get(follower));
+    }
+  }
+
+  /** A follower stood for election because its leader had sent it nothing. */
+  private record Pause(String text, Moment last, Moment stood) {}
+
+  /** The leaders that know of no later term. */
+  private final Map<String, Leader> leaders = new TreeMap<>();
+
+  private @Nullable Pause latest;
+
+  private Heartbeats() {}
+
+  static Law law() {
+    Heartbeats all = new Heartbeats();
+    return Law.of(
+            "heartbeats",
+            "A leader sends each other server a message ten times a second, whatever the rest do.")
+        .from("Raft, figure 2, Leaders 1")
+        .asks("What does {p} wait for between two messages to the same server?")
+        .sends(EntriesArgs.class, (now, args) -> all.sends(now, args.term()))
+        .receives(EntriesArgs.class, (now, args) -> all.learns(now, args.term()))
+        .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term()))
+        .receivesAnswer(
+            EntriesArgs.class,
+            (now, args, reply) -> {
+              all.learns(now, reply.term());
+              Leader its = all.leaders.get(now.node());
+              if (its != null) {
+                its.answered.put(now.other(), now);
+              }
+            })
+        .sends(VoteArgs.class, (now, vote) -> all.stands(now, vote.term()))
+        .restarts(now -> all.leaders.remove(now.node()))
+        .stalls(all::stalled);
+  }
+
+  private void sends(Moment now, int term) {
+    learns(now, term);
+    leaders.computeIfAbsent(now.node(), any -> new Leader(term)).sent.put(now.other(), now);
+  }
+
+  private void learns(Moment now, int term) {
+    leaders.computeIfPresent(now.node(), (node, its) -> term > its.term ? null : its);
+  }
+
+  private void stands(Moment now, int term) {
+    learns(now, term);
+    for (Leader its : leaders.values()) {
+      Moment last = its.sent.get(now.node());
+      if (last == null || last.isDown() || its.term + 1 != term || its.waitsFor(now.node())) {
+        continue;
+      }
+      long followers =
+          its.answered.values().stream().filter(at -> now.millisSince(at) < AT_WORK).count();
+      if (now.millisSince(last) >= TIMEOUT && followers + 1 >= now.majority()) {
+        String waits =
+            its.sent.keySet().stream()
+                .filter(its::waitsFor)
+                .findFirst()
+                .map(", while it waited for the answer of %s"::formatted)
+                .orElse("");
+        String text =
+            "%s sent %s no heartbeat for %d ms%s: so %2$s stood for election, although %1$s led term %d."
+                .formatted(last.node(), now.node(), now.millisSince(last), waits, its.term);
+        latest = new Pause(text, last, now);
+      }
+    }
+  }
+
+  private void stalled(Moment end) {
+    for (Leader its : leaders.values()) {
+      if (its.sent.values().stream().anyMatch(at -> end.millisSince(at) < AT_WORK)) {
+        its.sent.values().stream()
+            .filter(last -> !last.isDown() && end.millisSince(last) > LONG)
+            .forEach(
+                last ->
+                    last.breaksByItself(
+                        "%s has sent %s nothing since %s, although it still leads term %d."
+                            .formatted(
+                                last.node(),
+                                last.other(),
+                                its.waitsFor(last.other())
+                                    ? "a call that got no answer"
+                                    : "this message",
+                                its.term)));
+      }
+    }
+    if (latest != null && end.millisSince(latest.stood()) < LONG) {
+      latest.last().breaks(latest.text(), latest.stood());
+    }
+  }
+}

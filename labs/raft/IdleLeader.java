@@ -1,0 +1,186 @@
+package raft;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+import paxoslab.lab.ServerLogs;
+import paxoslab.lab.ServerLogs.Place;
+import raft.api.EntriesArgs;
+import raft.api.EntriesReply;
+import raft.api.WriteArgs;
+
+/**
+ * Why a client waits in vain although there is a leader: which step of an entry's way that leader
+ * leaves out. Nobody says how soon each is due, so this only explains a run that has failed.
+ */
+final class IdleLeader {
+  /** Milliseconds after which each step is overdue. */
+  private static final int LONG = 3_000;
+
+  /** A leader or follower that has spoken within so many milliseconds is at work. */
+  private static final int AT_WORK = 1_000;
+
+  /** A follower's answers in a row that leave it where it was. */
+  private record Stuck(boolean ok, int index, Moment first, Moment last) {}
+
+  /** When a client first and last asked for an operation. */
+  private record Asked(Moment first, Moment last) {}
+
+  private final ServerLogs<List<Integer>> logs;
+
+  /** Of the latest term that has a leader. */
+  private int term;
+
+  private @Nullable Moment latest;
+  private int committed;
+  private final List<Moment> entries = new ArrayList<>();
+  private final Map<String, Stuck> followers = new TreeMap<>();
+  private final Map<String, Integer> confirmed = new HashMap<>();
+  private final Map<WriteArgs, Asked> open = new LinkedHashMap<>();
+
+  private IdleLeader(ServerLogs<List<Integer>> logs) {
+    this.logs = logs;
+  }
+
+  static Law law(ServerLogs<List<Integer>> logs) {
+    IdleLeader leader = new IdleLeader(logs);
+    return Law.of(
+            "leader-serves",
+            "A leader adds a client's word to its log, brings it to the others, commits it, and"
+                + " answers.")
+        .from("Raft, figure 2, Leaders 2 to 4")
+        .asks("Which condition keeps {p} from taking the next of these steps?")
+        .sends(EntriesArgs.class, leader::sends)
+        .receivesAnswer(EntriesArgs.class, leader::hears)
+        .receives(
+            WriteArgs.class,
+            (now, write) -> {
+              if (leader.is(now)) {
+                leader.open.merge(write, new Asked(now, now), (old, its) -> new Asked(old.first(), now));
+              }
+            })
+        .answers(
+            WriteArgs.class,
+            (now, write, reply) -> {
+              if (reply.ok()) {
+                leader.open.remove(write);
+              }
+            })
+        .stalls(leader::stalled);
+  }
+
+  private boolean is(Moment now) {
+    return latest != null && latest.node().equals(now.node());
+  }
+
+  private void sends(Moment now, EntriesArgs args) {
+    if (args.term() > term) {
+      term = args.term();
+      entries.clear();
+      followers.clear();
+      confirmed.clear();
+      open.clear();
+    }
+    if (args.term() == term) {
+      latest = now;
+      committed = args.leaderCommit();
+      while (entries.size() < args.prevLogIndex() + args.entries().size()) {
+        entries.add(now);
+      }
+    }
+  }
+
+  private void hears(Moment now, EntriesArgs args, EntriesReply reply) {
+    if (args.term() == term && reply.term() == term && !now.other().equals(now.node())) {
+      int index = args.prevLogIndex() + (reply.ok() ? args.entries().size() : 0);
+      followers.merge(
+          now.other(),
+          new Stuck(reply.ok(), index, now, now),
+          (old, its) ->
+              old.ok() == its.ok() && (its.ok() ? index <= old.index() : index >= old.index())
+                  ? new Stuck(old.ok(), old.index(), old.first(), now)
+                  : its);
+      confirmed.merge(now.other(), reply.ok() ? index : 0, Math::max);
+    }
+  }
+
+  private void stalled(Moment end) {
+    Moment now = latest;
+    if (now == null || now.isDown() || end.millisSince(now) > AT_WORK) {
+      return;
+    }
+    open.forEach(
+        (write, asked) -> {
+          if (asked.last().millisSince(asked.first()) > LONG) {
+            unserved(now, write, asked);
+          }
+        });
+    followers.values().stream()
+        .filter(its -> end.millisSince(its.last()) < AT_WORK)
+        .filter(its -> its.last().millisSince(its.first()) > LONG)
+        .forEach(its -> behind(end, its));
+  }
+
+  private void unserved(Moment now, WriteArgs write, Asked asked) {
+    String word = asked.first().other() + "'s " + (write.word().isEmpty() ? "read" : '"' + write.word() + '"');
+    Map<Place, Moment> all = logs.entriesOf(RaftLaws.operation(write));
+    Optional<Place> held =
+        all.keySet().stream()
+            .filter(place -> logs.at(term, place.index()).orElse(place).equals(place))
+            .filter(place -> place.index() <= entries.size())
+            .min(Comparator.comparing((Place place) -> place.term() != term).thenComparing(Place::index));
+    if (held.isEmpty()) {
+      if (!write.word().isEmpty()) {
+        String why = all.isEmpty() ? "" : ", as if its entry of an earlier term had not been replaced";
+        now.breaks(
+            "%s leads term %d, and sends no entry for %s%s.".formatted(now.node(), term, word, why),
+            asked.first());
+      }
+      return;
+    }
+    int index = held.get().index();
+    long have = 1 + confirmed.values().stream().filter(its -> its >= index).count();
+    Moment sent = all.get(held.get());
+    if (index <= committed) {
+      now.breaks(
+          "%s has committed %s as entry %d, and doesn't answer it.".formatted(now.node(), word, index),
+          sent,
+          asked.last());
+    } else if (have >= now.majority() && held.get().term() == term) {
+      now.breaks(
+          "%s doesn't commit entry %d of its own term, although %d servers have it: a majority is %d."
+              .formatted(now.node(), index, have, now.majority()),
+          logs.evidence(term, index));
+    } else if (logs.at(term, entries.size()).filter(last -> last.term() < term).isPresent()) {
+      now.breaks(
+          "%s waits for %s, entry %d of term %d, and adds no entry of its own term %d: without one it can commit nothing."
+              .formatted(now.node(), word, index, held.get().term(), term),
+          sent);
+    }
+  }
+
+  private void behind(Moment end, Stuck its) {
+    Moment last = its.last();
+    if (!its.ok() && its.index() > 0) {
+      last.sent().breaks(
+          "%s doesn't go back in its log for %s, which has said for %d ms that it lacks entry %d."
+              .formatted(last.node(), last.other(), last.millisSince(its.first()), its.index()),
+          its.first(), last);
+    } else if (its.ok()
+        && its.index() < entries.size()
+        && end.millisSince(entries.get(its.index())) > LONG) {
+      last.sent().breaks(
+          "%s doesn't send %s entry %d, although %2$s answers, and has all before it."
+              .formatted(last.node(), last.other(), its.index() + 1),
+          entries.get(its.index()));
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package raft;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+import raft.api.EntriesArgs;
+import raft.api.VoteArgs;
+
+/** Servers that wait as long as each other before they stand, or one that always waits as long. */
+final class RandomTimeout {
+  /** Two servers with random timeouts hardly ever meet in so many terms in a row. */
+  private static final int TERMS = 5;
+
+  /** A timer that looks at the clock ten times a second hardly ever ends alike so often. */
+  private static final int WAITS = 11;
+
+  /** Times that differ by fewer milliseconds are the same. */
+  private static final int AT_ONCE = 5;
+
+  /** A candidate that waits for its calls to fail needs so many milliseconds in each term. */
+  private static final int CALL = 495;
+
+  /** How long a server had heard nothing when it stood. */
+  private record Wait(long millis, Moment until) {}
+
+  /** By term and server: when it stood. */
+  private final Map<Integer, Map<String, Moment>> candidates = new HashMap<>();
+
+  /** By server: when it last stood, voted or heard a leader. */
+  private final Map<String, Moment> reset = new HashMap<>();
+
+  private final Map<String, List<Wait>> waits = new HashMap<>();
+
+  private RandomTimeout() {}
+
+  static Law law() {
+    RandomTimeout all = new RandomTimeout();
+    return Law.of(
+            "random-timeout",
+            "A server draws a new election timeout each time, so that others don't stand at the"
+                + " same time.")
+        .from("Raft, section 5.2")
+        .asks("How does {p} choose how long it waits before it stands, and how do the others?")
+        .receives(EntriesArgs.class, (now, args) -> all.reset.put(now.node(), now))
+        .receives(
+            VoteArgs.class,
+            (now, vote) -> {
+              if (!now.other().equals(now.node())) {
+                all.reset.remove(now.node()); // It may have reset its timer, or not.
+              }
+            })
+        .sends(EntriesArgs.class, (now, args) -> all.reset.remove(now.node()))
+        .sends(VoteArgs.class, (now, vote) -> all.stands(now, vote.term()))
+        .restarts(
+            now -> {
+              all.reset.remove(now.node());
+              all.waits.remove(now.node());
+            });
+  }
+
+  private void stands(Moment now, int term) {
+    Map<String, Moment> rivals = candidates.computeIfAbsent(term, any -> new LinkedHashMap<>());
+    if (rivals.putIfAbsent(now.node(), now) == null) {
+      meets(now, term);
+      repeats(now);
+    }
+  }
+
+  private void meets(Moment now, int term) {
+    List<Map<String, Moment>> terms =
+        IntStream.rangeClosed(term - TERMS + 1, term)
+            .mapToObj(its -> candidates.getOrDefault(its, Map.of()))
+            .toList();
+    candidates.get(term).keySet().stream()
+        .filter(other -> !other.equals(now.node()))
+        .filter(other -> terms.stream().allMatch(its -> met(now.node(), other, its)))
+        .findFirst()
+        .ifPresent(
+            other ->
+                now.breaks(
+                    "%s stood for election at the same time as %s: they did so in %d terms in a row, as if they waited equally long."
+                        .formatted(now.node(), other, TERMS),
+                    terms.stream()
+                        .flatMap(its -> Stream.of(its.get(now.node()), its.get(other)))
+                        .toList()));
+  }
+
+  private static boolean met(String one, String other, Map<String, Moment> candidates) {
+    return candidates.keySet().containsAll(Set.of(one, other))
+        && Math.abs(candidates.get(one).millisSince(candidates.get(other))) < AT_ONCE;
+  }
+
+  private void repeats(Moment now) {
+    Moment since = reset.put(now.node(), now);
+    if (since == null) {
+      return;
+    }
+    List<Wait> all = waits.computeIfAbsent(now.node(), any -> new ArrayList<>());
+    long waited = now.millisSince(since);
+    all.add(new Wait(waited, now));
+    if (all.size() == WAITS
+        && waited < CALL
+        && all.stream().allMatch(wait -> Math.abs(wait.millis() - waited) < AT_ONCE)) {
+      now.breaks(
+          "%s draws no new election timeout: it waited %d ms before each of %d elections."
+              .formatted(now.node(), waited, WAITS),
+          all.subList(WAITS - 3, WAITS).stream().map(Wait::until).toList());
+    }
+  }
+}
