@@ -11,7 +11,8 @@ final class BallotUnique extends Monitor {
 
   void sent(Send send, Round round) {
     Round first = round.instance.ballot(round.ballot).rounds().get(0);
-    if (first != round) {
+    // A played peer can't know which ballots the student's scheme gives to whom.
+    if (first != round && !book.isPlayed(first.proposer)) {
       String text =
           "%s uses ballot %d for instance %d, although %s already uses it."
               .formatted(name(send.from()), round.ballot, round.instance.seq, name(first.proposer));

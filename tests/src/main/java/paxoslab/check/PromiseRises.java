@@ -21,6 +21,9 @@ final class PromiseRises extends Monitor {
     if (handling.ballot() < before.ballot()) {
       reportLower(handling);
     } else if (handling.ballot() == before.ballot() && handling.send.from() != before.sender()) {
+      if (book.isPlayed(before.sender()) || book.isPlayed(handling.send.from())) {
+        return; // A played peer may have taken one of the student's ballots, as in BallotUnique.
+      }
       String had = before.byAccept() ? "accepted it from" : "promised it to";
       String text =
           " to %s, but it had %s %s."

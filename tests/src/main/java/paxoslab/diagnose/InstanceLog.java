@@ -45,6 +45,10 @@ public final class InstanceLog {
   final RunIndex run;
   final Reachability network;
   private final Set<Integer> settled = new HashSet<>();
+
+  /** The peers that the lesson plays: they owe no decision. */
+  private final Set<Integer> played = new HashSet<>();
+
   private final Map<List<Integer>, BallotAttempt> byBallot = new HashMap<>();
 
   /** By peer: the event at which it came back and knew of no start any more. */
@@ -72,6 +76,9 @@ public final class InstanceLog {
 
   private void see(TraceEvent event) {
     network.see(event);
+    if (TraceEvent.PLAYED.equals(event.at())) {
+      played.add(event.peer());
+    }
     if (event instanceof TraceEvent.Call call) {
       if (call.op().equals("start") && call.seq() == seq && !call.isStores()) {
         starts.putIfAbsent(call.peer(), call);
@@ -137,14 +144,14 @@ public final class InstanceLog {
   /** Live peers that don't know the decision. */
   List<Integer> behind() {
     return IntStream.range(0, peers)
-        .filter(peer -> !network.isDead(peer) && !settled.contains(peer))
+        .filter(peer -> !network.isDead(peer) && !settled.contains(peer) && !played.contains(peer))
         .boxed()
         .toList();
   }
 
-  /** True if a peer lives and may reach a majority. */
+  /** True if a peer of the student's lives and may reach a majority. */
   boolean isAble(int peer) {
-    return !network.isDead(peer) && network.reached(peer) >= majority();
+    return !network.isDead(peer) && !played.contains(peer) && network.reached(peer) >= majority();
   }
 
   /** The promises and acceptances that an acceptor gave before it refused. */

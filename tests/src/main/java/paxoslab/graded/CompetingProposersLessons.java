@@ -281,16 +281,8 @@ class CompetingProposersLessons {
 
   @Lesson(id = "B18")
   void threeRivalsUnderManySchedules(@Peers(3) Cluster cluster) {
-    underAnAdversary(cluster, 5);
-  }
-
-  @Lesson(id = "B19")
-  void fiveRivalsUnderManySchedules(@Peers(5) Cluster cluster) {
-    underAnAdversary(cluster, 3);
-  }
-
-  /** First nothing bad may happen; then, after the network has healed, the peers must decide. */
-  private static void underAnAdversary(Cluster cluster, int instances) {
+    // First nothing bad may happen; then, after the network has healed, the peers must decide.
+    int instances = 5;
     cluster.adversary();
     for (int seq = 0; seq < instances; seq++) {
       PeerGroup.startEverywhere(cluster, seq, "v" + seq);
@@ -300,6 +292,11 @@ class CompetingProposersLessons {
     cluster.heal();
     cluster.channel(Channel.reliable());
     cluster.awaitAllDecided(instances, cluster.size());
+  }
+
+  @Lesson(id = "B19")
+  void onePeerIsYours(@Peers(5) Cluster cluster) {
+    cluster.storm(0, new HonestPeers(cluster)::peer).play();
   }
 
   @Lesson(id = "B20")

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * every rule of the protocol, but has no clock: the storm decides when it does something, and which
  * of its messages arrive. {@code labs/raft} and {@code labs/backup} have examples.
  *
- * <p>It sends requests by {@link Service#say}.
+ * <p>It sends requests by {@link LessonNetwork#say}.
  */
 public interface HonestServer {
   /** Its answer to a request of another node; null for none. */

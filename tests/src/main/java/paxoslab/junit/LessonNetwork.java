@@ -2,6 +2,9 @@ package paxoslab.junit;
 
 import java.time.Duration;
 import java.util.Random;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Rule;
 import paxoslab.sim.World;
@@ -85,6 +88,34 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
   public void clearRules() {
     player.step("clear-rules", world::clearRules);
   }
+
+  /**
+   * From now on the lesson plays this server or peer, and none of the student's code runs there.
+   * The laws judge the student's servers only.
+   *
+   * @param answers gives the reply to a request, both records of the API; null for none
+   */
+  public void play(int server, Function<Record, @Nullable Record> answers) {
+    PlayedServers its = played();
+    player.step("play/" + server, () -> its.play(server, answers));
+  }
+
+  /** A server that the lesson {@linkplain #play plays} sends a request. */
+  public void say(int from, int to, Record request) {
+    say(from, to, request, answer -> {});
+  }
+
+  /**
+   * As {@link #say(int, int, Record)}.
+   *
+   * @param listener gets the answer, if one comes within half a second
+   */
+  public void say(int from, int to, Record request, Consumer<Record> listener) {
+    PlayedServers its = played();
+    player.step("say/" + from + '/' + to, () -> its.say(from, to, request, listener));
+  }
+
+  abstract PlayedServers played();
 
   /** Adds a note, which the visualizer shows as a caption. */
   public void note(String text) {

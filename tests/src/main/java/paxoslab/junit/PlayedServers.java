@@ -5,26 +5,66 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import paxoslab.api.Request;
 import paxoslab.lab.InstalledLab;
 import paxoslab.sim.World;
 import paxoslab.wire.Decoder;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
-/** The servers that a lesson plays itself, with the records of its lab. */
+/** The servers or peers that a lesson plays itself. */
 final class PlayedServers {
   private final World world;
   private final IntFunction<String> names;
-  private final Decoder types;
+
+  /** From a message as the network carries it to the lesson's record, and back. */
+  private final UnaryOperator<Record> read;
+
+  private final UnaryOperator<Record> written;
   private final SortedSet<Integer> all = new TreeSet<>();
 
-  PlayedServers(World world, IntFunction<String> names, InstalledLab lab) {
+  private PlayedServers(
+      World world,
+      IntFunction<String> names,
+      UnaryOperator<Record> read,
+      UnaryOperator<Record> written) {
     this.world = world;
     this.names = names;
-    this.types = new Decoder(lab.client().getClassLoader());
+    this.read = read;
+    this.written = written;
+  }
+
+  static PlayedServers ofLab(World world, IntFunction<String> names, InstalledLab lab) {
+    Decoder types = new Decoder(lab.client().getClassLoader());
+    return new PlayedServers(
+        world,
+        names,
+        message ->
+            message instanceof LabRequest request
+                ? (Record) types.record(request.body())
+                : message instanceof LabReply reply ? (Record) types.record(reply.body()) : message,
+        record -> {
+          Value.Struct body = (Value.Struct) Encoder.encode(record);
+          return record instanceof Request ? new LabRequest(body) : new LabReply(body);
+        });
+  }
+
+  /** A lesson gets the values in messages in their neutral form, and may pass them on. */
+  static PlayedServers ofPaxos(World world, IntFunction<String> names) {
+    return new PlayedServers(
+        world,
+        names,
+        message -> message,
+        record -> Messages.withValue(record, PlayedServers::neutral));
+  }
+
+  private static Value neutral(Object value) {
+    return value instanceof Value same ? same : Encoder.proposal(value);
   }
 
   void play(int server, Function<Record, @Nullable Record> answers) {
@@ -39,19 +79,15 @@ final class PlayedServers {
     all.add(server);
     world.play(
         server,
-        request ->
-            request instanceof LabRequest its
-                ? reply(answers.apply((Record) types.record(its.body())))
-                : null);
+        request -> {
+          Record answer = answers.apply(read.apply((Record) request));
+          return answer == null ? null : written.apply(answer);
+        });
   }
 
   private String note() {
     return "The lesson plays "
         + all.stream().map(names::apply).reduce((one, other) -> one + ", " + other).orElseThrow();
-  }
-
-  private static @Nullable Record reply(@Nullable Record answer) {
-    return answer == null ? null : new LabReply((Value.Struct) Encoder.encode(answer));
   }
 
   void say(int from, int to, Record request, Consumer<Record> listener) {
@@ -61,9 +97,6 @@ final class PlayedServers {
               .formatted(names.apply(from), from));
     }
     world.say(
-        from,
-        to,
-        new LabRequest((Value.Struct) Encoder.encode(request)),
-        reply -> listener.accept((Record) types.record(((LabReply) reply).body())));
+        from, to, (Request<?>) written.apply(request), reply -> listener.accept(read.apply(reply)));
   }
 }

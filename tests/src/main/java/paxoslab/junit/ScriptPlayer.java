@@ -26,7 +26,8 @@ final class ScriptPlayer {
   }
 
   void start(int peer, int seq, Object value) {
-    if (script.takes("start/" + peer + '/' + seq)) {
+    // A played peer goes on to propose its value, whatever a shorter run leaves out.
+    if (world.isPlayed(peer) || script.takes("start/" + peer + '/' + seq)) {
       world.planStart(peer, seq, Encoder.proposal(value));
       behind = true;
       if (overheard) {

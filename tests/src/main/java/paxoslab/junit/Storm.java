@@ -1,15 +1,17 @@
 package paxoslab.junit;
 
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.function.BiFunction;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Choices;
 import paxoslab.sim.Latency;
@@ -20,11 +22,12 @@ import paxoslab.sim.Verdict;
 /**
  * One server runs the student's code, and the lab plays the others: honest ones that speak, fall
  * silent and come late at any time. Each seed has a storm of its own.
- *
- * @param <C> the interface of the clients that students write
  */
-public final class Storm<C> {
+public final class Storm {
   private static final int ROUNDS = 20;
+
+  /** No played server acts: it is the student's turn. */
+  private static final int NOBODY = -1;
 
   /** For so many milliseconds, longer than anybody waits for others, a server insists. */
   private static final int INSISTS = 2_200;
@@ -40,74 +43,98 @@ public final class Storm<C> {
 
   private static final int PATIENCE = 4;
 
-  private final Service<C> service;
-  private final int student;
+  /** Once in so many deeds of others, the student's server crashes right afterwards. */
+  private static final int CRASH_ONCE_IN = 10;
+
+  private final LessonNetwork network;
+  private final List<Integer> students;
   private final Map<Integer, HonestServer> others = new LinkedHashMap<>();
+  private final Set<Integer> rivals = new HashSet<>();
+  private final Demand demand;
   private final Random random;
-  private final List<Method> operations;
+
+  /** The student's server; if there are several, the one that the weather is about. */
+  private int student;
+
   private boolean asks = true;
   private boolean crashes;
 
-  Storm(Service<C> service, int student, BiFunction<Service<C>, Integer, HonestServer> honest) {
-    this.service = service;
-    this.student = student;
-    this.random = service.random();
-    this.operations = Objects.requireNonNull(service.explored).operations();
-    for (int server = 0; server < service.servers(); server++) {
-      if (server != student) {
-        HonestServer other = honest.apply(service, server);
+  Storm(
+      LessonNetwork network,
+      List<Integer> students,
+      IntFunction<HonestServer> honest,
+      Demand demand) {
+    this.network = network;
+    this.students = List.copyOf(students);
+    this.demand = demand;
+    this.random = network.random();
+    for (int server : servers()) {
+      if (!students.contains(server)) {
+        HonestServer other = honest.apply(server);
         others.put(server, other);
-        service.play(server, other::answer);
+        network.play(server, other::answer);
       }
     }
+    if (students.isEmpty()
+        || others.size() + students.size() != servers().size()
+        || others.isEmpty()) {
+      throw new IllegalArgumentException(
+          "a storm needs servers of the student's and others; %s must be some of %s"
+              .formatted(students, servers()));
+    }
+    this.student = students.get(0);
+    others.keySet().stream().filter(demand::isRival).forEach(rivals::add);
+  }
+
+  private List<Integer> servers() {
+    return IntStream.range(0, network.world.peers()).boxed().toList();
   }
 
   /** The student's server crashes as well, and comes back with its disk. */
-  public Storm<C> withCrashes() {
+  public Storm withCrashes() {
     crashes = true;
     return this;
   }
 
   /** No client asks for anything. */
-  public Storm<C> withoutClients() {
+  public Storm withoutClients() {
     asks = false;
     return this;
   }
 
   /** Plays the storm, and then fair weather, in which all operations must complete. */
   public void play() {
-    int active = student;
+    int active = NOBODY;
     for (int round = 0; round < ROUNDS; round++) {
       if (random.nextInt(3) > 0) {
-        service.channel(weather());
+        network.channel(weather());
       }
       ask();
       if (crashes && random.nextInt(4) == 0) {
         crash();
       }
       boolean change = random.nextInt(5) < 2;
-      active = !change ? active : active == student ? some(List.copyOf(others.keySet())) : student;
-      if (active != student) {
+      active = !change ? active : active == NOBODY ? some(List.copyOf(others.keySet())) : NOBODY;
+      if (active != NOBODY) {
         if (random.nextInt(4) == 0) {
           insist(active);
         } else {
           act(active, 2 + random.nextInt(8), 60);
         }
       } else if (change) {
-        service.run(Duration.ofMillis(TO_TAKE_OVER + random.nextInt(TO_TAKE_OVER)));
+        network.run(Duration.ofMillis(TO_TAKE_OVER + random.nextInt(TO_TAKE_OVER)));
       } else {
         pause(300);
       }
     }
-    service.channel(Channel.reliable().with(this::loseFromClients));
+    network.channel(Channel.reliable().with(this::loseFromClients));
     ask();
-    OpenOperations open = new OpenOperations(service.clients);
-    for (int time = 0; time < PATIENCE && !open.getAsBoolean(); time++) {
+    for (int time = 0; time < PATIENCE && !demand.isMet(); time++) {
       // The student's server may lack what the others have, and can't take over without it.
       others.keySet().forEach(other -> act(other, TO_SETTLE, 20));
-      service.player.step("run", () -> service.world.runUntil(open, CALM_MICROS));
+      network.player.step("run", () -> network.world.runUntil(demand::isMet, CALM_MICROS));
     }
-    service.await();
+    demand.await();
   }
 
   private static boolean joins(Message m, int one, int other) {
@@ -116,7 +143,7 @@ public final class Storm<C> {
 
   /** Clients reach only the student's server. */
   private Verdict loseFromClients(Message message, Choices choices) {
-    boolean lost = message.from() >= service.servers() && message.to() != student;
+    boolean lost = message.from() >= network.world.peers() && rivals.contains(message.to());
     return lost ? Verdict.DROP : Verdict.PASS;
   }
 
@@ -124,9 +151,18 @@ public final class Storm<C> {
     for (int time = 0; time < times; time++) {
       // A step that is left out must not change the others.
       Random its = new Random(random.nextLong());
-      service.player.step(
+      network.player.step(
           "act/" + server, () -> Objects.requireNonNull(others.get(server)).act(its));
       pause(pause);
+      if (crashes && random.nextInt(CRASH_ONCE_IN) == 0) {
+        int crashing = student;
+        network.player.step(
+            "crash/" + crashing,
+            () -> {
+              network.world.crash(crashing, 0);
+              network.world.restart(crashing);
+            });
+      }
       if (random.nextInt(4) == 0) {
         ask();
       }
@@ -135,13 +171,15 @@ public final class Storm<C> {
 
   /** A server that hears nobody goes on for a long time: nothing of it may keep others quiet. */
   private void insist(int server) {
-    service.channel(deaf(server));
+    network.channel(deaf(server));
     List<Integer> rest = others.keySet().stream().filter(other -> other != server).toList();
-    act(some(rest), 2, 5);
+    if (!rest.isEmpty()) {
+      act(some(rest), 2, 5);
+    }
     int pause = 30 + random.nextInt(150);
     for (int time = 0; time < INSISTS / pause; time++) {
       act(server, 1, 2);
-      service.run(Duration.ofMillis(pause));
+      network.run(Duration.ofMillis(pause));
     }
   }
 
@@ -152,12 +190,12 @@ public final class Storm<C> {
   private void crash() {
     int late = some(List.copyOf(others.keySet()));
     Rule crash = Rule.crash(0.05, 20_000);
-    service.channel(
+    network.channel(
         deaf(late)
             .with((m, choices) -> m.from() == student ? crash.judge(m, choices) : Verdict.PASS));
-    service.run(Duration.ofMillis(random.nextInt(2 * TO_TAKE_OVER)));
+    network.run(Duration.ofMillis(random.nextInt(2 * TO_TAKE_OVER)));
     act(late, 1 + random.nextInt(6), 60);
-    service.channel(weather());
+    network.channel(weather());
   }
 
   /** All is well, but this server hears nobody. */
@@ -172,21 +210,21 @@ public final class Storm<C> {
   /** Some time up to this one: short ones are as likely as long ones. */
   private void pause(int mostMillis) {
     double micros = StrictMath.exp(random.nextDouble() * StrictMath.log(mostMillis)) * 1_000;
-    service.run(Duration.ofNanos((long) micros * 1_000));
+    network.run(Duration.ofNanos((long) micros * 1_000));
   }
 
   private void ask() {
-    for (int client = 0; asks && client < service.clients(); client++) {
-      if (service.client(client).isFree() && random.nextBoolean()) {
-        service.client(client).askAnything(operations, random);
-      }
+    if (asks) {
+      demand.ask();
     }
   }
 
   /** Who is heard for a while, who is deaf, and what comes late or twice. */
   private Channel weather() {
     List<Rule> rules = new ArrayList<>();
-    List<Integer> all = new ArrayList<>(others.keySet());
+    student = students.size() == 1 ? student : some(students);
+    List<Integer> all = new ArrayList<>(servers());
+    all.remove((Integer) student);
     Collections.shuffle(all, random);
     // Any number of them is as likely as any other: often one is missing for a majority.
     int fair = random.nextInt(3) == 0 ? all.size() : random.nextInt(all.size() + 1);

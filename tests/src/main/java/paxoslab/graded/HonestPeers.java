@@ -1,0 +1,206 @@
+package paxoslab.graded;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import paxoslab.api.AcceptArgs;
+import paxoslab.api.AcceptReply;
+import paxoslab.api.ChooseArgs;
+import paxoslab.api.ChooseReply;
+import paxoslab.api.PrepareArgs;
+import paxoslab.api.PrepareReply;
+import paxoslab.api.SeqReply;
+import paxoslab.junit.Cluster;
+import paxoslab.junit.HonestServer;
+
+/**
+ * The peers that a storm plays beside the student's. They keep the rules of Paxos, but ask only
+ * some acceptors, leave rounds half done, and say old things again.
+ */
+public final class HonestPeers {
+  /**
+   * A peer may read a ballot's proposer from its remainder or its last bits. This step keeps both
+   * for five peers, and for ballots that have room for 8, 10, 16, 20, 32 or 100.
+   */
+  private static final int BETWEEN_BALLOTS = 800;
+
+  private final Cluster cluster;
+
+  /**
+   * By instance and ballot: true if a played peer has used it first. The student's peer may number
+   * its ballots in any way, so the others have to keep clear of them, and refuse it theirs.
+   */
+  private final Map<List<Integer>, Boolean> ballots = new HashMap<>();
+
+  /** The requests that played peers have made: an equal one may be the student's. */
+  private final Set<Record> said = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private final List<Peer> peers = new ArrayList<>();
+
+  /** The latest instance for which the student's peer has asked. */
+  private int latest;
+
+  /** Peers for one run. */
+  public HonestPeers(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** The one with this index. */
+  public HonestServer peer(int index) {
+    Peer peer = new Peer(index);
+    peers.add(peer);
+    return peer;
+  }
+
+  /** What an acceptor has promised and accepted in one instance. */
+  private static final class Votes {
+    private int promised = -1;
+    private int accepted = -1;
+    private @Nullable Object value;
+  }
+
+  /** One ballot of a played proposer. */
+  private static final class Round {
+    private final PrepareArgs prepare;
+    private final Set<Integer> promises = new HashSet<>();
+    private final Set<Integer> accepts = new HashSet<>();
+    private int highest = -1;
+    private Object value;
+    private boolean proposed;
+
+    Round(PrepareArgs prepare, Object value) {
+      this.prepare = prepare;
+      this.value = value;
+    }
+  }
+
+  private final class Peer implements HonestServer {
+    private final int me;
+    private final Map<Integer, Votes> votes = new HashMap<>();
+    private final List<Round> rounds = new ArrayList<>();
+
+    /** By instance: the highest ballot of which a refusal has told. */
+    private final Map<Integer, Integer> outbid = new HashMap<>();
+
+    Peer(int me) {
+      this.me = me;
+    }
+
+    private Votes votes(int seq) {
+      return votes.computeIfAbsent(seq, any -> new Votes());
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // A promise has no value if nothing was accepted.
+    public Record answer(Record request) {
+      if (request instanceof PrepareArgs prepare) {
+        Votes its = votes(prepare.seq());
+        boolean ok = mayUse(prepare) && prepare.n() > its.promised;
+        its.promised = Math.max(its.promised, prepare.n());
+        return new PrepareReply(ok, its.promised, ok ? its.accepted : -1, ok ? its.value : null);
+      } else if (request instanceof AcceptArgs accept) {
+        Votes its = votes(accept.seq());
+        boolean ok = accept.n() >= its.promised;
+        if (ok) {
+          its.promised = accept.n();
+          its.accepted = accept.n();
+          its.value = accept.v();
+        }
+        return new AcceptReply(ok, its.promised);
+      }
+      return request instanceof ChooseArgs ? new ChooseReply(true) : new SeqReply(true);
+    }
+
+    private boolean mayUse(PrepareArgs prepare) {
+      if (said.contains(prepare)) {
+        return true;
+      }
+      latest = Math.max(latest, prepare.seq());
+      return !ballots.computeIfAbsent(List.of(prepare.seq(), prepare.n()), any -> false);
+    }
+
+    /** A rival takes a step as well, so that acceptors come to hold different values. */
+    @Override
+    public void act(Random random) {
+      step(random);
+      peers.get(random.nextInt(peers.size())).step(random);
+    }
+
+    /** Begins a round, or takes the next step of its latest or of any earlier one. */
+    private void step(Random random) {
+      if (rounds.isEmpty() || random.nextInt(rounds.get(rounds.size() - 1).proposed ? 2 : 4) == 0) {
+        begin(random);
+      }
+      boolean old = random.nextInt(4) == 0;
+      Round round = rounds.get(old ? random.nextInt(rounds.size()) : rounds.size() - 1);
+      int step = earned(round);
+      step = random.nextInt(4) == 0 ? random.nextInt(step + 1) : step;
+      if (step > 0 && !round.proposed) {
+        // A student's learner may take an accept for its sender's vote.
+        round.proposed = true;
+        hears(round, me, answer(request(round, 1)));
+      }
+      if (step > 0 && !round.accepts.contains(me)) {
+        return;
+      }
+      int atLeast = (me + 1 + random.nextInt(cluster.size() - 1)) % cluster.size();
+      for (int other = 0; other < cluster.size(); other++) {
+        int to = other;
+        if (to != me && (to == atLeast || random.nextInt(4) < (step == 0 ? 2 : 1))) {
+          cluster.say(me, to, request(round, step), reply -> hears(round, to, reply));
+        }
+      }
+    }
+
+    /** The instance is one that the student's peer works on, or will. */
+    private void begin(Random random) {
+      int seq = Math.max(0, latest + (random.nextBoolean() ? 1 : random.nextInt(3) - 1));
+      int above = Math.max(votes(seq).promised, outbid.getOrDefault(seq, -1));
+      int ballot = me;
+      while (ballot <= above || ballots.putIfAbsent(List.of(seq, ballot), true) != null) {
+        ballot += BETWEEN_BALLOTS;
+      }
+      Round round = new Round(new PrepareArgs(seq, ballot), "p%d's %d".formatted(me, ballot));
+      cluster.peer(me).start(seq, round.value);
+      said.add(round.prepare);
+      rounds.add(round);
+      hears(round, me, answer(round.prepare));
+    }
+
+    /** 0 for prepare, 1 for accept, 2 for choose: the latest that the round has earned. */
+    private int earned(Round round) {
+      int majority = cluster.majority();
+      return round.accepts.size() >= majority ? 2 : round.promises.size() >= majority ? 1 : 0;
+    }
+
+    private Record request(Round round, int step) {
+      int seq = round.prepare.seq();
+      return switch (step) {
+        case 0 -> round.prepare;
+        case 1 -> new AcceptArgs(seq, round.prepare.n(), round.value);
+        default -> new ChooseArgs(seq, round.value);
+      };
+    }
+
+    private void hears(Round round, int from, Record reply) {
+      if (reply instanceof PrepareReply promise && !promise.ok()) {
+        outbid.merge(round.prepare.seq(), promise.n(), Math::max);
+      } else if (reply instanceof PrepareReply promise && !round.proposed) {
+        round.promises.add(from);
+        if (promise.na() > round.highest && promise.va() != null) {
+          round.highest = promise.na();
+          round.value = promise.va();
+        }
+      } else if (reply instanceof AcceptReply accept && accept.ok()) {
+        round.accepts.add(from);
+      }
+    }
+  }
+}
