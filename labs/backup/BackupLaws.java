@@ -22,6 +22,8 @@ final class BackupLaws {
         PingLaws.steadyPings(),
         CopyLaws.newestCopy(),
         CopyLaws.wholeCopy(),
+        LaterCopy.law(),
+        PrimaryLaws.lateView(),
         PrimaryLaws.onlyPrimary(),
         PrimaryLaws.copyBeforeReady(),
         PrimaryLaws.backupFirst(),

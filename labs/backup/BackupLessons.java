@@ -11,11 +11,12 @@ import backup.api.PingArgs;
 import backup.api.PingReply;
 import backup.api.Teller;
 import backup.api.View;
+import java.util.List;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
+import paxoslab.junit.Storm;
 import paxoslab.junit.Topic;
-import paxoslab.sim.Channel;
 
 /** Servers die, links break, and no account may lose or gain anything by it. */
 @Topic(value = "Primary and backup", stage = 1)
@@ -150,27 +151,32 @@ class BackupLessons {
     bank.await();
   }
 
-  @Lesson(id = "V11", points = 7, seeds = 20, title = "Everything at once, and the primary dies")
-  void everythingAtOnce(@Servers(value = 4, clients = 3) Service<Teller> bank) {
-    settle(bank);
-    bank.channel(Channel.hostile());
-    for (int client = 0; client < bank.clients(); client++) {
-      for (int amount = 1; amount <= 4; amount++) {
-        int by = amount;
-        bank.client(client).ask(c -> c.deposit("ada", by));
-      }
+  @Lesson(id = "V11", points = 7, seeds = 20, title = "The lesson plays the view service")
+  void viewsChange(@Servers(value = 4, clients = 3) Service<Teller> bank) {
+    HonestViews views = new HonestViews();
+    Storm storm = bank.storm(List.of(1, 2, 3), (same, server) -> views);
+    firstViewComesLate(bank);
+    bank.rule((message, choices) -> views.shieldBackup(message, bank));
+    storm.play();
+  }
+
+  /** b0 learns that it has a backup, and then an older answer says that it has none. */
+  private static void firstViewComesLate(Service<Teller> bank) {
+    bank.partition("v0 b0 c0 c1 c2 | b1 b2");
+    bank.client(0).ask(c -> c.deposit("ada", 5));
+    bank.run(millis(900));
+    bank.heal();
+    bank.rule(repliesTo(PingArgs.class).to(bank.node("b0")).late(millis(300)));
+    bank.run(millis(250));
+    bank.clearRules();
+    for (int time = 0; time < 4; time++) {
+      bank.run(millis(100));
+      bank.client(0).ask(c -> c.deposit("ada", 1));
     }
-    bank.run(millis(1500));
-    settleAgain(bank);
-    bank.kill(primaryOf(bank));
-    bank.await();
-    var balance = bank.client(0).ask(c -> c.deposit("ada", 0));
-    bank.await();
-    bank.expect(balance.get() == 30, "ada has " + balance.get() + ", and should have 30");
   }
 
   @Lesson(id = "V12", points = 4, title = "The old primary comes back when the new one is gone")
-  void oldCopy(@Servers(value = 3, clients = 2) Service<Teller> bank) {
+  void oldCopy(@Servers(value = 3, clients = 3) Service<Teller> bank) {
     settle(bank);
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.await();
@@ -188,6 +194,31 @@ class BackupLessons {
     bank.run(seconds(5));
     bank.heal();
     bank.await();
+    knowsMoreThanItsPrimary(bank);
+  }
+
+  /** A primary with deposits that nobody has confirmed becomes the backup, and takes over again. */
+  private static void knowsMoreThanItsPrimary(Service<Teller> bank) {
+    settle(bank);
+    View view = view(bank);
+    bank.client(1).ask(c -> c.deposit("bob", 0));
+    bank.client(2).ask(c -> c.deposit("bob", 0));
+    bank.await();
+    bank.rule(requests(CopyArgs.class).lost());
+    bank.client(1).ask(c -> c.deposit("bob", 7));
+    bank.client(2).ask(c -> c.deposit("bob", 8));
+    bank.run(millis(100));
+    bank.partition("%s | c1 c2 | v0 %s c0".formatted(view.primary(), view.backup()));
+    bank.clearRules();
+    bank.client(0).ask(c -> c.deposit("ada", 2));
+    bank.await(List.of(bank.client(0)));
+    bank.partition("c1 c2 | v0 b0 b1 c0");
+    settle(bank);
+    bank.kill(primaryOf(bank));
+    bank.client(0).ask(c -> c.deposit("ada", 0));
+    bank.await(List.of(bank.client(0)));
+    bank.heal();
+    bank.await();
   }
 
   /** Until there is a primary with a backup that has all accounts. */
@@ -199,22 +230,6 @@ class BackupLessons {
         "%s, the primary of view %d, has no backup, though another server has been idle for 3 s"
             .formatted(view.primary(), view.number()),
         "When does the view service name a backup?");
-  }
-
-  /** Until the primary says that its backup has all accounts: else nobody could take over. */
-  private static void settleAgain(Service<Teller> bank) {
-    for (int tries = 0; tries < 1_000; tries++) {
-      View now = view(bank);
-      int ready =
-          bank.latest(PingArgs.class, ping -> ping.server().equals(now.primary()))
-              .map(PingArgs::ready)
-              .orElse(0);
-      if (ready == now.number() && !now.backup().isEmpty()) {
-        return;
-      }
-      bank.run(millis(20));
-    }
-    bank.expect(false, "the primary never says that it is ready for the view " + view(bank));
   }
 
   /** The latest view that a server got from the view service. */

@@ -14,7 +14,7 @@ import paxoslab.lab.Moment;
 /** The rules for what a backup learns from its primary, and keeps. */
 final class CopyLaws {
   /** A copy, and when a server got it. */
-  private record Copy(CopyArgs args, Moment since) {
+  record Copy(CopyArgs args, Moment since) {
     /** True if both copies hold the same accounts and operations, in any order. */
     boolean isLike(CopyArgs other) {
       return Set.copyOf(args.accounts()).equals(Set.copyOf(other.accounts()))
@@ -154,9 +154,9 @@ final class CopyLaws {
               Moment first =
                   answered.computeIfAbsent(List.of(deposit.clientId(), deposit.opId()), any -> now);
               int all = paid.get(deposit.account()).values().stream().mapToInt(i -> i).sum();
-              if (answer.balance() > all) {
-                copies.getOrDefault(now.node(), List.of()).stream()
-                    .filter(copy -> !copy.knows(deposit))
+              List<Copy> taken = copies.getOrDefault(now.node(), List.of());
+              if (answer.balance() > all && taken.stream().noneMatch(copy -> copy.knows(deposit))) {
+                taken.stream()
                     .map(copy -> copy.since.sent())
                     .filter(
                         sent ->

@@ -61,6 +61,48 @@ final class PrimaryLaws {
 
   private PrimaryLaws() {}
 
+  /** A server that a late answer has taken back to a view in which it was the primary alone. */
+  static Law lateView() {
+    Law law =
+        Law.of("late-view", "A server keeps the latest view that it knows, whatever arrives later.")
+            .from("handout, Views")
+            .asks("What does {p} compare when the answer to a ping arrives?");
+    Views views = Views.learnedIn(law);
+    Confirmed confirmed = Confirmed.learnedIn(law);
+    return law.answers(
+        DepositArgs.class,
+        (now, deposit, answer) -> {
+          if (!answer.ok() || confirmed.covers(now, deposit)) {
+            return;
+          }
+          Views.Known late = views.late(now.node()).orElse(null);
+          Views.Known known = views.latest(now.node(), any -> true).orElse(null);
+          if (late != null
+              && known != null
+              && now.follows(known.since())
+              && isAlone(now.node(), late.view())
+              && !isAlone(now.node(), known.view())) {
+            late.since()
+                .sent()
+                .breaks(
+                    "%s went back to view %d when a late answer to its ping arrived: it knew view %d, but answered %s's %s alone."
+                        .formatted(
+                            now.node(),
+                            late.view().number(),
+                            known.view().number(),
+                            now.other(),
+                            kind(deposit)),
+                    known.since(),
+                    late.since(),
+                    now);
+          }
+        });
+  }
+
+  private static boolean isAlone(String server, View view) {
+    return view.primary().equals(server) && view.backup().isEmpty();
+  }
+
   static Law onlyPrimary() {
     Law law =
         Law.of("only-primary", "Only the primary answers clients and sends copies.")

@@ -19,6 +19,9 @@ final class Views {
 
   private final Map<String, List<Known>> all = new HashMap<>();
 
+  /** By server: the view in its latest answer, if it knew a later one by then. */
+  private final Map<String, Known> late = new HashMap<>();
+
   /** Follows what servers learn while the law judges a run. */
   static Views learnedIn(Law law) {
     Views views = new Views();
@@ -33,7 +36,17 @@ final class Views {
     if (later) {
       all.computeIfAbsent(now.node(), any -> new ArrayList<>()).add(new Known(view, now));
     }
+    if (latest(now.node(), its -> its.view().number() > view.number()).isPresent()) {
+      late.put(now.node(), new Known(view, now));
+    } else {
+      late.remove(now.node());
+    }
     return later;
+  }
+
+  /** The older view that a late answer has just told a node. */
+  Optional<Known> late(String node) {
+    return Optional.ofNullable(late.get(node));
   }
 
   /** The latest of a node's views that passes a test. */

@@ -67,8 +67,9 @@ public class BankServer implements Bank {
     }
   }
 
+  /** A copy may tell of a later view before the view service does. */
   private boolean isPrimary() {
-    return view.primary().equals(name);
+    return view.primary().equals(name) && stateView <= view.number();
   }
 
   @Override

@@ -1,0 +1,85 @@
+package backup;
+
+import backup.api.DepositArgs;
+import backup.api.PingArgs;
+import backup.api.PingReply;
+import backup.api.View;
+import backup.api.ViewArgs;
+import backup.api.ViewReply;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+import paxoslab.junit.HonestServer;
+import paxoslab.junit.Service;
+import paxoslab.sim.Message;
+import paxoslab.sim.Verdict;
+
+/**
+ * The view service that a lesson plays for the student's bank servers. It keeps the handout's rules
+ * about who may follow whom, but has no clock: it may take any server for silent.
+ */
+final class HonestViews implements HonestServer {
+  private static final int MOST_AHEAD = 4;
+
+  private final List<String> servers = new ArrayList<>();
+  private View view = new View(0, "", "");
+  private boolean ready;
+
+  /** One for each view that it will end as soon as it may; it decides who seems silent. */
+  private final Deque<Random> silences = new ArrayDeque<>();
+
+  @Override
+  public @Nullable Record answer(Record request) {
+    if (request instanceof PingArgs ping) {
+      if (!servers.contains(ping.server())) {
+        servers.add(ping.server());
+      }
+      ready |= ping.server().equals(view.primary()) && ping.ready() == view.number();
+      change();
+      return new PingReply(view);
+    }
+    return request instanceof ViewArgs ? new ViewReply(view) : null;
+  }
+
+  @Override
+  public void act(Random random) {
+    if (silences.size() < MOST_AHEAD) {
+      silences.add(random);
+    }
+  }
+
+  /**
+   * Keeps clients from a backup that may still take itself for the primary. The handout asks no
+   * server to learn of a view from a copy, so a lesson takes no points for that.
+   */
+  Verdict shieldBackup(Message message, Service<?> bank) {
+    boolean shielded =
+        !message.reply()
+            && message.is(DepositArgs.class)
+            && bank.name(message.to()).equals(view.backup());
+    return shielded ? Verdict.DROP : Verdict.PASS;
+  }
+
+  private void change() {
+    List<String> idle = new ArrayList<>(servers);
+    idle.removeAll(List.of(view.primary(), view.backup()));
+    if (view.number() == 0) {
+      begin(idle.get(0), "");
+    } else if (ready && view.backup().isEmpty() && !idle.isEmpty()) {
+      begin(view.primary(), idle.get(view.number() % idle.size()));
+    } else if (ready && !view.backup().isEmpty() && !silences.isEmpty()) {
+      Random random = silences.remove();
+      idle.add("");
+      String primary = random.nextInt(4) == 0 ? view.primary() : view.backup();
+      begin(primary, idle.get(random.nextInt(idle.size())));
+    }
+  }
+
+  private void begin(String primary, String backup) {
+    view = new View(view.number() + 1, primary, backup);
+    ready = false;
+  }
+}

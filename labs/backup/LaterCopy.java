@@ -1,0 +1,93 @@
+package backup;
+
+import backup.CopyLaws.Copy;
+import backup.api.CopyArgs;
+import backup.api.DepositArgs;
+import java.util.HashMap;
+import java.util.Map;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+
+/**
+ * A server that was the primary once, and has accounts of its own where it should have its new
+ * primary's. That only shows in a wrong answer, after it has taken over again.
+ */
+final class LaterCopy {
+  /** What a server had, and the copy that it may have ignored because of its version. */
+  private record Ignored(Copy had, Copy copy, boolean changedItself) {}
+
+  /** By server: the copy with the highest version that it has sent or taken. */
+  private final Map<String, Copy> own = new HashMap<>();
+
+  /** By server: the latest copy that it must have taken. */
+  private final Map<String, Copy> followed = new HashMap<>();
+
+  private final Map<String, Ignored> ignored = new HashMap<>();
+
+  private LaterCopy() {}
+
+  static Law law() {
+    LaterCopy all = new LaterCopy();
+    return Law.of("later-copy", "A backup has the accounts of its primary, and none of its own.")
+        .from("handout, Views")
+        .asks("What does a copy of a later view tell {p} about its own accounts, and its own role?")
+        .sends(CopyArgs.class, (now, args) -> all.own.put(now.node(), new Copy(args, now)))
+        .answers(
+            CopyArgs.class,
+            (now, args, answer) -> {
+              if (answer.ok()) {
+                all.takes(new Copy(args, now));
+              }
+            })
+        .answers(
+            DepositArgs.class,
+            (now, deposit, answer) -> {
+              Ignored its = all.ignored.get(now.node());
+              if (answer.ok() && its != null) {
+                explain(now, its, deposit, answer.balance());
+              }
+            });
+  }
+
+  private void takes(Copy copy) {
+    String server = copy.since().node();
+    Copy had = own.get(server);
+    Copy before = followed.get(server);
+    int view = copy.args().view();
+    if (had == null || copy.args().version() > had.args().version()) {
+      own.put(server, copy);
+      ignored.remove(server);
+    } else if (view > had.args().view()) {
+      boolean changedItself =
+          before != null
+              && before.args().view() > had.args().view()
+              && had.since().follows(before.since());
+      ignored.put(server, new Ignored(had, copy, changedItself));
+    }
+    if (!ignored.containsKey(server) || before == null || view > before.args().view()) {
+      followed.put(server, copy);
+    }
+  }
+
+  private static void explain(Moment now, Ignored its, DepositArgs deposit, int balance) {
+    Copy had = its.had();
+    Copy copy = its.copy();
+    if (balance != had.least(deposit) || balance == copy.least(deposit)) {
+      return;
+    }
+    String cause =
+        its.changedItself()
+            ? "%s took a deposit as the primary of view %d, although it had got %s's copy of view %d"
+            : "%s kept its own accounts of view %d, because %s's copy of view %d had no higher version";
+    copy.since()
+        .explains(
+            now,
+            "%s: so it answered %d instead of %d."
+                .formatted(
+                    cause.formatted(
+                        now.node(), had.args().view(), copy.since().other(), copy.args().view()),
+                    balance,
+                    copy.least(deposit)),
+            had.since());
+  }
+}

@@ -1,0 +1,53 @@
+package paxoslab.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.diagnose.Explanation;
+import paxoslab.diagnose.Heading;
+import paxoslab.junit.Nightly;
+import paxoslab.junit.SeedRun;
+import paxoslab.rules.Severity;
+import paxoslab.trace.Finding;
+
+/** A report begins with what the student's server did, and not with what came of it. */
+class CauseFirstTest {
+  @Nightly
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "raft | match-index-is-kept | T15 | 1 | s0 led again in term 3, and still counted the",
+        "raft | late-answers-count | T15 | 3 | s0 counted an answer of term 1 when it led term 3",
+        "raft | only-the-latest-operation-is-known | T13 | 1 | s2 took a late copy of a client's",
+        "raft | log-of-now-is-acknowledged | T10 | 1 | s1 took s0 to have entry",
+        "raft | entries-are-answered-before-sync | T21 | 1 | s2 answered before its sync had ended",
+        "backup | server-takes-a-late-view | V11 | 1 | b0 went back to view 1 when a late answer",
+        "backup | backup-compares-versions-only | V12 | 1 | b0 kept its own accounts of view",
+      })
+  void firstSentenceHasTheCause(String lab, String fault, String lesson, long seed, String words) {
+    Finding finding = FaultyRun.of(lab, fault, lesson, seed).failure().orElseThrow();
+
+    assertThat(finding.text()).startsWith(words);
+    assertThat(finding.where()).isNotNull();
+  }
+
+  @Test
+  void whatALeaderLeftUndoneIsToldInsteadOfTheFailedExpectation() {
+    Finding finding = FaultyRun.of("raft", "slow-heartbeats", "T02", 1).failure().orElseThrow();
+
+    assertThat(finding.text()).startsWith("s0 sent s1 no heartbeat for 375 ms: so s1 stood");
+    assertThat(finding.severity()).isEqualTo(Severity.BOUND);
+  }
+
+  @Test
+  void reportShowsTheNumbersOfTheMessageThatBrokeALaw() {
+    SeedRun run = FaultyRun.of("raft", "wrong-last-log-term", "T03", 1);
+    Heading heading = new Heading("T03", "", "", 0);
+
+    assertThat(Explanation.of(run.failure().orElseThrow(), run.trace(), heading).text())
+        .containsPattern("In detail +event \\d+ has term 2, lastLogIndex 0, lastLogTerm 1");
+  }
+}
