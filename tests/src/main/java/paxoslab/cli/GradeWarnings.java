@@ -47,7 +47,7 @@ record GradeWarnings(
     grades.forEach(grade -> there.add(grade.name()));
     List<String> missing =
         roster.students().stream()
-            .filter(student -> !there.contains(student.submission()))
+            .filter(student -> !there.contains(student.submission()) && student.doubt().isEmpty())
             .map(student -> student.submission().isEmpty() ? student.name() : student.submission())
             .distinct()
             .toList();

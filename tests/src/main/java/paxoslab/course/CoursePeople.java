@@ -38,22 +38,22 @@ public final class CoursePeople {
   /**
    * The content of the file.
    *
-   * @param last the table that was given last
+   * @param listed the lines of the table that was given last
    */
   private record Kept(
       String format,
       int version,
       List<PersonLine> lines,
       Map<String, List<Integer>> tables,
-      @Nullable String last,
+      @Nullable List<Integer> listed,
       List<Work> works,
       List<Question> answers) {}
 
   private final KnownPeople known = new KnownPeople();
   private final CourseWorks works = new CourseWorks(known);
 
-  /** The table that was given last. */
-  private String last = "";
+  /** The lines of the table that was given last. */
+  private List<Integer> last = List.of();
 
   /**
    * Opens the list of a folder, or makes it from what an earlier lab has written there.
@@ -88,7 +88,7 @@ public final class CoursePeople {
     kept.lines.forEach(people.known::add);
     people.known.tables.putAll(kept.tables);
     people.known.answers.addAll(kept.answers);
-    people.last = Objects.requireNonNullElse(kept.last, "");
+    people.last = Objects.requireNonNullElse(kept.listed, List.of());
     kept.works.forEach(people.works::put);
     return people;
   }
@@ -107,7 +107,12 @@ public final class CoursePeople {
 
   /** Adds the table that was given for a run: its people are the course's, in its order. */
   public void list(RosterFile file) {
-    last = known.table(file);
+    last = known.rows(known.table(file));
+  }
+
+  /** The same for rows of which several may be one person's. */
+  void list(List<Student> rows) {
+    last = rows.stream().map(row -> known.add(PersonLine.row(new Listed(row, List.of()), false))).toList();
   }
 
   /** Adds rows from some other table; returns their people. */
@@ -122,13 +127,13 @@ public final class CoursePeople {
 
   /** The people of the table that was given last. */
   Set<Integer> listed() {
-    return known.people(known.rows(last));
+    return known.people(last);
   }
 
   /** Adds another folder's list, as when results of several machines are merged. */
   public void add(CoursePeople other) {
     KnownPeople.Added added = known.add(other.known);
-    last = last.isEmpty() ? added.tables().getOrDefault(other.last, "") : last;
+    last = last.isEmpty() ? other.last.stream().map(added.lines()::get).toList() : last;
     works.add(other.works, added);
   }
 
@@ -147,7 +152,7 @@ public final class CoursePeople {
       @Nullable RosterFile given,
       Collection<String> chosen)
       throws IOException {
-    works.found(lab, results.names(), null);
+    works.found(lab, results.names());
     works.handedIn(lab, handedIn, given);
     chosen.forEach(folder -> works.choose(lab, folder));
   }

@@ -132,12 +132,8 @@ final class CourseWorks {
     return its.containsAll(folders) ? last : last + 1;
   }
 
-  /**
-   * Follows a lab's folder, in which somebody may have added or deleted results.
-   *
-   * @param table tells whose the added ones are; null if there is none
-   */
-  void found(String lab, List<String> results, @Nullable RosterFile table) {
+  /** Follows a lab's folder, in which somebody may have added or deleted results. */
+  void found(String lab, List<String> results) {
     Set<String> there = new HashSet<>(results);
     Set<String> others = new LinkedHashSet<>(results);
     for (Work work : works(lab)) {
@@ -145,7 +141,7 @@ final class CourseWorks {
       others.remove(work.folder);
       place(lab, work.folder, there.contains(work.place) ? work.place : "");
     }
-    handedIn(lab, others.stream().map(Student::of).toList(), table);
+    handedIn(lab, others.stream().map(Student::of).toList(), null);
     others.forEach(name -> place(lab, name, name));
   }
 

@@ -72,6 +72,7 @@ public record RosterFile(
     }
     RosterFile roster = own(table, zone);
     requireOneRowEach(table, roster.rows);
+    roster.rows.removeIf(row -> isSum(row.student()));
     return roster;
   }
 
@@ -113,6 +114,10 @@ public record RosterFile(
               student(row, columns, place, zone), group.isEmpty() ? List.of() : List.of(group)));
     }
     return new RosterFile(students, unused, columns.keySet(), Source.STAFF);
+  }
+
+  private static boolean isSum(Student row) {
+    return row.email().isEmpty() && row.name().matches("(?i)(total|sum):?");
   }
 
   /** Two rows of one student would give two scores, perhaps by different dates. */

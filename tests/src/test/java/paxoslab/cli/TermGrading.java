@@ -123,6 +123,7 @@ final class TermGrading implements WorkerCommands.Maker {
     }
     for (Delivered one : command.works()) {
       one.members().forEach(line -> keys.put(line.mail(), line.who()));
+      one.members().forEach(line -> keys.put("login" + line.who(), line.who()));
       one.members().forEach(line -> keys.put("47" + line.who(), line.who()));
     }
     if (command.stopAfter() >= 0) {
@@ -155,7 +156,7 @@ final class TermGrading implements WorkerCommands.Maker {
   void change(Change change) throws IOException {
     Files.writeString(
         file("labs/" + labs.get(change.lab()) + "/changes.csv"),
-        "%s,+%d,A talk\n".formatted(change.student(), TermWorld.BONUS),
+        "\"%s\",+%d,A talk\n".formatted(change.student(), TermWorld.BONUS),
         StandardOpenOption.APPEND);
   }
 

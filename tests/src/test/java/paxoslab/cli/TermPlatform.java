@@ -1,5 +1,6 @@
 package paxoslab.cli;
 
+import java.time.Instant;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -168,15 +169,31 @@ enum TermPlatform {
       }
       Files.writeString(download.resolve("submission_metadata.yml"), text);
     }
+  },
 
+  /** Has logins in its folders, and a table with names and times beside them. */
+  SAKAI(Form.ALONE) {
     @Override
-    String head(Sheet sheet) {
-      return "";
+    String folder(Delivered one) {
+      Line line = one.members().get(0);
+      return "%s, %s(login%d)".formatted(last(line), first(line), line.who());
     }
 
     @Override
-    String row(Sheet sheet, Line line) {
-      return "";
+    String file(Delivered one, String name) {
+      return folder(one) + "/Submission attachment(s)/" + name;
+    }
+
+    @Override
+    void about(Path download, List<Delivered> all) throws IOException {
+      StringBuilder text =
+          new StringBuilder("Lab,Points\n\nDisplay ID,ID,Last Name,First Name,grade,Submission date\n");
+      for (Delivered one : all) {
+        Line line = one.members().get(0);
+        Instant time = one.work().time().atZone(ZONE).toInstant();
+        text.append("login%d,login%1$d,%s,%s,,%s\n".formatted(line.who(), last(line), first(line), time));
+      }
+      Files.writeString(download.resolve("grades.csv"), text);
     }
   },
 
@@ -222,15 +239,19 @@ enum TermPlatform {
   /** The path of a file in the download. */
   abstract String file(Delivered one, String name);
 
-  abstract String head(Sheet sheet);
+  String head(Sheet sheet) {
+    return "";
+  }
 
-  abstract String row(Sheet sheet, Line line);
+  String row(Sheet sheet, Line line) {
+    return "";
+  }
 
   /** Writes what the platform adds to a download. */
   void about(Path download, List<Delivered> all) throws IOException {}
 
   boolean hasTables() {
-    return this != GRADESCOPE;
+    return this != GRADESCOPE && this != SAKAI;
   }
 
   boolean hasTimes() {

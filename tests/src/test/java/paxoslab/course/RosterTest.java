@@ -103,6 +103,11 @@ class RosterTest {
   }
 
   @Test
+  void rowOfSumsIsNoStudent() throws IOException {
+    assertThat(table("name,late_days\nAda,2\nTotal,2\n").rows()).hasSize(1);
+  }
+
+  @Test
   void whoIsNotInItHasTheSubmissionsName() throws IOException {
     Student nobody = read("roster.csv", "submission\nada\n", "ada", "bob").students("bob").get(0);
 

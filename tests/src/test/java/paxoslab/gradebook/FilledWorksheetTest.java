@@ -187,6 +187,13 @@ class FilledWorksheetTest {
   }
 
   @Test
+  void canvasTableWithMovedColumnsKeepsItsMaximum() throws IOException {
+    String moved = "Paxos (4711),Section,ID,Student\n10,,,Points\u00a0Possible\n,B,17,Ada\n";
+
+    assertThat(filled(sheet(moved).of("Paxos"))).endsWith("Ada,17,B,2.25");
+  }
+
+  @Test
   void gradesOfAnotherAssignmentAreNotReplaced() throws IOException {
     Worksheet sheet = sheet(CANVAS.replace("Paxos (4711)", "Raft (4711)"));
 
