@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.Basis;
 import paxoslab.course.Comparison;
 import paxoslab.course.CourseException;
 import paxoslab.course.CoursePeople;
@@ -152,7 +151,7 @@ final class LabGrading implements Closeable {
    */
   boolean grade(List<Submission> submissions, Set<String> again)
       throws IOException, InterruptedException {
-    replaced = new Repricing(job(), rubric(memory.rubric())).in(results);
+    replaced = new Repricing(job(), rubric(memory.rubric()), false).in(results);
     replaced.ifPresent(
         folder -> settings.print("the rubric changes points alone, so the verdicts stay"));
     memory.keepRubric(options.rubricFile());
@@ -187,12 +186,7 @@ final class LabGrading implements Closeable {
   /**
    * Merged results keep their verdicts, and so their points if the rubric changes more than these.
    */
-  private void tellOtherPoints() throws IOException {
-    Basis now = job().basis("");
-    long others =
-        results.all().stream()
-            .filter(result -> result.basis().differencesTo(now).contains(Basis.OTHER_RUBRIC))
-            .count();
+  private void tellOtherPoints(long others) {
     if (others > 0) {
       settings
           .surroundings()
@@ -252,8 +246,9 @@ final class LabGrading implements Closeable {
     lock = results.lock();
     ResultMerge all = ResultMerge.into(results, parts, ids(options.known()));
     CourseRubric before = rubric(memory.rubric(parts));
-    replaced = new Repricing(job(), before).in(results).or(all::replaced);
-    tellOtherPoints();
+    Repricing points = new Repricing(job(), before, true);
+    replaced = points.in(results).or(all::replaced);
+    tellOtherPoints(points.behind(results));
     memory.keepRubric(options.rubricFile());
     memory.adopt(parts);
     return all.names();

@@ -112,7 +112,10 @@ public final class CoursePeople {
 
   /** The same for rows of which several may be one person's. */
   void list(List<Student> rows) {
-    last = rows.stream().map(row -> known.add(PersonLine.row(new Listed(row, List.of()), false))).toList();
+    last =
+        rows.stream()
+            .map(row -> known.add(PersonLine.row(new Listed(row, List.of()), false)))
+            .toList();
   }
 
   /** Adds rows from some other table; returns their people. */

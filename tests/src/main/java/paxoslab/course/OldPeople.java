@@ -28,7 +28,10 @@ record OldPeople(CoursePeople people, Set<String> inDownloads) {
       throws IOException {
     OldPeople old = new OldPeople(new CoursePeople(), new HashSet<>());
     for (ResultFolder lab : labs.values()) {
-      lab.names().stream().map(OldPeople::asInADownload).filter(Student::isFromMoodle).forEach(one -> old.inDownloads.add(one.name()));
+      lab.names().stream()
+          .map(OldPeople::asInADownload)
+          .filter(Student::isFromMoodle)
+          .forEach(one -> old.inDownloads.add(one.name()));
     }
     for (Map.Entry<String, ResultFolder> lab : labs.entrySet()) {
       old.add(lab.getKey(), lab.getValue(), !lab.getValue().equals(results));

@@ -40,7 +40,8 @@ final class PeopleFile {
     for (RosterTable.Row row : table.rows()) {
       String place = file + ":" + row.line() + ": ";
       String answer = plain(row.cells().get(header.indexOf(COLUMNS.get(2))));
-      String number = row.cells().get(header.indexOf(COLUMNS.get(3))).strip().replaceFirst("[.,]0+$", "");
+      String number =
+          row.cells().get(header.indexOf(COLUMNS.get(3))).strip().replaceFirst("[.,]0+$", "");
       if (!answer.isEmpty() && !ANSWERS.containsKey(answer)) {
         throw new CourseException(place + "'" + answer + "' is no answer; write yes or no");
       } else if (!number.matches("\\d{1,6}")

@@ -16,8 +16,10 @@ import paxoslab.junit.LessonMethod;
  *
  * @param job with the new rubric
  * @param before the rubric that the results in a folder were graded with
+ * @param isForAll true if nothing is graded again, so that results of another version of the lab,
+ *     of fewer lessons or of another secret need their new points too
  */
-public record Repricing(GradingJob job, CourseRubric before) {
+public record Repricing(GradingJob job, CourseRubric before, boolean isForAll) {
   /**
    * Gives all results of a folder their new points; the old results are kept as any that others
    * replace.
@@ -53,13 +55,10 @@ public record Repricing(GradingJob job, CourseRubric before) {
     Basis then =
         new Basis(
             now.lab(), before.digest(job.lessons()), now.secret(), now.lessons(), now.submission());
-    if (basis.equals(now) || !basis.equals(then)) {
+    if (!basis.equals(then) && !isForAll) {
       return Optional.empty();
     }
-    Map<String, LessonMethod> lessons = new HashMap<>();
-    for (PartPlan plan : job.parts()) {
-      lessons.put(plan.part().label(plan.lesson().id()), plan.lesson());
-    }
+    Map<String, LessonMethod> lessons = lessons(old);
     List<PartResult> parts = new ArrayList<>();
     for (PartResult part : old.parts()) {
       LessonMethod lesson = lessons.get(part.label());
@@ -72,7 +71,40 @@ public record Repricing(GradingJob job, CourseRubric before) {
       }
       parts.add(part.with(lesson.points(), earned.get(), part.failure()));
     }
-    return Optional.of(old.with(now, parts));
+    return Optional.of(
+        old.with(
+            new Basis(
+                basis.lab(), now.rubric(), basis.secret(), basis.lessons(), basis.submission()),
+            parts));
+  }
+
+  /** The number of results in a folder that were graded by another rubric than the job's. */
+  public long behind(ResultFolder results) throws IOException {
+    Basis now = job.basis("");
+    return results.all().stream()
+        .filter(
+            one ->
+                one.basis().differencesTo(now).contains(Basis.OTHER_RUBRIC) || hasOtherPoints(one))
+        .count();
+  }
+
+  private boolean hasOtherPoints(GradeResult result) {
+    Map<String, LessonMethod> lessons = lessons(result);
+    return result.parts().stream()
+        .anyMatch(
+            part -> {
+              LessonMethod lesson = lessons.get(part.label());
+              return lesson == null || lesson.points() != part.points();
+            });
+  }
+
+  /** The lessons as the job's rubric has them, by the labels that a result's parts have. */
+  private Map<String, LessonMethod> lessons(GradeResult result) {
+    Map<String, LessonMethod> lessons = new HashMap<>();
+    for (PartPlan plan : job.rubric().parts(job.lessons(), !result.basis().secret().isEmpty())) {
+      lessons.put(plan.part().label(plan.lesson().id()), plan.lesson());
+    }
+    return lessons;
   }
 
   /** Empty if the result doesn't tell whether a hard rule broke under one of the seeds. */

@@ -221,7 +221,8 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
         isMoodles()
             ? table.rows().get(0).cells().get(grade + 1)
             : table.rows().stream()
-                .filter(row -> RosterColumn.plain(row.cells().toString()).contains("pointspossible"))
+                .filter(
+                    row -> RosterColumn.plain(row.cells().toString()).contains("pointspossible"))
                 .map(row -> row.cells().get(grade))
                 .findFirst()
                 .orElse("");

@@ -182,7 +182,9 @@ public record CourseBook(
   /** The page for the staff: the table, with links to the pages of each lab. */
   private String index(Map<Row, String> folders) {
     List<String> heads = new ArrayList<>(List.of("student"));
-    total.heads().forEach(head -> heads.add(Html.text(head)));
+    total
+        .heads()
+        .forEach(head -> heads.add(Html.text(head).replaceFirst(" (of .*)", "<small>$1</small>")));
     HtmlTable table = new HtmlTable("total", heads.toArray(String[]::new));
     for (Row row : total.rows()) {
       List<String> cells = new ArrayList<>();

@@ -43,7 +43,8 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     String reason =
         tells && result.reason() != null ? "<pre>" + Html.text(result.reason()) + "</pre>\n" : "";
     String main =
-        later(members.get(0))
+        open(members)
+            + later(members.get(0))
             + reason
             + "<h2>How the points add up</h2>\n"
             + Html.note(GradeText.graded(result.graded()) + once)
@@ -76,6 +77,12 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     return grade.reduced() && isShared
         ? "%s Handing in %s late cost %s.".formatted(state, late, PointsTable.lateCost(grade))
         : state;
+  }
+
+  private static String open(List<Grade> members) {
+    return members.stream().allMatch(member -> member.student().doubt().isEmpty())
+        ? ""
+        : "<p><b>This is no grade yet: the staff must first decide for whom it counts.</b></p>\n";
   }
 
   /** Says that this is not the whole grade yet, and no more: not even how much is to come. */

@@ -289,6 +289,8 @@ class CourseGradingTest {
     assertThat(lab.out())
         .contains("with --regrade and the name", "Ada Lee (ada@x): first or second");
 
+    assertThat(text("r/labs/A/html/students/first.html")).contains("This is no grade yet");
+
     assertThat(lab.run("grade", "--in", "in", "--out", "r", "--regrade", "second")).isZero();
     assertThat(lab.run("grade", "--in", "in", "--out", "r")).isZero();
     assertThat(text("r/grades.csv")).endsWith("100\nAda Lee,ada@x,20,,20\n");

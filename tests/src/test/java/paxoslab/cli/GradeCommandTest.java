@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.HandedIn;
+import paxoslab.course.ResultFolder;
 import paxoslab.junit.Nightly;
 
 /** Whole gradings of small courses; only the one that is killed plays lessons. */
@@ -177,6 +178,22 @@ class GradeCommandTest {
 
     assertThat(Files.readString(root.resolve("all/grades.csv")))
         .contains("ada,ada,,graded,30,30,30");
+  }
+
+  @Test
+  void mergeCountsNewPointsAlsoForResultsOfAnotherVersion() throws IOException {
+    copy("plain", "p");
+    for (String name : new ResultFolder(root.resolve("p")).names()) {
+      Path file = new ResultFolder(root.resolve("p")).file(name);
+      Files.writeString(file, Files.readString(file).replace("\"lab\": \"", "\"lab\": \"old "));
+    }
+    Files.writeString(
+        root.resolve("more.json"), "{\"lessons\": [{\"id\": \"A01\", \"points\": 20}]}");
+
+    lab.run("grade", "--merge", "p", "--out", "r", "--rubric", "more.json");
+
+    assertThat(root.resolve("r/grades.csv")).content().contains("ada,ada,,graded,30,30,30,");
+    assertThat(root.resolve("r/submissions/ada/result.json")).content().contains("\"old ");
   }
 
   @Test

@@ -1,10 +1,10 @@
 package paxoslab.cli;
 
-import java.time.Instant;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -187,11 +187,13 @@ enum TermPlatform {
     @Override
     void about(Path download, List<Delivered> all) throws IOException {
       StringBuilder text =
-          new StringBuilder("Lab,Points\n\nDisplay ID,ID,Last Name,First Name,grade,Submission date\n");
+          new StringBuilder(
+              "Lab,Points\n\nDisplay ID,ID,Last Name,First Name,grade,Submission date\n");
       for (Delivered one : all) {
         Line line = one.members().get(0);
         Instant time = one.work().time().atZone(ZONE).toInstant();
-        text.append("login%d,login%1$d,%s,%s,,%s\n".formatted(line.who(), last(line), first(line), time));
+        text.append(
+            "login%d,login%1$d,%s,%s,,%s\n".formatted(line.who(), last(line), first(line), time));
       }
       Files.writeString(download.resolve("grades.csv"), text);
     }

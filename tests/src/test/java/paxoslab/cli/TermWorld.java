@@ -139,7 +139,9 @@ final class TermWorld {
             .orElseThrow();
     Line line =
         one.members().stream().filter(its -> its.who() == bonus.who()).findFirst().orElseThrow();
-    boolean byMail = !Set.of(TermPlatform.CANVAS, TermPlatform.BLACKBOARD, TermPlatform.SAKAI).contains(platform);
+    boolean byMail =
+        !Set.of(TermPlatform.CANVAS, TermPlatform.BLACKBOARD, TermPlatform.SAKAI)
+            .contains(platform);
     boolean isForAll = bonus.isForSubmission() || (hasNamesake(line.who()) && !byMail);
     String student = hasNamesake(line.who()) ? line.mail() : line.name();
     changes.add(new Change(work.lab(), isForAll ? platform.folder(one) : student));

@@ -36,7 +36,9 @@ class OldPeopleTest {
 
   @Test
   void doubledMemberOfAGroupHasOneRow() throws IOException {
-    lab("A", "Group 1-Hugo Martin_3075,Hugo Martin,hugo@x,3075\nGroup 1-Hugo Martin_3075,Group 1-Hugo Martin,,\n");
+    lab(
+        "A",
+        "Group 1-Hugo Martin_3075,Hugo Martin,hugo@x,3075\nGroup 1-Hugo Martin_3075,Group 1-Hugo Martin,,\n");
 
     assertThat(students("A")).containsExactly("hugo@x: Group 1-Hugo Martin_3075");
   }
@@ -51,7 +53,9 @@ class OldPeopleTest {
 
   @Test
   void namesakesWhomNoNumberTellsApartAreAskedFor() throws IOException {
-    lab("A", "Ann Archer_90002,Ann Archer,ann@x,\nAnn Archer_90002,Ann Archer,archer@x,\nAnn Archer_90003,Ann Archer,,\n");
+    lab(
+        "A",
+        "Ann Archer_90002,Ann Archer,ann@x,\nAnn Archer_90002,Ann Archer,archer@x,\nAnn Archer_90003,Ann Archer,,\n");
 
     assertThat(people().open()).hasSize(4);
   }
@@ -62,6 +66,7 @@ class OldPeopleTest {
     lab("B", "Lena Fischer_3126,Lena Meier,meier@x,3126\n,Lena Fischer,fischer@x,3026\n");
     Files.copy(root.resolve("B/.roster.csv"), root.resolve(".roster.csv"));
 
-    assertThat(people().open()).containsExactly("Lena Fischer (fischer@x): the same person as Lena Meier (meier@x)?");
+    assertThat(people().open())
+        .containsExactly("Lena Fischer (fischer@x): the same person as Lena Meier (meier@x)?");
   }
 }
