@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.StaffPeers;
 
@@ -38,8 +37,6 @@ public record Bundle(
   private static final String NAME = "paxos-lab";
 
   private static final String STUB = SolutionFinder.SKELETON_SOURCES + "/";
-
-  private static final String LABS = Labs.FOLDER + "/";
 
   static final String PEER = STUB + "PaxosPeer.java";
 
@@ -68,7 +65,8 @@ public record Bundle(
       throws IOException {
     SortedMap<String, byte[]> files = new TreeMap<>();
     SortedMap<String, Integer> leftOut = new TreeMap<>();
-    boolean otherLabs = others.keySet().stream().anyMatch(path -> path.startsWith(LABS));
+    // Only a course that isn't Paxos from part A on has a first page of its own.
+    boolean otherLabs = others.containsKey("README.md");
     StudentProject project =
         new StudentProject(
             Files.readAllBytes(root.resolve(StudentProject.POM)), jars, untaught, otherLabs);

@@ -86,7 +86,7 @@ final class StudentProject {
   /**
    * A project.
    *
-   * @param otherLabs true if students write for other labs than Paxos
+   * @param otherLabs true if students write for other labs than Paxos, or begin after part A
    */
   StudentProject(byte[] staffPom, LabJars jars, Untaught untaught, boolean otherLabs) {
     this.staffPom = new String(staffPom, StandardCharsets.UTF_8);

@@ -14,6 +14,7 @@ import paxoslab.course.Memory;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.OwnLessons;
 import paxoslab.lab.InstalledLab;
+import paxoslab.lab.Labs;
 import paxoslab.solution.Solution;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
@@ -221,15 +222,22 @@ final class CourseOptions {
         build += " with " + Digests.ofLessons(folder);
       }
     }
-    if (paxos == null) {
+    String below = paxos == null && runsOnStaffs() ? InstalledLab.REFERENCE : paxos;
+    if (below == null) {
       return new GradingJob(build, course, lessons, secret, timeLimit, null);
     } else if (!isOnPaxos(assignment())) {
       throw new UserError(
           "--paxos and --raft are for labs that stand on these; name such a lab with --lab, or add --part B");
     }
-    Solution peers = Assignment.peers(paxos, assignment().lab(), root);
+    Solution peers = Assignment.peers(below, assignment().lab(), root);
     String basis = build + " on peers " + peers.sha256();
     return new GradingJob(basis, course, lessons, secret, timeLimit, peers);
+  }
+
+  private boolean runsOnStaffs() {
+    return rubric != null
+        && isOnPaxos(assignment())
+        && Labs.runsOnStaffs(assignment().lab(), surroundings().file(rubric));
   }
 
   Memory memory() {

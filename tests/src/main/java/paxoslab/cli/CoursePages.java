@@ -1,5 +1,6 @@
 package paxoslab.cli;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -16,7 +17,7 @@ import paxoslab.store.Assignment;
  *
  * @param title the course's name for them
  */
-record CoursePages(String title, List<Assignment> labs) {
+record CoursePages(String title, List<Assignment> labs, Path root) {
   private static final String PAXOS = "handout.md";
 
   /** Where README goes on with what holds for each lab. */
@@ -41,10 +42,10 @@ record CoursePages(String title, List<Assignment> labs) {
         + order(true)
         + """
 
-        The lab plays what you write on a simulated network that loses, delays, duplicates and reorders
-        messages. It reports which rule broke, when, and on which line of your code. You can watch every
-        run, and replay it exactly, also in a debugger. You need a JDK, 17 or newer. Type these commands in a
-        terminal, in this folder:
+        Paxos Lab, the program in this folder, plays what you write on a simulated network that loses, delays,
+        duplicates and reorders messages. It reports which rule broke, when, and on which line of your code.
+        You can watch every run, and replay it exactly, also in a debugger. You need a JDK, 17 or newer. Type
+        these commands in a terminal, in this folder:
 
         """
         + CourseExamples.of(labs.get(0)).in(commands)
@@ -62,8 +63,7 @@ record CoursePages(String title, List<Assignment> labs) {
     }
     // Without a name the commands mean the lab that was begun. The name takes as many blanks, if
     // there are.
-    String named = OF_FIRST.matcher(ofPaxos).replaceAll("$1 --lab A");
-    return way(about) + named.replace(SubmitCommand.USUAL, "submission-A.zip");
+    return way(about) + OF_FIRST.matcher(ofPaxos).replaceAll("$1 --lab A");
   }
 
   /**
@@ -104,9 +104,19 @@ record CoursePages(String title, List<Assignment> labs) {
     StringBuilder order = new StringBuilder("Work through these labs in this order:\n\n");
     for (Assignment one : labs) {
       String what = one.lab() == null ? part(one, readme) : lab(one.lab());
-      order.append(labs.indexOf(one) + 1).append(". ").append(what).append('\n');
+      order.append(labs.indexOf(one) + 1).append(". ").append(what).append(base(one)).append('\n');
     }
     return order.toString();
+  }
+
+  /** A handout speaks of the student's own log, which some courses don't teach. */
+  private String base(Assignment one) {
+    InstalledLab lab = one.lab();
+    String log = lab == null || lab.below() == null ? "Paxos" : lab.below().title();
+    return Labs.runsOnStaffs(lab, root.resolve(CourseFile.NAME))
+        ? ".\n   You write no %s: where the handout speaks of yours, the lab uses the staff's"
+            .formatted(log)
+        : "";
   }
 
   private static String lab(InstalledLab lab) {

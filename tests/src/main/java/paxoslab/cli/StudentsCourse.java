@@ -67,10 +67,12 @@ record StudentsCourse(CourseFile course, JsonObject json) {
   /** What belongs to labs that the course doesn't teach. */
   static Untaught untaught(Path root) throws IOException {
     List<LabContents> taught = TaughtLabs.in(root);
+    // The other parts of Paxos are written beside the peer of part A, and judged by its rules.
+    List<String> needed = taught.stream().flatMap(lab -> lab.needs().stream()).toList();
     return new Untaught(
         LabContents.all(root).stream()
             .filter(lab -> !taught.contains(lab))
-            .flatMap(lab -> lab.begins().stream())
+            .flatMap(lab -> (needed.contains(lab.name()) ? lab.gallery() : lab.begins()).stream())
             .toList());
   }
 
@@ -92,8 +94,8 @@ record StudentsCourse(CourseFile course, JsonObject json) {
     }
     String paxos = Files.readString(root.resolve(HANDOUT));
     String handout = students.handout(paxos, students.about());
-    if (!labs.isEmpty()) {
-      CoursePages pages = new CoursePages(students.title(), course.labs());
+    if (!labs.isEmpty() || course.labs().get(0).part() != Part.A) {
+      CoursePages pages = new CoursePages(students.title(), course.labs(), root);
       Path own = root.resolve("docs/student");
       String readme = Files.readString(own.resolve(README));
       files.put(README, pages.readme(readme).getBytes(StandardCharsets.UTF_8));

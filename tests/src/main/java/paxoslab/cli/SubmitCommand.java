@@ -36,8 +36,8 @@ import picocli.CommandLine.Option;
       "the command could not run."
     })
 final class SubmitCommand extends ZipCommand {
-  /** The file that handouts name, in the lab's folder for results. */
-  static final String USUAL = "submission.zip";
+  /** The file of a course's first lab, in the lab's folder for results. */
+  private static final String USUAL = "submission.zip";
 
   @Option(
       names = "--solution",
@@ -92,7 +92,9 @@ final class SubmitCommand extends ZipCommand {
     Path file = out == null ? output().resolve(fileName(asked, course)) : zip(out);
     SubmissionArchive submission =
         SubmissionArchive.of(other == null ? "" : other.name(), solution, root());
-    if (submission.untouched()) {
+    boolean ownPeer =
+        other != null || TaughtLabs.shows(Part.A, root()) || TaughtLabs.shows(Part.D, root());
+    if (submission.untouched() && ownPeer) {
       String stub = other == null ? "PaxosPeer.java" : "the solution";
       tell("warning: " + stub + " is still the stub, so it earns nothing");
     }
@@ -106,9 +108,10 @@ final class SubmitCommand extends ZipCommand {
     if (test && other != null) {
       out().println(points(submission.solution(), other).strip());
     } else if (test) {
-      Parts graded = part != null ? part : submission.storeUntouched() ? Parts.A : Parts.AB;
+      Parts graded =
+          part != null ? part : ownPeer && submission.storeUntouched() ? Parts.A : Parts.AB;
       for (Part each : Part.values()) {
-        if (graded.name().contains(each.name())) {
+        if (graded.name().contains(each.name()) && TaughtLabs.shows(each, root())) {
           out().println(points(submission.solution(), Assignment.of(each)).strip());
         }
       }

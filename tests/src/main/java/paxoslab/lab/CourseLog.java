@@ -22,11 +22,14 @@ import paxoslab.intake.DecodedText;
  * only one of the two means that one.
  */
 final class CourseLog {
-  private static final String FILE = "course.json";
+  static final String FILE = "course.json";
   private static final String RAFT = "raft";
 
   /** The name of Paxos in a course's list of labs. */
   private static final String PART_A = "a";
+
+  /** Students write a whole peer there, too. */
+  private static final String PART_D = "d";
 
   private CourseLog() {}
 
@@ -48,6 +51,20 @@ final class CourseLog {
     boolean raft = taught.contains(RAFT) || course.has(RAFT);
     boolean paxos = taught.contains(PART_A) || course.has(Role.PAXOS);
     return said.orElse(raft == paxos ? "" : raft ? RAFT : Role.PAXOS);
+  }
+
+  /**
+   * True if a course hands out the staff's solution of a log instead of teaching that log.
+   *
+   * @param log the name of a lab, or {@link Role#PAXOS}
+   */
+  static boolean leavesToStaff(Path file, String log) {
+    JsonObject course = course(file);
+    List<JsonObject> labs = labs(course.get("labs"));
+    List<String> own = log.equals(Role.PAXOS) ? List.of(PART_A, PART_D) : List.of(log);
+    return course.has(log)
+        && !labs.isEmpty()
+        && labs.stream().noneMatch(one -> own.contains(text(one, "lab")));
   }
 
   /** An empty one if there is none. Whoever reads all of the file says what is wrong there. */

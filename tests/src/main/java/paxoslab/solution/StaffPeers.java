@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.objectweb.asm.ClassReader;
@@ -72,6 +73,15 @@ public final class StaffPeers {
     ClassWriter writer = new ClassWriter(0);
     new ClassReader(compiled).accept(writer, ClassReader.SKIP_DEBUG);
     return writer.toByteArray();
+  }
+
+  /**
+   * Sources without files, which {@link SolutionFinder#compile} turns into the staff's classes of
+   * this lab; empty if the folder doesn't have these.
+   */
+  public static Optional<Sources> standIn(LabKit kit, Path root) {
+    return Optional.of(new Sources("reference", "", Map.of(), List.of(), kit))
+        .filter(none -> Files.isRegularFile(root.resolve(kit.isPaxos() ? PATH : BELOW)));
   }
 
   static boolean areIn(Path root) {

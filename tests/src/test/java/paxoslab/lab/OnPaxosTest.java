@@ -248,6 +248,16 @@ class OnPaxosTest {
           .contains("LockServer.java")
           .doesNotContain("Acceptor");
     }
+
+    // They are the usual ones only where the course teaches no Paxos.
+    String course = "{\"labs\": \"%s\", \"paxos\": \"reference\"}";
+    Files.writeString(root.resolve("course.json"), course.formatted("A lock"));
+    assertThatThrownBy(() -> lock.solution("skeleton", root)).hasMessageContaining("PaxosPeer");
+    Files.writeString(root.resolve("course.json"), course.formatted("lock"));
+    try (CarrierPool pool = new CarrierPool()) {
+      LessonRunner runner = new LessonRunner(lock.solution("skeleton", root), pool);
+      assertThat(runner.run(lock.lessons().get(0), 1).failure()).isEmpty();
+    }
   }
 
   @Test
