@@ -51,7 +51,7 @@ final class LessonChoice {
     }
     if (isMissing(all, wanted)) {
       List<LessonMethod> known = new ArrayList<>(all);
-      for (String lab : Labs.names(root)) {
+      for (String lab : labs(root)) {
         List<LessonMethod> lessons = LessonMethod.of(Labs.find(lab, root));
         if (!isMissing(lessons, wanted)) {
           return of(lessons, wanted);
@@ -61,14 +61,40 @@ final class LessonChoice {
       // A lesson that no lab has is told with the ids of all.
       wanted.forEach(word -> of(known, List.of(word)));
     }
-    return of(all, wanted);
+    return ofOneLab(of(all, wanted));
   }
 
-  /** The lessons of one lab; one of another lab is refused with that lab's name. */
+  private static List<String> labs(Path root) {
+    return Labs.names(root).stream().filter(lab -> TaughtLabs.shows(lab, root)).toList();
+  }
+
+  /** One solution plays all chosen lessons, but one's own may be about several labs. */
+  private static List<LessonMethod> ofOneLab(List<LessonMethod> chosen) {
+    LessonMethod first = chosen.get(0);
+    for (LessonMethod other : chosen) {
+      if (!labOf(other).equals(labOf(first))) {
+        throw new UserError(
+            "%s is about the lab %s, and %s about %s; choose one of them, as with --lab %4$s"
+                .formatted(first.id(), labOf(first), other.id(), labOf(other)));
+      }
+    }
+    return chosen;
+  }
+
+  /** All parts of Paxos are one solution. */
+  private static String labOf(LessonMethod lesson) {
+    return lesson.lab() == null ? Part.A.name() : lesson.lab().name();
+  }
+
+  /** The lessons of one lab, with one's own; one of another lab is refused with that lab's name. */
   static List<LessonMethod> of(Assignment asked, Path root, List<String> wanted) {
-    List<LessonMethod> all = asked.lessons();
+    List<LessonMethod> all = new ArrayList<>(asked.lessons());
+    if (isMissing(all, wanted)) {
+      String its = asked.lab() == null ? Part.A.name() : asked.name();
+      OwnLessons.of(root).stream().filter(own -> labOf(own).equals(its)).forEach(all::add);
+    }
     for (String word : wanted) {
-      for (String lab : isMissing(all, List.of(word)) ? Labs.names(root) : List.<String>of()) {
+      for (String lab : isMissing(all, List.of(word)) ? labs(root) : List.<String>of()) {
         if (!isMissing(LessonMethod.of(Labs.find(lab, root)), List.of(word))) {
           throw new UserError(
               "%s belongs to the lab %s; use --lab %2$s, not --lab %s"

@@ -42,14 +42,15 @@ public final class TaughtLabs {
     return taught;
   }
 
-  /**
-   * True if somebody sees this part of Paxos: students only if their course teaches it, the staff
-   * always.
-   */
   static boolean shows(Part part, Path root) {
+    return shows(part.name(), root);
+  }
+
+  /** True if somebody sees this lab: students only if their course teaches it, the staff always. */
+  static boolean shows(String name, Path root) {
     try {
       return Files.exists(root.resolve("reference-solution"))
-          || in(root).stream().anyMatch(lab -> lab.name().equals(part.name()));
+          || in(root).stream().anyMatch(lab -> lab.name().equals(name));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

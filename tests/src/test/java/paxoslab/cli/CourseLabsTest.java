@@ -1,5 +1,6 @@
 package paxoslab.cli;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,11 +8,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.junit.LessonMethod;
 import paxoslab.junit.Nightly;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.lab.NewLab;
+import paxoslab.store.Assignment;
 
 /** Commands know the labs of a course, and what these stand on. */
 class CourseLabsTest {
@@ -23,12 +27,36 @@ class CourseLabsTest {
     return Files.writeString(root.resolve(CourseFile.NAME), json);
   }
 
-  @Test
-  void studentWhoNamesAnotherLabLearnsThoseOfTheCourse() throws IOException {
+  private void writeLock() throws IOException {
     Path template = Path.of("labs/new-lab.txt");
     Files.createDirectories(root.resolve("labs"));
     Files.copy(PROJECT.resolve(template), root.resolve(template));
     NewLab.write("lock", root, root);
+  }
+
+  @Test
+  void ownLessonsOfTwoLabsArePlayedOneLabAtATime() throws IOException {
+    writeLock();
+    Assignment lock = Assignment.of("lock", root);
+    Path paxos = root.resolve(ExampleLesson.FILE);
+    Files.createDirectories(paxos.getParent());
+    Files.copy(PROJECT.resolve(ExampleLesson.FILE), paxos);
+    String example = ExampleLesson.of(requireNonNull(lock.lab()), lock.lessons()).orElseThrow();
+    Files.writeString(
+        paxos.resolveSibling("Locks.java"),
+        example.replace("MyLessons", "Locks").replace("X01", "X02"));
+
+    assertThatThrownBy(() -> LessonChoice.of(root, List.of("X")))
+        .hasMessage(
+            "X01 is about the lab A, and X02 about lock; choose one of them, as with --lab lock");
+    assertThat(LessonChoice.of(lock, root, List.of("X")))
+        .extracting(LessonMethod::id)
+        .containsExactly("X02");
+  }
+
+  @Test
+  void studentWhoNamesAnotherLabLearnsThoseOfTheCourse() throws IOException {
+    writeLock();
     course("{\"labs\": \"lock\"}");
     Lab lab = new Lab(root);
 
