@@ -1,6 +1,7 @@
-import static paxoslab.graded.Durations.seconds;
-import static paxoslab.graded.MessageFilter.requests;
+import static paxoslab.graded.Durations.millis;
 
+import java.util.Optional;
+import java.util.function.Predicate;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
@@ -10,13 +11,13 @@ import raft.api.Writer;
 /** Lessons of your own on Raft: change these, and play them with {@code ./lab test --only XT}. */
 class MyRaftLessons {
   /** This one needs elections alone. */
-  @Lesson(id = "XT1", title = "The leader's heartbeats get lost")
-  void silentLeader(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    raft.run(seconds(2));
-    EntriesArgs before = heartbeat(raft);
-    raft.rule(requests(EntriesArgs.class).from(raft.node(before.leaderId())).lost());
-    raft.run(seconds(3));
-    raft.expect(heartbeat(raft).term() > before.term(), "nobody replaced the silent leader");
+  @Lesson(id = "XT1", title = "The leader is cut off from its followers")
+  void leaderIsCutOff(@Servers(value = 3, clients = 1) Service<Writer> raft) {
+    EntriesArgs first = heartbeatAfter(0, raft);
+    String followers = "s0 s1 s2".replace(first.leaderId(), "");
+    raft.partition(first.leaderId() + " | " + followers);
+    EntriesArgs next = heartbeatAfter(first.term(), raft);
+    raft.expect(!next.leaderId().equals(first.leaderId()), "a server leads without a majority");
   }
 
   /** This one needs the log, and your client. */
@@ -24,14 +25,19 @@ class MyRaftLessons {
   void wordOutlivesLeader(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     raft.client(0).ask(c -> c.write("hello"));
     raft.await();
-    raft.kill(raft.node(heartbeat(raft).leaderId()));
+    raft.kill(raft.node(heartbeatAfter(0, raft).leaderId()));
     raft.client(0).ask(c -> c.write("")); // only reads
     raft.await(); // the lab checks every message, and that the answer is "hello"
   }
 
   /** A lesson can't look into your servers, but their messages tell who leads, and in which term. */
-  private static EntriesArgs heartbeat(Service<Writer> raft) {
-    raft.expect(raft.latest(EntriesArgs.class).isPresent(), "no leader has sent a heartbeat");
-    return raft.latest(EntriesArgs.class).orElseThrow();
+  private static EntriesArgs heartbeatAfter(int term, Service<Writer> raft) {
+    Predicate<EntriesArgs> isNewer = heartbeat -> heartbeat.term() > term;
+    for (int tenth = 0; tenth < 50 && raft.latest(EntriesArgs.class, isNewer).isEmpty(); tenth++) {
+      raft.run(millis(100));
+    }
+    Optional<EntriesArgs> found = raft.latest(EntriesArgs.class, isNewer);
+    raft.expect(found.isPresent(), "no new leader sent a heartbeat within 5 s");
+    return found.orElseThrow();
   }
 }

@@ -57,9 +57,12 @@ final class StudentTree {
 
   /** True if a student gets this file; the path has slashes. */
   static boolean holds(String path) {
-    return isIn(PARTS, path)
-        && (!isIn(STAFF, path) || isIn(THEIRS, path))
-        && !path.contains("/target/");
+    return isIn(PARTS, path) && !isStaffs(path) && !path.contains("/target/");
+  }
+
+  /** True for a page or a lesson that lies among the students' files, but stays with the staff. */
+  static boolean isStaffs(String path) {
+    return isIn(STAFF, path) && !isIn(THEIRS, path);
   }
 
   static boolean isIn(List<String> parts, String path) {

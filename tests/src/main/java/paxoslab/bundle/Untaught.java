@@ -89,7 +89,11 @@ public record Untaught(List<String> begins) {
         .filter(target -> !target.contains(":"))
         .anyMatch(
             target ->
-                target.startsWith("#") ? !sections.contains(target) : has(beside(page, target)));
+                target.startsWith("#") ? !sections.contains(target) : lacks(beside(page, target)));
+  }
+
+  private boolean lacks(String path) {
+    return has(path) || StudentTree.isStaffs(path);
   }
 
   private static String beside(String page, String target) {

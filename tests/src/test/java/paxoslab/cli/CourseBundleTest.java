@@ -60,7 +60,7 @@ class CourseBundleTest {
     assertThat(files.keySet())
         .filteredOn(path -> path.endsWith("MyRaftLessons.java"))
         .containsExactly("lessons/src/MyRaftLessons.java");
-    assertNothingNames(files, PAXOS + "|part [A-D]\\b");
+    assertNothingNames(files, PAXOS + "|part [A-D]\\b|docs/(labs|grading)");
   }
 
   @Test
