@@ -1,5 +1,7 @@
 package paxoslab.wire;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 public final class Decoder {
   private final ClassLoader loader;
   private final String usual;
+
+  /** By name: to ask the loader each time costs more than to make the record. */
+  private final Map<String, RecordClass> records = new ConcurrentHashMap<>();
 
   public Decoder(ClassLoader loader) {
     this(loader, "");
@@ -42,9 +47,13 @@ public final class Decoder {
 
   /** The value as a record. */
   public Object record(Value.Struct struct) {
+    RecordClass type = records.computeIfAbsent(struct.type(), name -> RecordClass.of(load(name)));
+    @Nullable Object[] components = new Object[struct.fields().size()];
+    for (int i = 0; i < components.length; i++) {
+      components[i] = toObject(struct.fields().get(i).value());
+    }
     try {
-      return RecordClass.of(load(struct.type()))
-          .make(struct.fields().stream().map(field -> toObject(field.value())).toArray());
+      return type.make(components);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("a " + struct.type() + " can't be rebuilt from " + struct, e);
     }

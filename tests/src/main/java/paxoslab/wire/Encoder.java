@@ -141,18 +141,24 @@ public final class Encoder {
   }
 
   private static boolean isBoxed(Object o) {
-    return o instanceof Character
+    return o instanceof Integer
         || o instanceof Boolean
-        || (o instanceof Number && o.getClass().getPackage() == Integer.class.getPackage());
+        || o instanceof Long
+        || o instanceof Character
+        || o instanceof Double
+        || o instanceof Float
+        || o instanceof Short
+        || o instanceof Byte;
   }
 
   private static Value struct(Record record, int nesting) {
     RecordClass type = RecordClass.of(record.getClass());
-    List<Value.Field> fields = new ArrayList<>();
-    for (String name : type.names) {
+    Value.Field[] fields = new Value.Field[type.names.size()];
+    for (int i = 0; i < fields.length; i++) {
+      String name = type.names.get(i);
       Object part;
       try {
-        part = type.get(record, fields.size());
+        part = type.get(record, i);
       } catch (ReflectiveOperationException e) {
         if (e.getCause() instanceof Error stopped) {
           throw stopped; // The host ends a peer's code by an error, wherever it is.
@@ -160,8 +166,8 @@ public final class Encoder {
         throw new UnsendableException(
             "component " + name + " of " + record.getClass().getName() + " can't be read: " + e);
       }
-      fields.add(new Value.Field(name, encode(part, nesting + 1)));
+      fields[i] = new Value.Field(name, encode(part, nesting + 1));
     }
-    return new Value.Struct(record.getClass().getName(), fields);
+    return new Value.Struct(record.getClass().getName(), List.of(fields));
   }
 }

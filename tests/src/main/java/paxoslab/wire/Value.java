@@ -76,7 +76,11 @@ public sealed interface Value {
 
     @Override
     public long letters() {
-      return 1 + fields.stream().mapToLong(field -> field.value().letters()).sum();
+      long letters = 1;
+      for (int i = 0; i < fields.size(); i++) {
+        letters += fields.get(i).value().letters();
+      }
+      return letters;
     }
 
     @Override
@@ -110,7 +114,11 @@ public sealed interface Value {
 
     @Override
     public long letters() {
-      return 1 + items.stream().mapToLong(Value::letters).sum();
+      long letters = 1;
+      for (int i = 0; i < items.size(); i++) {
+        letters += items.get(i).letters();
+      }
+      return letters;
     }
 
     @Override
