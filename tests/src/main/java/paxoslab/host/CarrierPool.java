@@ -21,11 +21,18 @@ public final class CarrierPool implements AutoCloseable {
   /** The number of runs that may fill the memory before later ones get less of it. */
   private static final int RUNS_WITH_ALL_MEMORY = 3;
 
+  /** So many carriers stay although the last run didn't need them. */
+  private static final int SPARE = 100;
+
   private final Console console = new Console();
   private volatile byte @Nullable [] reserve;
   private volatile boolean filled;
   private int runsThatFilled;
   private final ArrayDeque<Worker> idle = new ArrayDeque<>();
+
+  /** The idle carriers that nobody has taken since the last run began. */
+  private int unused;
+
   private int live;
   private int abandoned;
   private int named;
@@ -113,11 +120,23 @@ public final class CarrierPool implements AutoCloseable {
     reserve = null;
   }
 
+  /**
+   * Called when a run begins: ends the carriers that the last one didn't need. To wake a thread,
+   * Linux searches among those that wait, so thousands of idle ones make each switch slow.
+   */
+  synchronized void endUnused() {
+    for (; unused > SPARE; unused--) {
+      idle.removeFirst().hand(CLOSE);
+    }
+    unused = idle.size();
+  }
+
   synchronized Worker take() {
     if (closed) {
       throw new IllegalStateException("the carrier pool is closed");
     }
     Worker worker = idle.pollLast();
+    unused = Math.min(unused, idle.size());
     if (worker == null) {
       worker = new Worker(this);
       Thread thread = new Thread(null, worker, "paxoslab-carrier-" + named++, STACK_BYTES);
@@ -168,6 +187,7 @@ public final class CarrierPool implements AutoCloseable {
     closed = true;
     idle.forEach(w -> w.hand(CLOSE));
     idle.clear();
+    unused = 0;
     while (live > abandoned) {
       try {
         wait();

@@ -82,6 +82,7 @@ public final class Stage {
   Stage(
       CarrierPool pool, Watchdog watchdog, long lookEveryNanos, int mostCarriers, long mostBytes) {
     this.pool = pool;
+    pool.endUnused();
     pool.setMemoryAside();
     this.heap = new HeapWatch(mostBytes);
     this.watchdog = watchdog;

@@ -34,7 +34,7 @@ class ManyTasksTest {
   }
 
   @Test
-  void fewerTasksMayWait() {
+  void fewerTasksMayWaitAndTheirThreadsEndOnceARunNeedsNone() {
     String code =
         """
         public void start(int seq, Object value) {
@@ -48,6 +48,12 @@ class ManyTasksTest {
 
       assertThat(runner.run(OneStart.LESSON, 1).failure().orElseThrow().rule())
           .isNotEqualTo(HostRules.TASK_LEAK.id());
+      assertThat(pool.idle()).isGreaterThanOrEqualTo(500);
+
+      LessonRunner modest = new LessonRunner(PeerSource.peer(""), pool);
+      modest.run(OneStart.LESSON, 1);
+      modest.run(OneStart.LESSON, 2);
+      assertThat(pool.idle()).isLessThan(110);
     }
   }
 }
