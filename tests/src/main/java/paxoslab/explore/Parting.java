@@ -32,7 +32,7 @@ public record Parting(int event, String text) {
    */
   public static Optional<Parting> nearest(Experiment experiment, Trace failing) {
     List<Choice> free =
-        failing.choices().stream().filter(choice -> !Choices.leavesOut(choice.key())).toList();
+        failing.choices().stream().filter(choice -> Choices.isRandom(choice.key())).toList();
     List<Parting> passing = new ArrayList<>();
     for (Choice choice : free.size() > MOST_TRIED ? List.<Choice>of() : free) {
       Map<String, Long> others = failing.choiceValues();

@@ -98,12 +98,17 @@ public final class Shrinker {
         .sum();
   }
 
+  /** True if the finding still means something in a run that lacks steps or messages. */
+  public static boolean leavesOutSteps(Finding finding) {
+    return finding.severity() == Severity.HARD && !OF_THE_LESSON.contains(finding.rule());
+  }
+
   private void toFixedPoint() {
     Trace before;
     do {
       before = best.trace();
       takeBackChoices();
-      if (finding.severity() == Severity.HARD && !OF_THE_LESSON.contains(finding.rule())) {
+      if (leavesOutSteps(finding)) {
         leaveOutSteps();
         silencePeers();
         loseMessages();
@@ -116,10 +121,7 @@ public final class Shrinker {
   private void takeBackChoices() {
     Function<PlayedRun, List<String>> free =
         attempt ->
-            attempt.trace().choices().stream()
-                .map(Choice::key)
-                .filter(key -> !Choices.leavesOut(key))
-                .toList();
+            attempt.trace().choices().stream().map(Choice::key).filter(Choices::isRandom).toList();
     leaveOut(free, Shrinker::without);
   }
 

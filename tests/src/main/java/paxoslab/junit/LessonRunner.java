@@ -24,7 +24,6 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
-import paxoslab.rules.Severity;
 import paxoslab.sim.Choices;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
@@ -98,6 +97,8 @@ public final class LessonRunner {
   /** The rules whose advice names its line. */
   private final Set<String> advised = new HashSet<>();
 
+  private final LongSleeps longSleeps = new LongSleeps();
+
   /** The lessons played, by id; and whether one of them has shown that a lab's service works. */
   private final Set<String> played = new HashSet<>();
 
@@ -144,7 +145,8 @@ public final class LessonRunner {
   }
 
   private LessonResult unplayed(LessonMethod lesson, Finding reason) {
-    return new LessonResult(lesson, List.of(seeded(lesson, 1, ClassCopy.ANY).without(reason)));
+    return new LessonResult(
+        lesson, List.of(whole(lesson, 1, false, ClassCopy.ANY).without(reason)));
   }
 
   /** True if any of the lab's lessons shows that the service works. */
@@ -257,7 +259,8 @@ public final class LessonRunner {
     if (!SecondRun.isWorthwhile(run)) {
       return run;
     }
-    SeedRun again = quietly(() -> seeded(lesson, run.seed(), ClassCopy.OTHER).play());
+    SeedRun again =
+        quietly(() -> whole(lesson, run.seed(), LongSleeps.areIn(run), ClassCopy.OTHER).play());
     Optional<Finding> lost = again.failure().filter(f -> f.rule().equals(PEER_PROCESS));
     if (lost.isPresent()) {
       return run.with(lost.get());
@@ -286,15 +289,21 @@ public final class LessonRunner {
 
   /** Plays a lesson under one seed. */
   public SeedRun run(LessonMethod lesson, long seed) {
-    LessonRun run = seeded(lesson, seed, ClassCopy.ANY);
+    // The laws of a lab judge timers, such as those of elections.
+    LessonRun run = whole(lesson, seed, lesson.lab() == null, ClassCopy.ANY);
     SeedRun done = run.play();
+    if (longSleeps.areInDoubt(done, run.wasLongSleepNoticed())) {
+      done = quietly(() -> whole(lesson, seed, false, ClassCopy.ANY).play());
+    }
+    longSleeps.note(done);
     played.add(lesson.id());
     worked |= run.hasWorked();
     return done;
   }
 
-  private LessonRun seeded(LessonMethod lesson, long seed, ClassCopy copy) {
-    return seeded(lesson, seed, Integer.MAX_VALUE, copy);
+  private LessonRun whole(LessonMethod lesson, long seed, boolean sleepsLong, ClassCopy copy) {
+    Choices choices = sleepsLong ? Choices.seededWithLongSleeps(seed) : Choices.seeded(seed);
+    return new LessonRun(solution, pool, factory, lesson, seed, choices, Integer.MAX_VALUE, copy);
   }
 
   private LessonRun seeded(LessonMethod lesson, long seed, int mostEvents, ClassCopy copy) {
@@ -320,9 +329,9 @@ public final class LessonRunner {
   /** As {@link #shrink(LessonMethod, SeedRun)}, within a budget. */
   Shrunk shrink(LessonMethod lesson, SeedRun failing, Budget budget) {
     Experiment experiment = experiment(lesson, failing.seed());
-    // The steps of a run that missed a bound all stay, and the run may be long.
+    // The steps of a run that missed a bound or left tasks all stay, and the run may be long.
     List<String> steps =
-        failing.failure().filter(f -> f.severity() == Severity.HARD).isEmpty()
+        failing.failure().filter(Shrinker::leavesOutSteps).isEmpty()
             ? List.of()
             : experiment.play(failing.trace().choiceValues(), Integer.MAX_VALUE).steps();
     Shrunk shortest = Shrinker.shrink(experiment, new PlayedRun(failing.trace(), steps), budget);

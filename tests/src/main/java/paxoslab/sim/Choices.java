@@ -46,6 +46,9 @@ public final class Choices {
    */
   public static final String HELD = "held/all";
 
+  /** Tasks that wake again and again for nothing sleep longer, if this is not zero. */
+  public static final String IDLE = "idle/all";
+
   private final long seed;
   private final boolean draws;
   private final Map<String, Long> recorded;
@@ -64,6 +67,11 @@ public final class Choices {
   /** Draws from a seed. */
   public static Choices seeded(long seed) {
     return new Choices(seed, true, Map.of(), true);
+  }
+
+  /** Draws from a seed, and has the choice {@link #IDLE} if the run comes to need it. */
+  public static Choices seededWithLongSleeps(long seed) {
+    return new Choices(seed, true, Map.of(IDLE, 1L), true);
   }
 
   /**
@@ -96,6 +104,11 @@ public final class Choices {
         || key.startsWith(SILENT + '/');
   }
 
+  /** True for a choice that another seed may make otherwise. */
+  public static boolean isRandom(String key) {
+    return !leavesOut(key) && !key.equals(IDLE);
+  }
+
   /**
    * True if steps or messages are left out or come at times of their own, so that what a scenario
    * expects at its end is void. The rules of Paxos still hold: a lost or late message breaks none.
@@ -125,6 +138,10 @@ public final class Choices {
   /** The virtual microsecond from which messages wait forever. */
   long heldFrom() {
     return since(HELD);
+  }
+
+  boolean letsIdleTasksSleep() {
+    return fromRecord(IDLE) != 0;
   }
 
   private long since(String key) {

@@ -1,0 +1,138 @@
+package paxoslab.junit;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import paxoslab.host.CarrierPool;
+import paxoslab.host.PeerSource;
+import paxoslab.rules.HostRules;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
+
+/** Tasks that wake for nothing cost little, and no peer is blamed for the way in which they do. */
+class LongSleepsTest {
+  private static final String NEVER_ENDS =
+      """
+      public void start(int seq, Object value) {
+        max = seq;
+        env.spawn(() -> {
+          while (true) env.sleep(Duration.ofMillis(5 + env.random().nextInt(10))); // here
+        });
+      }
+      """;
+
+  private final CarrierPool pool = new CarrierPool();
+
+  @Topic(value = "Long", stage = 1)
+  static class Lessons {
+    @Lesson(id = "T01", points = 1, title = "A second start after a long time")
+    void waits(@Peers(1) Cluster cluster) {
+      cluster.peer(0).start(0, "x");
+      cluster.run(ofSeconds(30).plus(ofMillis(3)));
+      cluster.peer(0).start(1, "y");
+      cluster.run(ofSeconds(1));
+    }
+
+    @Lesson(id = "T02", points = 1, title = "Tasks end")
+    void tasksEnd(@Peers(1) Cluster cluster) {
+      cluster.peer(0).start(0, "x");
+      cluster.settle(ofSeconds(30));
+      cluster.expectNoTaskLeak(0, 1);
+    }
+  }
+
+  private static LessonMethod lesson(int index) {
+    return LessonMethod.in(List.of(Lessons.class)).get(index);
+  }
+
+  @AfterEach
+  void close() {
+    pool.close();
+  }
+
+  private LessonRunner runner(String code) {
+    return new LessonRunner(PeerSource.peer(code), pool);
+  }
+
+  private static List<Long> timesOfLogLines(SeedRun run) {
+    return RunIndex.all(run.trace().events(), TraceEvent.Log.class).map(TraceEvent::t).toList();
+  }
+
+  @Test
+  void idleTaskSkipsMostOfItsWakesAndTheRunReplays() {
+    LessonRunner runner = runner(NEVER_ENDS);
+    SeedRun run = runner.runFirst(lesson(0), 1);
+
+    assertThat(run.passed()).isTrue();
+    assertThat(run.events()).isLessThan(500);
+    assertThat(runner.replay(lesson(0), run.trace()).trace().events())
+        .isEqualTo(run.trace().events());
+  }
+
+  @Test
+  void taskThatLooksAtAFieldSeesItChangeOnTime() {
+    String code =
+        """
+        public void start(int seq, Object value) {
+          max = seq;
+          if (seq == 0) env.spawn(() -> {
+            while (max == 0) env.sleep(Duration.ofMillis(10));
+            env.log("seen");
+          });
+        }
+        """;
+    SeedRun run = runner(code).run(lesson(0), 1);
+
+    assertThat(run.events()).isLessThan(500);
+    assertThat(timesOfLogLines(run)).containsExactly(30_010_000L);
+  }
+
+  @Test
+  void taskThatCountsItsWakesActsOnTime() {
+    String code =
+        """
+        public void start(int seq, Object value) {
+          max = seq;
+          if (seq == 0) env.spawn(() -> {
+            for (int i = 0; i < 333; i++) env.sleep(Duration.ofMillis(10));
+            env.log("counted");
+          });
+        }
+        """;
+
+    assertThat(timesOfLogLines(runner(code).run(lesson(0), 1))).containsExactly(3_330_000L);
+  }
+
+  @Test
+  void taskThatEndsAfterManyWakesIsNoLeak() {
+    String code =
+        """
+        public void start(int seq, Object value) {
+          max = seq;
+          env.spawn(() -> {
+            for (int i = 0; i < 2_000; i++) env.sleep(Duration.ofMillis(10));
+          });
+        }
+        """;
+
+    assertThat(runner(code).run(lesson(1), 1).failure()).isEmpty();
+  }
+
+  @Test
+  void leakIsProvedOnceWithEveryWake() {
+    LessonRunner runner = runner(NEVER_ENDS);
+    SeedRun first = runner.run(lesson(1), 1);
+    SeedRun second = runner.run(lesson(1), 2);
+
+    assertThat(first.events()).isGreaterThan(2_500);
+    assertThat(second.events()).isLessThan(500);
+    assertThat(List.of(first, second))
+        .extracting(run -> run.failure().orElseThrow())
+        .allMatch(leak -> leak.rule().equals(HostRules.TASK_LEAK.id()))
+        .allMatch(leak -> PeerSource.here(NEVER_ENDS).equals(leak.where()));
+  }
+}
