@@ -89,7 +89,7 @@ final class IdleTasks {
     if (!allowed || noticed || inARow < WAKES_OF_A_TASK || 2 * asked > LONGEST_MICROS) {
       return false;
     }
-    var ring = new Agenda.TimerRings(peer, timer.timer(), cause, world.disks.born(peer));
+    var ring = new Agenda.TimerRings(peer, timer.timer(), cause, world.lifetimes.born(peer));
     sleeps.get(peer).put(timer.timer(), new LongSleep(ring, world.now(), asked));
     world.traffic.schedule(LONGEST_MICROS / asked * asked, ring);
     return true;

@@ -138,8 +138,8 @@ class DisksTest {
   @Test
   void peerThatIsKilledWhileItIsDownForATimeStaysDown() {
     try (Rig rig = rig()) {
-      rig.world().disks.crashFor(0, 1_000);
-      rig.world().disks.crashFor(1, 1_000);
+      rig.world().lifetimes.crashFor(0, 1_000);
+      rig.world().lifetimes.crashFor(1, 1_000);
       rig.world().kill(0);
       rig.run(Duration.ofSeconds(1));
       assertThat(rig.world().isDead(0)).isTrue();

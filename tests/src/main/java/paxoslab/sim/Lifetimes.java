@@ -1,0 +1,90 @@
+package paxoslab.sim;
+
+import java.util.Arrays;
+import paxoslab.host.Stimulus;
+import paxoslab.trace.TraceEvent;
+
+/** Ends the nodes' lives, and begins new ones, which only a disk connects with the old. */
+final class Lifetimes {
+  private final World world;
+
+  /** By node: the event with which its present life began. */
+  private final int[] born;
+
+  /** By node: the event of the crash from which it will come back by itself, or NONE. */
+  private final int[] latestCrash;
+
+  Lifetimes(World world) {
+    this.world = world;
+    this.born = new int[world.nodes()];
+    Arrays.fill(born, TraceEvent.NONE);
+    this.latestCrash = born.clone();
+  }
+
+  /** See {@link World#kill}. */
+  void kill(int peer) {
+    staysDown(peer);
+    if (!world.dead[peer]) {
+      TraceEvent kill = world.journal.write((id, t) -> new TraceEvent.Kill(id, t, peer));
+      world.loop.tell(peer, new Stimulus.Kill(), kill.id());
+      world.dead[peer] = true;
+    }
+  }
+
+  /** See {@link World#crash}. */
+  void crash(int peer, int kept) {
+    staysDown(peer);
+    if (!world.dead[peer]) {
+      TraceEvent crash = world.journal.write((id, t) -> new TraceEvent.Kill(id, t, peer));
+      world.loop.tell(peer, new Stimulus.Crash(), crash.id());
+      world.dead[peer] = true;
+      world.disks.crash(peer, kept);
+      world.knowledge.lost(peer);
+    }
+  }
+
+  /** See {@link World#restart}. */
+  void restart(int peer) {
+    if (world.dead[peer]) {
+      world.disks.crash(peer, 0); // Of a peer that was killed.
+      TraceEvent birth = world.journal.write((id, t) -> new TraceEvent.Restart(id, t, peer, false));
+      world.dead[peer] = false;
+      born[peer] = birth.id();
+      staysDown(peer);
+      world.loop.tell(
+          peer, new Stimulus.Restart(world.disk(peer), world.knowledge.watched()), birth.id());
+    }
+  }
+
+  /** Crashes a peer for a time. By chance its disk keeps some of what was not synced. */
+  void crashFor(int peer, long downMicros) {
+    if (!world.dead[peer] && peer < world.peers) {
+      int crash = world.journal.next();
+      crash(peer, world.disks.luck(peer));
+      latestCrash[peer] = crash;
+      // Unless the scenario has restarted it already, and it is down for another reason.
+      world.at(world.now() + downMicros, () -> restartAfter(peer, crash));
+    }
+  }
+
+  private void restartAfter(int peer, int crash) {
+    if (latestCrash[peer] == crash) {
+      restart(peer);
+    }
+  }
+
+  /** If a node is down for a time, it no longer comes back by itself. */
+  private void staysDown(int node) {
+    latestCrash[node] = TraceEvent.NONE;
+  }
+
+  /** The event with which a node's present life began, or NONE. */
+  int born(int node) {
+    return born[node];
+  }
+
+  /** True if a crash of the node has ended what this event began. */
+  boolean isOfEarlierLife(int node, int event) {
+    return event < born[node];
+  }
+}
