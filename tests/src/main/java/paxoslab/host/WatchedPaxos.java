@@ -71,7 +71,7 @@ final class WatchedPaxos implements Paxos {
     host.checkRunning();
     host.watches.touch(seq);
     Status status = ask(() -> peer.status(seq));
-    if (seq >= host.followed) {
+    if (host.probes.follows(seq)) {
       Value fate = new Value.Text(status.fate().name());
       host.effects.add(new Effect.PeerCalled("status", seq, fate, StudentCode.here(host)));
     }
