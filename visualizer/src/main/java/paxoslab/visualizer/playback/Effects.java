@@ -1,0 +1,117 @@
+package paxoslab.visualizer.playback;
+
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import paxoslab.api.AcceptReply;
+import paxoslab.api.PrepareReply;
+import paxoslab.api.Request;
+import paxoslab.api.SeqArgs;
+import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Messages;
+
+/** Finds the events of a run that have an effect; {@link Selection} adds what led to them. */
+final class Effects {
+  private final Timeline timeline;
+
+  Effects(Timeline timeline) {
+    this.timeline = timeline;
+  }
+
+  /** Their indexes. */
+  BitSet all(Acceptors acceptors) {
+    BitSet effects = acceptors.changes();
+    effects.or(timeline.roles().changes(timeline));
+    for (int i = 0; i < timeline.size(); i++) {
+      if (isEffect(timeline.event(i))) {
+        effects.set(i);
+      }
+    }
+    Stream.of(refusals(), dones(), losses(), LabMessages.ofProtocol(timeline)).forEach(effects::or);
+    return effects;
+  }
+
+  /**
+   * The first refusal of each round, and its arrival: it changes no acceptor, but it is why the
+   * proposer begins again.
+   */
+  private BitSet refusals() {
+    BitSet refusals = new BitSet();
+    Set<List<Object>> rounds = new HashSet<>();
+    Matter matter = new Matter(timeline);
+    for (int i = 0; i < timeline.size(); i++) {
+      Record reply = matter.answer(i);
+      Request<?> request = matter.asked(i);
+      if (reply != null && request != null && isOfAcceptor(reply) && !Wording.ok(reply)) {
+        Object round = List.of(Messages.seq(request), Messages.ballot(request));
+        refusals.set(i, rounds.add(List.of(timeline.event(i).getClass(), reply.getClass(), round)));
+      }
+    }
+    return refusals;
+  }
+
+  /** Where a peer first hears how far another one is done: on this depends what it may forget. */
+  private BitSet dones() {
+    BitSet dones = new BitSet();
+    Set<Object> told = new HashSet<>();
+    for (Arrow arrow : timeline.arrows()) {
+      if (arrow.isHeard()
+          && timeline.carries(arrow.start()) instanceof SeqArgs done
+          && told.add(List.of(arrow.from(), arrow.to(), done.seq()))) {
+        dones.set(arrow.end());
+      }
+    }
+    return dones;
+  }
+
+  /** A round that reached nobody, not even its proposer, and what a client waited for. */
+  private BitSet losses() {
+    BitSet losses = new BitSet();
+    if (!timeline.isPaxos()) {
+      return losses;
+    }
+    BitSet reached = new BitSet();
+    for (Arrow arrow : timeline.arrows()) {
+      if (arrow.isHeard()) {
+        reached.set(timeline.column(arrow.start()));
+      }
+    }
+    for (Arrow arrow : timeline.arrows()) {
+      boolean client = timeline.isClient(arrow.from()) || timeline.isClient(arrow.to());
+      boolean missed =
+          client
+              ? arrow.isLost()
+              : arrow.kind() == Arrow.Kind.REQUEST
+                  && asksForVote(arrow)
+                  && !reached.get(timeline.column(arrow.start()));
+      if (missed) {
+        losses.set(arrow.start());
+        losses.set(Math.max(arrow.start(), arrow.end()));
+      }
+    }
+    return losses;
+  }
+
+  static boolean asksForVote(Arrow arrow) {
+    return arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT;
+  }
+
+  static boolean isOfAcceptor(Record reply) {
+    return reply instanceof PrepareReply || reply instanceof AcceptReply;
+  }
+
+  /** Events at a peer or of the network, rather than of a message. */
+  private static boolean isEffect(TraceEvent event) {
+    return event instanceof TraceEvent.Call
+        || (event instanceof TraceEvent.Result r
+            && (r.isStores() || r.isChosen() || Selection.isRise(r)))
+        || event instanceof TraceEvent.Kill
+        || event instanceof TraceEvent.Restart
+        || event instanceof TraceEvent.Deaf
+        || event instanceof TraceEvent.Partition
+        || event instanceof TraceEvent.Heal
+        || event instanceof TraceEvent.Note;
+  }
+}

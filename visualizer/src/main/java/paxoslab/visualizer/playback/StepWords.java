@@ -1,0 +1,95 @@
+package paxoslab.visualizer.playback;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import paxoslab.rules.Rules;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.playback.Clauses.Clause;
+
+/** Finds the words with which a finding's sentence speaks of the steps of its proof. */
+final class StepWords {
+  /** The end of a sentence's first clause. */
+  private static final Pattern CLAUSE = Pattern.compile(", (?=but|although|and|when)|[;:.] ");
+
+  /**
+   * A number that is a part of a name or of another one, such as of a time, is not meant, nor is
+   * what an operation was asked for.
+   */
+  private static final String ALONE_BEFORE = "(?<!\\w)(?<!\\d\\.)(?<!\\w\\([^()]{0,40})";
+
+  /** What somebody has or does: a number after the name alone would split the words. */
+  private static final Pattern OWNED =
+      Pattern.compile("'s (\\w+(\\((\"[^\"]*\"|[^\")])*\\))?|\"[^\"]*\")");
+
+  private static final String ALONE_AFTER = "(?!\\d|\\.\\d)";
+
+  private StepWords() {}
+
+  /** By step, where its words end in the sentence; a step that has none is missing. */
+  static Map<List<Integer>, Integer> ends(
+      Finding finding, String sentence, List<List<Integer>> steps, Timeline timeline) {
+    // What broke is what the sentence is about, whatever its words.
+    int broken = timeline.indexOf(finding.at());
+    Map<List<Integer>, Integer> places = new HashMap<>();
+    Map<Integer, Clause> clauses = Clauses.of(finding, sentence, timeline);
+    clauses.forEach(
+        (index, clause) ->
+            steps.stream()
+                .filter(s -> s.contains(index))
+                .forEach(s -> places.put(s, clause.end())));
+    for (List<Integer> step :
+        clauses.isEmpty() ? inOrder(steps, broken) : List.<List<Integer>>of()) {
+      int end = end(sentence, step, timeline, places.values());
+      if (end < 0
+          && step.contains(broken)
+          && !ProofSteps.isOfProgress(finding)
+          && !accusesNobody(finding)) {
+        Matcher clause = CLAUSE.matcher(sentence);
+        end = clause.find() ? clause.start() : sentence.length();
+      }
+      if (end >= 0) {
+        places.put(step, end);
+      }
+    }
+    return places;
+  }
+
+  /** Where the rule breaks comes first, since the sentence begins with it; then the latest. */
+  private static List<List<Integer>> inOrder(List<List<Integer>> steps, int broken) {
+    List<List<Integer>> order = new ArrayList<>(steps);
+    Collections.reverse(order);
+    order.sort(Comparator.comparing(step -> !step.contains(broken)));
+    return order;
+  }
+
+  /** A missing event is no fault of whoever did something last. */
+  private static boolean accusesNobody(Finding finding) {
+    return finding.rule().equals(Rules.LESSON.id()) && finding.evidence().isEmpty();
+  }
+
+  /** Where the words for a step end that no other step has; -1 if the sentence has none. */
+  private static int end(
+      String sentence, List<Integer> step, Timeline timeline, Collection<Integer> taken) {
+    for (int i = step.size() - 1; i >= 0; i--) {
+      for (String words : EventWords.inSentence(timeline.event(step.get(i)), timeline)) {
+        Matcher said =
+            Pattern.compile(ALONE_BEFORE + Pattern.quote(words) + ALONE_AFTER).matcher(sentence);
+        while (!words.isEmpty() && said.find()) {
+          Matcher owned = OWNED.matcher(sentence).region(said.end(), sentence.length());
+          int end = owned.lookingAt() ? owned.end() : said.end();
+          if (!taken.contains(end)) {
+            return end;
+          }
+        }
+      }
+    }
+    return -1;
+  }
+}
