@@ -14,7 +14,11 @@ import shards.api.ShardedStore;
 class AtOnceLessons {
   static final List<String> KEYS = List.of("a", "b", "c");
 
-  @Lesson(id = "W11", points = 4, title = "Clients work while shards move and servers die")
+  @Lesson(
+      id = "W11",
+      points = 4,
+      seeds = 3,
+      title = "Clients work while shards move and servers die")
   void serversDie(@Servers(value = 4, clients = 3) Service<ShardedStore> store) {
     work(store, 4);
     store.client(2).ask(c -> c.join(2));

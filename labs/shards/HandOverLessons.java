@@ -25,7 +25,7 @@ class HandOverLessons {
   /** The shard that moves where the lesson says so. */
   private static final int OF_A = Config.shardOf("a");
 
-  @Lesson(id = "W05", points = 2, title = "One group owns all shards")
+  @Lesson(id = "W05", points = 2, seeds = 2, title = "One group owns all shards")
   void oneGroup(@Servers(value = 2, clients = 2) Service<ShardedStore> store) {
     store.client(0).tell(c -> c.put("a", "1"));
     store.client(1).tell(c -> c.append("b", "2"));
@@ -35,7 +35,11 @@ class HandOverLessons {
     store.await();
   }
 
-  @Lesson(id = "W06", points = 3, title = "A group joins, another leaves, and no key is lost")
+  @Lesson(
+      id = "W06",
+      points = 3,
+      seeds = 2,
+      title = "A group joins, another leaves, and no key is lost")
   void joinAndLeave(@Servers(value = 3, clients = 2) Service<ShardedStore> store) {
     KEYS.forEach(key -> store.client(0).tell(c -> c.put(key, key)));
     store.client(0).ask(c -> c.join(2));
@@ -47,7 +51,7 @@ class HandOverLessons {
     store.await();
   }
 
-  @Lesson(id = "W07", points = 3, title = "A reply is lost, and then the shard moves")
+  @Lesson(id = "W07", points = 3, seeds = 2, title = "A reply is lost, and then the shard moves")
   void replyIsLost(@Servers(value = 3, clients = 2) Service<ShardedStore> store) {
     store.client(1).ask(c -> c.join(2));
     store.client(1).tell(c -> c.move(OF_A, 1));
@@ -64,7 +68,11 @@ class HandOverLessons {
     store.await();
   }
 
-  @Lesson(id = "W08", points = 3, title = "A server that hears nothing of the move is asked")
+  @Lesson(
+      id = "W08",
+      points = 3,
+      seeds = 2,
+      title = "A server that hears nothing of the move is asked")
   void cutOff(@Servers(value = 3, clients = 2) Service<ShardedStore> store) {
     store.client(0).tell(c -> c.put("a", "old"));
     store.await();
@@ -81,7 +89,11 @@ class HandOverLessons {
     store.await();
   }
 
-  @Lesson(id = "W09", points = 3, title = "A shard comes back, and old messages arrive late")
+  @Lesson(
+      id = "W09",
+      points = 3,
+      seeds = 2,
+      title = "A shard comes back, and old messages arrive late")
   void oldMessages(@Servers(value = 3, clients = 2) Service<ShardedStore> store) {
     store.rule(requests(GiveArgs.class).twice(seconds(2)));
     store.rule(requests(FetchArgs.class).twice(seconds(2)));
@@ -98,7 +110,11 @@ class HandOverLessons {
     store.await();
   }
 
-  @Lesson(id = "W10", points = 3, title = "The next owner can't be reached, but other shards work")
+  @Lesson(
+      id = "W10",
+      points = 3,
+      seeds = 2,
+      title = "The next owner can't be reached, but other shards work")
   void othersWork(@Servers(value = 3, clients = 2) Service<ShardedStore> store) {
     KEYS.forEach(key -> store.client(0).tell(c -> c.put(key, "1")));
     store.partition("m0 m1 m2 g1a g1b g1c c0 c1 | g2a g2b g2c");

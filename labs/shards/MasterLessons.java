@@ -19,7 +19,7 @@ import shards.api.ShardedStore;
 /** These need no ShardServer: clients ask the master alone. */
 @Topic(value = "The master alone", stage = 1)
 class MasterLessons {
-  @Lesson(id = "W01", points = 2, title = "Groups join and leave")
+  @Lesson(id = "W01", points = 2, seeds = 2, title = "Groups join and leave")
   void joinAndLeave(@Servers(value = 4, clients = 2) Service<ShardedStore> store) {
     store.client(0).ask(c -> c.join(2));
     store.client(1).ask(c -> c.join(3));
@@ -34,7 +34,11 @@ class MasterLessons {
     store.await();
   }
 
-  @Lesson(id = "W02", points = 3, title = "Each group gets its share, and no shard moves in vain")
+  @Lesson(
+      id = "W02",
+      points = 3,
+      seeds = 2,
+      title = "Each group gets its share, and no shard moves in vain")
   void fewestMoves(@Servers(value = 4, clients = 1) Service<ShardedStore> store) {
     Config config = Config.FIRST;
     config = changed(store, config, c -> c.join(2));
@@ -46,7 +50,7 @@ class MasterLessons {
     changed(store, config, c -> c.leave(2));
   }
 
-  @Lesson(id = "W03", points = 2, title = "A reply of the master is lost")
+  @Lesson(id = "W03", points = 2, seeds = 2, title = "A reply of the master is lost")
   void replyIsLost(@Servers(value = 4, clients = 2) Service<ShardedStore> store) {
     store.rule(repliesTo(JoinArgs.class).lost());
     store.client(0).ask(c -> c.join(2));
@@ -60,7 +64,11 @@ class MasterLessons {
     store.await();
   }
 
-  @Lesson(id = "W04", points = 3, title = "A server of the master is cut off, another one dies")
+  @Lesson(
+      id = "W04",
+      points = 3,
+      seeds = 2,
+      title = "A server of the master is cut off, another one dies")
   void cutOff(@Servers(value = 4, clients = 2) Service<ShardedStore> store) {
     store.partition("m0 c1 | m1 m2 c0");
     store.client(0).ask(c -> c.join(2));

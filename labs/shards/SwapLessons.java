@@ -18,7 +18,7 @@ import shards.api.ShardedStore;
 class SwapLessons {
   private static final String WITHOUT_C0 = "m0 m1 m2 g1a g1b g1c g2a g2b g2c c1 c2 | c0";
 
-  @Lesson(id = "W13", points = 3, title = "Two keys change together, or not at all")
+  @Lesson(id = "W13", points = 3, seeds = 2, title = "Two keys change together, or not at all")
   void twoGroups(@Servers(value = 3, clients = 3) Service<ShardedStore> store) {
     apart(store);
     for (int round = 0; round < 3; round++) {
@@ -44,7 +44,7 @@ class SwapLessons {
     store.await(List.of(store.client(1), store.client(2)));
   }
 
-  @Lesson(id = "W15", points = 2, title = "A swap is half done when its shard moves")
+  @Lesson(id = "W15", points = 2, seeds = 2, title = "A swap is half done when its shard moves")
   void halfDone(@Servers(value = 3, clients = 3) Service<ShardedStore> store) {
     apart(store);
     store.rule(repliesTo(PartArgs.class).lost());
