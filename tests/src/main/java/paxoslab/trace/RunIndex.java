@@ -39,6 +39,9 @@ public class RunIndex {
 
   /** The place of the last event whose id is not above this one; -1 if there is none. */
   public final int atOrBefore(int id) {
+    if (id < 0) {
+      return -1;
+    }
     int low = 0;
     int high = events.size() - 1;
     while (low <= high) {
@@ -68,17 +71,17 @@ public class RunIndex {
    * The request that a message event is about; empty if it is about none, or its Send is missing.
    */
   public final Optional<Send> request(TraceEvent event) {
-    return event instanceof Send send
-        ? Optional.of(send)
-        : event(event instanceof Reply ? event.cause() : event.send()).flatMap(this::request);
+    if (event instanceof Send send) {
+      return Optional.of(send);
+    }
+    Optional<TraceEvent> earlier = event(event instanceof Reply ? event.cause() : event.send());
+    return earlier.isEmpty() ? Optional.empty() : request(earlier.get());
   }
 
   /** The reply that an event brings or loses; empty if it is about a request. */
   public final Optional<Reply> reply(TraceEvent event) {
-    return Optional.of(event)
-        .filter(Reply.class::isInstance)
-        .or(() -> event(event.send()).filter(Reply.class::isInstance))
-        .map(Reply.class::cast);
+    TraceEvent sent = event instanceof Reply ? event : event(event.send()).orElse(null);
+    return sent instanceof Reply reply ? Optional.of(reply) : Optional.empty();
   }
 
   /** What became of a request so far: its later events of one type, in order. */
