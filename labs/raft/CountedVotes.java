@@ -2,6 +2,7 @@ package raft;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,8 @@ final class CountedVotes {
     }
   }
 
+  private record Won(int term, Moment since) {}
+
   /** A winner may wait so many milliseconds for its disk before it sends anything. */
   private static final int AT_ONCE = 5;
 
@@ -29,8 +32,10 @@ final class CountedVotes {
   /** By server and term: when it first heard of that term from somebody else. */
   private final Map<List<Object>, Moment> learned = new HashMap<>();
 
-  /** By server and term: true once it is known to have won. */
-  private final Map<List<Object>, Boolean> stood = new HashMap<>();
+  private final Set<List<Object>> stood = new HashSet<>();
+
+  /** By server: the latest election that it is known to have won. */
+  private final Map<String, Won> won = new HashMap<>();
 
   private CountedVotes() {}
 
@@ -41,7 +46,7 @@ final class CountedVotes {
         .asks("Which answers does {p} count, and is it still in the term in which it asked?")
         .sends(
             VoteArgs.class,
-            (now, vote) -> all.stood.putIfAbsent(List.of(now.node(), vote.term()), false))
+            (now, vote) -> all.stood.add(List.of(now.node(), vote.term())))
         .receives(EntriesArgs.class, (now, args) -> all.learns(now, args.term()))
         .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term()))
         .receivesAnswer(EntriesArgs.class, (now, args, reply) -> all.learns(now, reply.term()))
@@ -68,7 +73,7 @@ final class CountedVotes {
 
   private void leads(Moment now, int term) {
     List<Object> election = List.of(now.node(), term);
-    if (stood.getOrDefault(election, false)) {
+    if (won.containsKey(now.node()) && won.get(now.node()).term() >= term) {
       return;
     }
     List<Answer> votes = where(now, its -> its.ok() && its.term() == term);
@@ -77,8 +82,8 @@ final class CountedVotes {
             .collect(Collectors.toSet());
     Moment heard = learned.get(election);
     if (voters.size() >= now.majority()) {
-      stood.put(election, true);
-    } else if (!stood.containsKey(election) && heard != null) {
+      won.put(now.node(), new Won(term, now));
+    } else if (!stood.contains(election) && heard != null) {
       now.breaks(
           "%s sent entries as the leader of term %d, and had only heard of that term from %s."
               .formatted(now.node(), term, heard.other()),
@@ -97,6 +102,7 @@ final class CountedVotes {
     List<Answer> recent = where(now, its -> now.millisSince(its.since()) <= AT_ONCE);
     Answer last = recent.isEmpty() ? null : recent.get(recent.size() - 1);
     List<Answer> refusals = where(now, its -> !its.ok() && its.term() == term);
+    Won before = won.get(now.node());
     String cause;
     if (last != null && last.ok() && last.term() < term) {
       cause = "counted a vote of term %d in term %d".formatted(last.term(), term);
@@ -106,6 +112,9 @@ final class CountedVotes {
     } else if (!refusals.isEmpty() && voters + refusals.size() >= now.majority()) {
       cause = "counted the refusal of %s as a vote".formatted(refusals.get(0).voter());
       proof.add(refusals.get(0).since());
+    } else if (before != null && !now.crashedSince(before.since()) && last == null) {
+      cause = "went on leading when its term %d was over".formatted(before.term());
+      proof.add(before.since());
     } else if (!earlier.isEmpty()) {
       Answer old = earlier.get(earlier.size() - 1);
       cause = "still counted the votes of its election in term %d".formatted(old.term());

@@ -3,10 +3,12 @@ package raft;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
@@ -45,6 +47,9 @@ final class IdleLeader {
   private final Map<String, Stuck> followers = new TreeMap<>();
   private final Map<String, Integer> confirmed = new HashMap<>();
   private final Map<WriteArgs, Asked> open = new LinkedHashMap<>();
+
+  /** The followers that haven't answered since the latest message with entries. */
+  private final Set<String> unanswered = new HashSet<>();
 
   private IdleLeader(ServerLogs<List<Integer>> logs) {
     this.logs = logs;
@@ -87,10 +92,14 @@ final class IdleLeader {
       entries.clear();
       followers.clear();
       confirmed.clear();
+      unanswered.clear();
       open.clear();
     }
     if (args.term() == term) {
       latest = now;
+      if (!args.entries().isEmpty()) {
+        unanswered.add(now.other());
+      }
       committed = args.leaderCommit();
       while (entries.size() < args.prevLogIndex() + args.entries().size()) {
         entries.add(now);
@@ -108,6 +117,9 @@ final class IdleLeader {
               old.ok() == its.ok() && (its.ok() ? index <= old.index() : index >= old.index())
                   ? new Stuck(old.ok(), old.index(), old.first(), now)
                   : its);
+      if (!args.entries().isEmpty()) {
+        unanswered.remove(now.other());
+      }
       confirmed.merge(now.other(), reply.ok() ? index : 0, Math::max);
     }
   }
@@ -178,8 +190,8 @@ final class IdleLeader {
         && its.index() < entries.size()
         && end.millisSince(entries.get(its.index())) > LONG) {
       last.sent().breaks(
-          "%s doesn't send %s entry %d, although %2$s answers, and has all before it."
-              .formatted(last.node(), last.other(), its.index() + 1),
+          "%s doesn't send %s entry %d%s, although %2$s answers, and has all before it."
+              .formatted(last.node(), last.other(), its.index() + 1, unanswered.contains(last.other()) ? " again after a call that got no answer" : ""),
           entries.get(its.index()));
     }
   }

@@ -28,6 +28,9 @@ final class MajorityFirst {
   /** By server: the highest one that it has told others. */
   private final Map<String, Integer> judged = new HashMap<>();
 
+  /** By client: its latest request. Nobody reads the answer to one that it has given up. */
+  private final Map<Integer, WriteArgs> awaited = new HashMap<>();
+
   private MajorityFirst(ServerLogs<List<Integer>> logs, MatchIndex matches) {
     this.logs = logs;
     this.matches = matches;
@@ -44,6 +47,7 @@ final class MajorityFirst {
             EntriesArgs.class,
             (now, args) -> all.told.merge(now.node(), args.leaderCommit(), Math::max))
         .sends(EntriesArgs.class, all::sends)
+        .sends(WriteArgs.class, (now, write) -> all.awaited.put(write.clientId(), write))
         .answers(WriteArgs.class, all::answers);
   }
 
@@ -80,7 +84,7 @@ final class MajorityFirst {
             .max(Comparator.comparing(Place::term).thenComparing(Place::index));
     if (latest.isPresent()) {
       breaks(now, latest.get(), its.get(latest.get()), deed);
-    } else {
+    } else if (write.equals(awaited.get(write.clientId()))) {
       now.breaksByItself("%s %s: it had sent nobody that entry.".formatted(now.node(), deed));
     }
   }

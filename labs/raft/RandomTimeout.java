@@ -15,8 +15,8 @@ import raft.api.VoteArgs;
 
 /** Servers that wait as long as each other before they stand, or one that always waits as long. */
 final class RandomTimeout {
-  /** Two servers with random timeouts hardly ever meet in so many terms in a row. */
-  private static final int TERMS = 5;
+  /** Two random timers hardly ever meet in so many terms, even if they tick ten times a second. */
+  private static final int TERMS = 7;
 
   /** A timer that looks at the clock ten times a second hardly ever ends alike so often. */
   private static final int WAITS = 11;
@@ -81,6 +81,7 @@ final class RandomTimeout {
     candidates.get(term).keySet().stream()
         .filter(other -> !other.equals(now.node()))
         .filter(other -> terms.stream().allMatch(its -> met(now.node(), other, its)))
+        .filter(other -> isSteady(terms.stream().map(its -> its.get(other)).toList()))
         .findFirst()
         .ifPresent(
             other ->
@@ -90,6 +91,12 @@ final class RandomTimeout {
                     terms.stream()
                         .flatMap(its -> Stream.of(its.get(now.node()), its.get(other)))
                         .toList()));
+  }
+
+  private static boolean isSteady(List<Moment> stood) {
+    long first = stood.get(1).millisSince(stood.get(0));
+    return IntStream.range(2, stood.size())
+        .allMatch(i -> Math.abs(stood.get(i).millisSince(stood.get(i - 1)) - first) < AT_ONCE);
   }
 
   private static boolean met(String one, String other, Map<String, Moment> candidates) {

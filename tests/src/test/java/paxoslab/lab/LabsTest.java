@@ -177,7 +177,7 @@ class LabsTest {
 
   @Test
   void serversThatStandTogetherAreShownInEachTerm() {
-    assertThat(failure("raft", "all-wait-equally-long", "T01", 1).evidence()).hasSize(2 * 5);
+    assertThat(failure("raft", "all-wait-equally-long", "T01", 1).evidence()).hasSize(2 * 7);
   }
 
   private static Finding failure(String name, String fault, String id, long seed) {

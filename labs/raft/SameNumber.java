@@ -1,0 +1,81 @@
+package raft;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+import paxoslab.lab.ServerLogs;
+import raft.api.WriteArgs;
+
+/**
+ * A client that asks again with a new number. Some servers may make that safe, so the law breaks
+ * only when a text has the word twice.
+ */
+final class SameNumber {
+  private record Asked(WriteArgs write, Moment since) {}
+
+  private record Renumbered(Asked first, Asked again) {}
+
+  private SameNumber() {}
+
+  static Law law(ServerLogs<List<Integer>> logs) {
+    Map<String, Asked> open = new HashMap<>();
+    List<Renumbered> all = new ArrayList<>();
+    return Law.of("same-number", "A client asks again with the same opId, whatever it was told.")
+        .from("handout, section 3")
+        .asks("What can {p} know of its word after a refusal, or after no answer?")
+        .sends(
+            WriteArgs.class,
+            (now, write) -> {
+              if (now.operation().isEmpty() || write.word().isEmpty()) {
+                return;
+              }
+              Asked asked = new Asked(write, now);
+              Asked before = open.put(now.node(), asked);
+              if (before != null
+                  && before.write().word().equals(write.word())
+                  && before.write().opId() != write.opId()) {
+                all.add(new Renumbered(before, asked));
+              }
+            })
+        .receivesAnswer(
+            WriteArgs.class,
+            (now, write, reply) -> {
+              if (reply.ok()) {
+                open.remove(now.node());
+              }
+            })
+        .answers(
+            WriteArgs.class,
+            (now, write, reply) -> {
+              if (reply.ok()) {
+                all.stream()
+                    .filter(its -> countsTwice(logs, its.first().write(), reply.text()))
+                    .findFirst()
+                    .ifPresent(its -> breaks(its, now));
+              }
+            });
+  }
+
+  /** The words of lessons end with a number: a1 is not the beginning of a12. */
+  private static boolean countsTwice(ServerLogs<List<Integer>> logs, WriteArgs old, String text) {
+    return !logs.entriesOf(RaftLaws.operation(old)).isEmpty()
+        && Pattern.compile(Pattern.quote(old.word()) + "(?!\\d)").matcher(text).results().count() > 1;
+  }
+
+  private static void breaks(Renumbered its, Moment shows) {
+    Moment again = its.again().since();
+    again.breaks(
+        "%s asked for \"%s\" again with a new opId: first %d, then %d. So the text has that word twice."
+            .formatted(
+                again.node(),
+                its.first().write().word(),
+                its.first().write().opId(),
+                its.again().write().opId()),
+        its.first().since(),
+        shows);
+  }
+}
