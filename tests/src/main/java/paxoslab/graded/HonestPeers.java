@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.AcceptReply;
@@ -150,13 +151,20 @@ public final class HonestPeers {
       if (step > 0 && !round.accepts.contains(me)) {
         return;
       }
-      int atLeast = (me + 1 + random.nextInt(cluster.size() - 1)) % cluster.size();
-      for (int other = 0; other < cluster.size(); other++) {
-        int to = other;
-        if (to != me && (to == atLeast || random.nextInt(4) < (step == 0 ? 2 : 1))) {
-          cluster.say(me, to, request(round, step), reply -> hears(round, to, reply));
-        }
+      for (int to : listeners(step, random)) {
+        cluster.say(me, to, request(round, step), reply -> hears(round, to, reply));
       }
+    }
+
+    /** A bare majority hears a prepare, and often nobody else an accept: so votes come to differ. */
+    private List<Integer> listeners(int step, Random random) {
+      if (step == 1 && random.nextInt(3) > 0) {
+        return List.of(me);
+      }
+      List<Integer> others = new ArrayList<>(IntStream.range(0, cluster.size()).boxed().toList());
+      others.remove((Integer) me);
+      Collections.shuffle(others, random);
+      return others.subList(0, step == 0 ? cluster.majority() - 1 : 1 + random.nextInt(others.size()));
     }
 
     /** The instance is one that the student's peer works on, or will. */
