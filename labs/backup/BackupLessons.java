@@ -149,6 +149,11 @@ class BackupLessons {
         "c1 got an answer, although the only server that knew ada's account was cut off");
     bank.heal();
     bank.await();
+    // Now that copies arrive, it gets the accounts after all.
+    settle(bank);
+    bank.kill(primaryOf(bank));
+    bank.client(0).ask(c -> c.deposit("ada", 0));
+    bank.await();
   }
 
   @Lesson(id = "V11", points = 7, seeds = 20, title = "The lesson plays the view service")
@@ -205,8 +210,8 @@ class BackupLessons {
     bank.client(2).ask(c -> c.deposit("bob", 0));
     bank.await();
     bank.rule(requests(CopyArgs.class).lost());
-    bank.client(1).ask(c -> c.deposit("bob", 7));
-    bank.client(2).ask(c -> c.deposit("bob", 8));
+    bank.client(1).ask(c -> c.deposit("eve", 7));
+    bank.client(2).ask(c -> c.deposit("eve", 8));
     bank.run(millis(100));
     bank.partition("%s | c1 c2 | v0 %s c0".formatted(view.primary(), view.backup()));
     bank.clearRules();

@@ -160,10 +160,27 @@ final class PrimaryLaws {
             .asks("What would clients see if somebody else were the primary when {p} answers?");
     Views views = Views.learnedIn(law);
     Confirmed confirmed = Confirmed.learnedIn(law);
+    Map<String, Moment> refused = new HashMap<>();
+    Map<List<Object>, Moment> asked = new HashMap<>();
+    law.receives(DepositArgs.class, (now, deposit) -> asked.putIfAbsent(operation(now.node(), deposit), now))
+        .receivesAnswer(
+            CopyArgs.class,
+            (now, copy, answer) -> {
+              if (!answer.ok()) {
+                refused.put(now.node(), now);
+              }
+            });
     return law.answers(
         DepositArgs.class,
         (now, deposit, answer) -> {
           if (answer.ok() && !confirmed.covers(now, deposit)) {
+            Moment refusal = refused.get(now.node());
+            String request =
+                (now.follows(asked.get(operation(now.node(), deposit))) ? "repeated " : "") + kind(deposit);
+            String when =
+                refusal != null && !now.follows(refusal)
+                    ? "although its backup %s had refused it"
+                    : "before its backup %s confirmed it";
             views
                 .latest(now.node(), any -> true)
                 .filter(its -> now.follows(its.since()))
@@ -172,11 +189,12 @@ final class PrimaryLaws {
                 .ifPresent(
                     its ->
                         now.breaks(
-                            "%s answered %s's %s before its backup %s confirmed it: %4$s is the backup of view %d, so %1$s needs its yes, or must wait for view %d."
+                            "%s answered %s's %s %s: %s is the backup of view %d, so %1$s needs its yes, or must wait for view %d."
                                 .formatted(
                                     now.node(),
                                     now.other(),
-                                    kind(deposit),
+                                    request,
+                                    when.formatted(its.view().backup()),
                                     its.view().backup(),
                                     its.view().number(),
                                     its.view().number() + 1),

@@ -1,0 +1,108 @@
+package backup;
+
+import backup.CopyLaws.Copy;
+import backup.api.CopyArgs;
+import backup.api.DepositArgs;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+
+/** What a primary's own copies show of it. These laws only explain an answer that proves wrong. */
+final class SentCopies {
+  /** An operation's answer, and the copy that held it. */
+  private record Noted(int balance, Moment since) {}
+
+  private SentCopies() {}
+
+  static Law newVersion() {
+    Map<String, Copy> latest = new HashMap<>();
+    List<Copy> alike = new ArrayList<>();
+    return Law.of("new-version", "A primary's version rises with each change of its accounts.")
+        .from("handout, The path")
+        .asks("How can the backup of {p} tell which of two copies is the newer one?")
+        .sends(
+            CopyArgs.class,
+            (now, args) -> {
+              Copy copy = new Copy(args, now);
+              Copy before = latest.put(now.node(), copy);
+              if (alike.isEmpty()
+                  && before != null
+                  && before.args().view() == args.view()
+                  && before.args().version() >= args.version()
+                  && !before.isLike(args)) {
+                alike.addAll(List.of(before, copy));
+              }
+            })
+        .answers(
+            DepositArgs.class,
+            (now, deposit, answer) -> {
+              if (answer.ok() && !alike.isEmpty() && alike.get(1).since().other().equals(now.node())) {
+                Copy copy = alike.get(1);
+                copy.since()
+                    .explains(
+                        now,
+                        "%s changed its accounts, and sent them with version %d again: so %s may have kept the older ones, and answered %d."
+                            .formatted(
+                                copy.since().node(),
+                                copy.args().version(),
+                                now.node(),
+                                answer.balance()),
+                        alike.get(0).since());
+              }
+            });
+  }
+
+  static Law oneAnswer() {
+    Map<List<Object>, Noted> first = new HashMap<>();
+    Map<List<Object>, Noted> again = new HashMap<>();
+    return Law.of("one-answer", "A primary does a deposit once, and answers with the balance of then.")
+        .from("handout, The path")
+        .asks("What does {p} remember of a deposit while it waits for its backup, and afterwards?")
+        .sends(
+            CopyArgs.class,
+            (now, args) -> {
+              for (CopyArgs.Done done : args.done()) {
+                List<Object> operation = List.of(now.node(), done.clientId(), done.opId());
+                Noted noted = new Noted(done.balance(), now);
+                if (first.computeIfAbsent(operation, any -> noted).balance() != done.balance()) {
+                  again.putIfAbsent(operation, noted);
+                }
+              }
+            })
+        .receives(
+            CopyArgs.class,
+            (now, args) -> first.keySet().removeIf(its -> its.get(0).equals(now.node())))
+        .answers(
+            DepositArgs.class,
+            (now, deposit, answer) -> {
+              List<Object> operation = List.of(now.node(), deposit.clientId(), deposit.opId());
+              Noted noted = first.get(operation);
+              Noted twice = again.get(operation);
+              if (!answer.ok() || noted == null || noted.balance() == answer.balance()) {
+                return;
+              } else if (twice != null) {
+                twice
+                    .since()
+                    .explains(
+                        now,
+                        "%s did %s's deposit again when it was asked again: the balance was %d after the first time, and %d after the second."
+                            .formatted(now.node(), now.other(), noted.balance(), twice.balance()),
+                        noted.since());
+              } else if (first.keySet().stream().noneMatch(its -> isLater(its, operation))) {
+                now.explains(
+                    now,
+                    "%s didn't answer %s with the balance right after its deposit: it said %d, and its own copy has %d."
+                        .formatted(now.node(), now.other(), answer.balance(), noted.balance()),
+                    noted.since());
+              }
+            });
+  }
+
+  /** Nobody reads the answer to a late copy of a client's earlier request. */
+  private static boolean isLater(List<Object> one, List<Object> other) {
+    return one.get(1).equals(other.get(1)) && (int) one.get(2) > (int) other.get(2);
+  }
+}

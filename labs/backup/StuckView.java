@@ -1,0 +1,86 @@
+package backup;
+
+import backup.api.PingArgs;
+import backup.api.View;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+
+/** Why clients wait in vain: a view that should have ended has not. */
+final class StuckView {
+  /** Milliseconds: the handout's two seconds of silence, and as long again. */
+  private static final int OVERDUE = 4_000;
+
+  private View view = new View(0, "", "");
+
+  /** When the view service first and last told of that view. */
+  private @Nullable Moment begun;
+
+  private @Nullable Moment told;
+  private boolean ready;
+  private final Map<String, Moment> heard = new HashMap<>();
+
+  /** The primary's latest ping in this view, if it knew the view by then. */
+  private @Nullable Moment unready;
+
+  private StuckView() {}
+
+  static Law law() {
+    StuckView all = new StuckView();
+    return Law.of(
+            "view-ends",
+            "A primary gets ready for its view, and the view service ends a view whose primary or"
+                + " backup is silent.")
+        .from("handout, Views")
+        .asks("What does {p} wait for, and who would have to do that?")
+        .answers(PingArgs.class, (now, ping, answer) -> all.pinged(now, ping, answer.view()))
+        .stalls(all::stalled);
+  }
+
+  private void pinged(Moment now, PingArgs ping, View answer) {
+    if (answer.number() > view.number()) {
+      view = answer;
+      begun = now;
+      ready = false;
+      unready = null;
+    }
+    told = now;
+    heard.put(ping.server(), now);
+    if (ping.server().equals(view.primary())) {
+      ready |= ping.ready() == view.number();
+      unready = now.sent();
+    }
+  }
+
+  private void stalled(Moment end) {
+    if (begun == null || told == null) {
+      return;
+    } else if (!ready) {
+      if (unready != null && unready.millisSince(begun) > OVERDUE && !isSilent(view.backup(), unready)) {
+        unready.breaks(
+            "%s has not said for %d ms that it is ready for view %d: so nobody can take over."
+                .formatted(view.primary(), unready.millisSince(begun), view.number()),
+            begun);
+      }
+    } else if (isSilent(view.primary(), end) != isSilent(view.backup(), end)
+        && !view.backup().isEmpty()) {
+      boolean primary = isSilent(view.primary(), end);
+      Moment last = heard.get(primary ? view.primary() : view.backup());
+      told.breaks(
+          "%s keeps %s as the %s of view %d, although it has not heard it for %d ms."
+              .formatted(
+                  told.node(),
+                  last.other(),
+                  primary ? "primary" : "backup",
+                  view.number(),
+                  end.millisSince(last)),
+          last);
+    }
+  }
+
+  private boolean isSilent(String server, Moment now) {
+    return heard.containsKey(server) && now.millisSince(heard.get(server)) > OVERDUE;
+  }
+}
