@@ -97,7 +97,8 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
    */
   public void play(int server, Function<Record, @Nullable Record> answers) {
     PlayedServers its = played();
-    player.step("play/" + server, () -> its.play(server, answers));
+    // A shorter run plays the same servers: the lesson goes on to speak for them.
+    player.always(() -> its.play(server, answers));
   }
 
   /** A server that the lesson {@linkplain #play plays} sends a request. */
