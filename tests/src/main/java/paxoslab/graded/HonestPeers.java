@@ -156,7 +156,9 @@ public final class HonestPeers {
       }
     }
 
-    /** A bare majority hears a prepare, and often nobody else an accept: so votes come to differ. */
+    /**
+     * A bare majority hears a prepare, and often nobody else an accept: so votes come to differ.
+     */
     private List<Integer> listeners(int step, Random random) {
       if (step == 1 && random.nextInt(3) > 0) {
         return List.of(me);
@@ -164,7 +166,8 @@ public final class HonestPeers {
       List<Integer> others = new ArrayList<>(IntStream.range(0, cluster.size()).boxed().toList());
       others.remove((Integer) me);
       Collections.shuffle(others, random);
-      return others.subList(0, step == 0 ? cluster.majority() - 1 : 1 + random.nextInt(others.size()));
+      return others.subList(
+          0, step == 0 ? cluster.majority() - 1 : 1 + random.nextInt(others.size()));
     }
 
     /** The instance is one that the student's peer works on, or will. */
