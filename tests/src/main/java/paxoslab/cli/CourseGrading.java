@@ -250,6 +250,7 @@ final class CourseGrading implements Closeable {
       Set<String> again)
       throws IOException {
     Map<Assignment, List<Submission>> held = held(submissions);
+    chosen.forEach(lab -> people.hold(lab.name(), held.getOrDefault(lab, List.of())));
     if (given != null) {
       people.list(given);
     }

@@ -115,7 +115,8 @@ final class GradeCommand extends LabCommand {
       paramLabel = "NAME",
       split = ",",
       description =
-          "Grade these again even if they already have results. Of several submissions of one student, the one named here counts.")
+          "Grade these again even if they already have results. Of several submissions of one"
+              + " student, the one named here counts.")
   private List<String> regrade = List.of();
 
   @Option(

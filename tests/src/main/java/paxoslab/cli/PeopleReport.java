@@ -23,13 +23,15 @@ final class PeopleReport {
     List<String> twice = people.twice();
     print(
         surroundings.out(),
-        "The lab can't tell some students apart, so they have no grade yet. Write yes or no into%n%s, and run this command again:"
+        ("The lab can't tell some students apart, so they have no grade yet. Write yes or no into%n"
+                + "%s, and run this command again:")
             .formatted(surroundings.named(people.file(results))),
         open);
     print(
         surroundings.out(),
-        "Some students have several submissions, so they have no grade yet. Run this command again%nwith --regrade and the name of the one that counts:"
-            .formatted(),
+        "Some students have several submissions, so they have no grade yet. Run this command again"
+            + System.lineSeparator()
+            + "with --regrade and the name of the one that counts:",
         twice);
     return open.isEmpty() && twice.isEmpty() ? status : Math.max(status, Main.FAILED);
   }

@@ -160,6 +160,11 @@ public final class CoursePeople {
     chosen.forEach(folder -> works.choose(lab, folder));
   }
 
+  /** Notes the submissions of this run that hold a lab; call it in the order of the labs. */
+  public void hold(String lab, List<Submission> submissions) {
+    submissions.forEach(one -> works.lastLabs.put(one.name(), lab));
+  }
+
   /** The people who have ever had this name, address, login or number. */
   Set<Integer> named(String text) {
     return known.named(text);

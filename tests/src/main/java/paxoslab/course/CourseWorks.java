@@ -54,6 +54,9 @@ final class CourseWorks {
   /** By lab and folder. */
   private final Map<List<String>, Work> works = new LinkedHashMap<>();
 
+  /** The last lab that each submission of this run holds. */
+  final Map<String, String> lastLabs = new HashMap<>();
+
   CourseWorks(KnownPeople known) {
     this.known = known;
   }
@@ -95,7 +98,7 @@ final class CourseWorks {
     int run = run(lab, folders.keySet());
     for (Work old : works(lab)) {
       List<Integer> by = stated.by(old.folder, "", old.by);
-      if (!folders.containsKey(old.folder) && !by.isEmpty()) {
+      if (!folders.isEmpty() && !folders.containsKey(old.folder) && !by.isEmpty()) {
         works.put(List.of(lab, old.folder), old.by(by, old.sheet));
       }
     }
@@ -105,7 +108,7 @@ final class CourseWorks {
           Work none = new Work(lab, folder, "", run, List.of(), null, false);
           Work old = works.getOrDefault(List.of(lab, folder), none);
           List<Integer> by = stated.by(folder, students.get(0).name(), old.by);
-          if (by.isEmpty()) {
+          if (by.isEmpty() || keepsItsTeam(old)) {
             by = old.by.isEmpty() ? team(folder) : old.by;
           }
           if (by.isEmpty()) {
@@ -122,6 +125,12 @@ final class CourseWorks {
       download.addAll(known.rows(table));
       known.table(List.copyOf(download));
     }
+  }
+
+  /** A team that hands in its project for a later lab may have other members by now. */
+  private boolean keepsItsTeam(Work old) {
+    return old.by.stream().anyMatch(line -> known.lines.get(line).isRow())
+        && !known.people(old.by).equals(by(lastLabs.getOrDefault(old.folder, old.lab), old.folder));
   }
 
   /** The number of a download: the last one's if it comes again. */

@@ -280,6 +280,24 @@ class CourseGradingTest {
   }
 
   @Test
+  void teamThatChangesAMemberKeepsItsEarlierLab() throws IOException {
+    HandedIn.correct(root.resolve("one"), "team");
+    roster("team,Ann Lee,ann@x,\nteam,Bob Roe,bob@x,\n");
+    lab.run("grade", "--in", "one", "--roster", "roster.csv", "--out", "r");
+    HandedIn.store(root.resolve("two"), "team");
+    roster("team,Ann Lee,ann@x,\nteam,Cy Young,cy@x,\n");
+
+    for (int run = 0; run < 2; run++) {
+      lab.run("grade", "--in", "two", "--roster", "roster.csv", "--out", "r");
+
+      assertThat(text("r/grades.csv"))
+          .contains("ann@x,60,40,100\n", "bob@x,60,,60\n", "cy@x,,40,40\n");
+    }
+    lab.run("grade", "--in", "one", "--roster", "roster.csv", "--out", "r");
+    assertThat(text("r/grades.csv")).as("with its own download").contains("cy@x,60,40,100\n");
+  }
+
+  @Test
   void staffChooseWhichOfTwoSubmissionsOfAStudentCounts() throws IOException {
     HandedIn.correct(root.resolve("in"), "first");
     HandedIn.promiseBreaker(root.resolve("in"), "second");
