@@ -47,6 +47,9 @@ final class SnapshotContents {
   /** By server: the snapshots that it has taken since it last made a right one of its own. */
   private final Map<String, List<Taken>> taken = new HashMap<>();
 
+  /** True if answers have shown that the servers keep another lab's machine, and no text. */
+  private boolean onMachine;
+
   private SnapshotContents(ServerLogs<List<Integer>> logs) {
     this.logs = logs;
   }
@@ -66,6 +69,13 @@ final class SnapshotContents {
               all.taken.remove(now.node());
               all.takes(now.node(), found(now));
             })
+        .answers(
+            WriteArgs.class,
+            (now, write, reply) ->
+                all.onMachine |=
+                    reply.ok()
+                        && write.word().contains("(")
+                        && !String.valueOf(reply.text()).contains(write.word()))
         .writes(Snapshot.class, all::judge)
         .sends(SnapshotArgs.class, (now, args) -> all.judge(now, args.snapshot()));
   }
@@ -157,6 +167,8 @@ final class SnapshotContents {
       return Optional.of("that holds the state after entry " + other);
     } else if (saved.startsWith(OF_MACHINE)) {
       return Optional.of("whose machine hasn't carried out each of their words once");
+    } else if (onMachine) {
+      return Optional.of("whose text isn't what machine.save() returns");
     } else if (right.endsWith(saved)) {
       String lost = right.substring(0, right.length() - saved.length());
       return Optional.of("whose text lacks its beginning, " + quoted(lost, 0));
@@ -216,11 +228,14 @@ final class SnapshotContents {
   /** A server's text shows at its next answer whether it began with its snapshot. */
   static Law restored() {
     Map<String, Taken> latest = new HashMap<>();
+    Map<Integer, Integer> asked = new HashMap<>(); // by client: its latest operation
     return Law.of(
             "snapshot-restored",
             "A server goes on from its snapshot: after a crash, and after it has taken a leader's.")
         .from("Raft, figure 13, InstallSnapshot 8")
         .asks("Which of {p}'s fields does the snapshot stand for, and which line sets them?")
+        .sends(
+            WriteArgs.class, (now, write) -> asked.merge(write.clientId(), write.opId(), Math::max))
         .restarts(now -> latest.put(now.node(), found(now)))
         .answers(
             SnapshotArgs.class,
@@ -237,7 +252,19 @@ final class SnapshotContents {
                 return;
               }
               String saved = its.snapshot().text();
-              if (!saved.startsWith(OF_MACHINE)
+              if (!write.word().isEmpty()
+                  && write.opId() == asked.getOrDefault(write.clientId(), 0)
+                  && its.snapshot().answered().stream()
+                      .anyMatch(
+                          done ->
+                              done.clientId() == write.clientId()
+                                  && done.opId() == write.opId()
+                                  && !reply.text().equals(done.text()))) {
+                now.breaks(
+                    "%s %s, in which %s's %s is done, and then didn't give the answer that the snapshot has for it."
+                        .formatted(now.node(), its.how(), now.other(), quoted(write.word(), 0)),
+                    its.since());
+              } else if (!saved.startsWith(OF_MACHINE)
                   && !reply.text().startsWith(saved)
                   && !saved.startsWith(reply.text())) {
                 now.breaks(

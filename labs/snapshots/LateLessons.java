@@ -38,7 +38,7 @@ class LateLessons {
     expectShort(raft);
   }
 
-  @Lesson(id = "U06", points = 5, title = "A snapshot arrives again, when it is old")
+  @Lesson(id = "U06", points = 5, title = "A snapshot arrives again, and its answer comes late")
   void lateSnapshot(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     int away = (firstLeader(raft) + 1) % 3;
     // The first copy comes when some entries follow the snapshot, the second after the next one.
@@ -52,6 +52,21 @@ class LateLessons {
       raft.run(seconds(2));
       raft.clearRules();
     }
+    // The leader makes its next snapshot before it hears that the follower has this one.
+    raft.crash(away);
+    fill(raft, 0, MANY);
+    raft.rule(repliesTo(SnapshotArgs.class).late(millis(400)));
+    raft.restart(away);
+    raft.run(millis(150));
+    raft.rule(requests(SnapshotArgs.class).lost());
+    raft.rule(requests(EntriesArgs.class).to(away).lost());
+    fill(raft, 0, MANY);
+    raft.clearRules();
+    raft.rule(requests(SnapshotArgs.class).lost());
+    raft.run(millis(250));
+    raft.clearRules();
+    raft.run(seconds(2));
+    expectShort(raft);
     makeLeader(raft, away);
     fill(raft, 0, 1);
     expectShort(raft);

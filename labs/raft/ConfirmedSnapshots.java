@@ -1,0 +1,88 @@
+package raft;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+import raft.api.EntriesArgs;
+import raft.api.SnapshotArgs;
+
+/** A leader that makes too little of the answer to its snapshot, or too much. */
+final class ConfirmedSnapshots {
+  /** A leader's heartbeats go on while an answer is on its way, but not for this long. */
+  private static final long TO_GO_ON_MILLIS = 1_000;
+
+  /**
+   * The answer to a snapshot up to {@code sent} came when the leader's own was up to {@code own}.
+   */
+  private record Overtaken(int sent, int own, Moment since) {}
+
+  /** By follower and snapshot: the first answer. */
+  private final Map<List<Object>, Moment> confirmed = new HashMap<>();
+
+  /** By follower and term, until the leader next sends what that follower can take. */
+  private final Map<List<Object>, Overtaken> overtaken = new HashMap<>();
+
+  private ConfirmedSnapshots() {}
+
+  static Law law() {
+    ConfirmedSnapshots all = new ConfirmedSnapshots();
+    return Law.of("after-snapshot", "A leader goes on right after the snapshot that was confirmed.")
+        .from("Raft, section 7, and figure 2, Leaders 3")
+        .asks("What are {p}'s next index and match index for a server that took its snapshot?")
+        .receivesAnswer(
+            SnapshotArgs.class,
+            (now, args, reply) -> {
+              if (reply.term() == args.term()) {
+                all.hears(now, args);
+              }
+            })
+        .sends(SnapshotArgs.class, all::sends)
+        .sends(
+            EntriesArgs.class,
+            (now, args) ->
+                all.overtaken.computeIfPresent(
+                    List.of(now.other(), args.term()),
+                    (any, its) -> args.prevLogIndex() < its.own() ? null : its))
+        .receivesAnswer(
+            EntriesArgs.class,
+            (now, args, reply) -> {
+              Overtaken its = all.overtaken.get(List.of(now.other(), args.term()));
+              if (its != null
+                  && !reply.ok()
+                  && reply.term() == args.term()
+                  && args.prevLogIndex() == its.own()
+                  && isLongAfter(now, its.since())) {
+                now.breaks(
+                    "%s takes %s to have all entries up to %d, although %2$s confirmed a snapshot up to entry %d."
+                        .formatted(now.node(), now.other(), its.own(), its.sent()),
+                    its.since());
+              }
+            });
+  }
+
+  private static boolean isLongAfter(Moment now, Moment earlier) {
+    return now.time().minus(earlier.time()).toMillis() > TO_GO_ON_MILLIS;
+  }
+
+  private void hears(Moment now, SnapshotArgs args) {
+    confirmed.putIfAbsent(List.of(now.other(), SnapshotLaws.heartbeat(args)), now);
+    int sent = args.snapshot().lastIncludedIndex();
+    int own = SnapshotLaws.onDisk(now).lastIncludedIndex();
+    if (own > sent) {
+      overtaken.put(List.of(now.other(), args.term()), new Overtaken(sent, own, now));
+    }
+  }
+
+  private void sends(Moment now, SnapshotArgs args) {
+    overtaken.remove(List.of(now.other(), args.term()));
+    Moment since = confirmed.get(List.of(now.other(), SnapshotLaws.heartbeat(args)));
+    if (since != null && isLongAfter(now, since)) {
+      now.breaks(
+          "%s keeps sending %s the snapshot up to entry %d, which %2$s has confirmed."
+              .formatted(now.node(), now.other(), args.snapshot().lastIncludedIndex()),
+          since);
+    }
+  }
+}
