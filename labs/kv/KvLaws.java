@@ -3,6 +3,7 @@ package kv;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +20,7 @@ final class KvLaws {
   private KvLaws() {}
 
   static List<Law> all() {
-    return List.of(ownNumber(), sameAnswer(), ownMemory());
+    return List.of(ownNumber(), sameAnswer(), ownMemory(), countsOnce());
   }
 
   private static Law ownNumber() {
@@ -67,7 +68,8 @@ final class KvLaws {
     Map<Operation, Moment> given = new HashMap<>();
     return Law.of("same-answer", "An append that is asked for again gets the same answer.")
         .from("handout, Exactly once")
-        .asks("What does a machine remember of an operation, so that {p} can answer it again?")
+        .asks(
+            "What does a machine remember of an operation to answer it again, and does save return that?")
         .receives(
             Operation.class,
             (now, asked) -> latest.merge(asked.clientId(), asked.opId(), Math::max))
@@ -94,6 +96,47 @@ final class KvLaws {
                     first);
               }
             });
+  }
+
+  /** Values may look alike, so this only explains an answer that has proved wrong. */
+  private static Law countsOnce() {
+    Map<Operation, List<Moment>> appends = new LinkedHashMap<>();
+    return Law.of("counts-once", "A machine carries out an operation once, however often it comes.")
+        .from("handout, Exactly once")
+        .asks(
+            "What tells the machine that an operation is done: after a later one of the same"
+                + " client, and after save and restore?")
+        .receives(
+            Operation.class,
+            (now, asked) -> {
+              if (asked.kind() == Kind.APPEND && !asked.value().isEmpty()) {
+                appends.computeIfAbsent(asked, any -> new ArrayList<>()).add(now);
+              }
+            })
+        .answers(
+            Operation.class,
+            (now, asked, answer) ->
+                appends.forEach(
+                    (append, arrivals) -> {
+                      if (arrivals.size() > 1
+                          && append.key().equals(asked.key())
+                          && isTwiceIn(String.valueOf(answer.value()), append, appends.keySet())) {
+                        Moment first = arrivals.get(0);
+                        Moment again = arrivals.get(arrivals.size() - 1);
+                        now.explains(
+                            now,
+                            "{p}'s machine counted %s's %s twice: %s got it, %s got it again, and {p} answered with both."
+                                .formatted(
+                                    first.other(), first.operation(), first.node(), again.node()),
+                            first,
+                            again);
+                      }
+                    }));
+  }
+
+  private static boolean isTwiceIn(String value, Operation append, Set<Operation> all) {
+    return value.indexOf(append.value()) != value.lastIndexOf(append.value())
+        && all.stream().filter(other -> other.value().contains(append.value())).count() == 1;
   }
 
   /** A message takes time, so an answer at the moment of the question comes from memory. */

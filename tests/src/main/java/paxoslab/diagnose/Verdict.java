@@ -70,6 +70,7 @@ public final class Verdict {
           Map.entry(Cause.SERVER_MISSED_ONE.id(), "{p} doesn't know an earlier decision"),
           Map.entry(Cause.SERVER_FORGOT.id(), "{p} waits for an instance that is forgotten"),
           Map.entry(Cause.HALF_WRITTEN.id(), "{p} crashed between two writes that belong together"),
+          Map.entry(Cause.MACHINE_UNFIT.id(), "{p}'s machine can't go on from what it saves"),
           Map.entry(Cause.VOTE_SWAYED.id(), "{p} refused a ballot without a reason"),
           Map.entry(
               Cause.DONE_OVERWRITTEN.id(), "{p}'s min() didn't rise after an older done arrived"));

@@ -4,6 +4,7 @@ import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,6 +53,16 @@ final class EscapedException {
         && String.valueOf(message(thrown)).startsWith(NOT_IMPLEMENTED)) {
       String text = message(thrown) + unwritten(thrown, where);
       return new Effect.Fault(HostRules.NOT_IMPLEMENTED.id(), text, where, frames);
+    }
+    Optional<Throwable> unfit =
+        causes(thrown).filter(UnfitMachineException.class::isInstance).findFirst();
+    if (unfit.isPresent()) {
+      return new Effect.Fault(
+          HostRules.EXCEPTION_ESCAPED.id(),
+          String.valueOf(unfit.get().getMessage()),
+          null,
+          List.of(),
+          Cause.MACHINE_UNFIT.id());
     }
     String text = describe(thrown) + " escaped from " + from;
     return new Effect.Fault(HostRules.EXCEPTION_ESCAPED.id(), text, where, frames, cause(thrown));

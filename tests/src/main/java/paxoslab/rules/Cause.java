@@ -171,6 +171,8 @@ public enum Cause {
   TIMEOUT("What should {p} do if nothing comes in time?"),
   CHANGED_IN_LOOP(
       "What changes the collection during the loop, perhaps in a callback or during a wait?"),
+  MACHINE_UNFIT(
+      "Which fields does the machine's apply read, and do save and restore have each of them?"),
   STATUS_COUNTED("What does status change at {p}? Should a question change anything?"),
   NEVER_WAITS(
       "What would have to change for this loop or call to end, and which code could change it?"),

@@ -34,7 +34,7 @@ class LawTest {
     Decoder decoder = new Decoder(LawTest.class.getClassLoader());
     List<TraceEvent> soFar = new ArrayList<>();
     LawChecks checks =
-        new LawChecks(run.trace().header(), List.of(laws), decoder, soFar, findings::add);
+        new LawChecks(run.trace().header(), List.of(laws), decoder, false, soFar, findings::add);
     for (TraceEvent event : events) {
       soFar.add(event);
       checks.on(event);

@@ -105,6 +105,23 @@ class OnAnyLogTest {
         .isEqualTo(rule);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          List.copyOf(latest.values())); | List.of()); | Values.save() leaves something out
+          List.copyOf(latest.values())); | (List) List.of(latest)); | in what Values.save() returns
+          """)
+  void mistakeInSaveIsNamedThereAndNotInRaft(String right, String wrong, String sentence) {
+    Map<String, String> files = new TreeMap<>(store().files());
+    files.compute("Values.java", (name, text) -> text.replace(right, wrong));
+    Solution store = SolutionCompiler.compile(store().with("forgetful", files));
+    Finding finding = failure(store, raft("snapshots/callbacks"), "J02");
+    assertThat(finding).extracting(Finding::where).isNull();
+    assertThat(finding).extracting(Finding::text).asString().startsWith(sentence);
+  }
+
   /** Rafts without snapshots, with snapshots of their text, and with those of any machine. */
   @ParameterizedTest
   @ValueSource(strings = {"raft/tasks", "snapshots/tasks", "snapshots/callbacks"})
