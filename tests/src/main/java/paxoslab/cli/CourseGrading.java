@@ -156,8 +156,12 @@ final class CourseGrading implements Closeable {
       }
       if (!plan.late().isEmpty()) {
         settings.print(
-            "%s came again after the due date, so earlier grades stay; --lab %s grades them again"
-                .formatted(Numbers.counted(plan.late().size(), "submission"), lab.name()));
+            ("%s came again after the due date, so earlier grades stay: %s%n"
+                    + "  --regrade NAME takes a new version, and --lab %s all; one without a time counts as late")
+                .formatted(
+                    Numbers.counted(plan.late().size(), "submission"),
+                    GradeProgress.some(plan.late()),
+                    lab.name()));
       }
       grades.put(
           lab, write(lab, LabGrading.names(plan.submissions()), plan.students(), people, uses));

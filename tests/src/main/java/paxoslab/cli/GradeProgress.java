@@ -16,6 +16,7 @@ import paxoslab.wire.Brief;
 
 /** Shows the progress of a round: a row for each finished submission, and a line for the others. */
 final class GradeProgress implements RoundListener {
+  private static final int MOST_NAMED = 5;
   private static final int LONGEST_NAME = 32;
 
   private static final int COLUMNS = 80;
@@ -93,6 +94,13 @@ final class GradeProgress implements RoundListener {
   /** A name that is safe on a terminal: no control characters, which could move the cursor. */
   static String shown(String name) {
     return shown(name, LONGEST_NAME);
+  }
+
+  /** The first few of some names, and how many more there are. */
+  static String some(List<String> names) {
+    int more = names.size() - MOST_NAMED;
+    return line(String.join("; ", more > 0 ? names.subList(0, MOST_NAMED) : names))
+        + (more > 0 ? " and " + more + " more" : "");
   }
 
   /** A sentence with names in it, safe on a terminal. */

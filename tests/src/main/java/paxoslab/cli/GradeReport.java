@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -138,7 +139,7 @@ record GradeReport(
       note(surroundings.named(path));
       upload(path).ifPresent(menu -> note("  " + menu));
       for (Worksheet sheet : worksheets) {
-        zeros(sheet, path).ifPresent(line -> note("  " + line));
+        checks(sheet, path, false).forEach(line -> note("  " + line));
       }
       if (path.endsWith("grades.csv")
           && !forms.contains(Form.EXCEL)
@@ -205,13 +206,28 @@ record GradeReport(
         });
   }
 
-  /** The grades that Moodle's import may leave out, if a file is this worksheet filled in. */
-  static Optional<String> zeros(Worksheet sheet, Path file) throws IOException {
+  /**
+   * What to check about an upload, if a file is this worksheet filled in.
+   *
+   * @param isTotal true for a total, which changes with each lab
+   */
+  static List<String> checks(Worksheet sheet, Path file, boolean isTotal) throws IOException {
     boolean isTable = upload(file).isPresent() && file.toString().endsWith(".csv");
-    return (isTable ? Worksheet.read(file) : Optional.<Worksheet>empty())
-        .map(filled -> String.join("; ", sheet.newZeros(filled)))
-        .filter(names -> !names.isEmpty())
-        .map(names -> "Moodle can skip a grade of 0, so check there: " + GradeProgress.line(names));
+    Worksheet filled = isTable ? Worksheet.read(file).orElse(sheet) : sheet;
+    if (filled.platform() != sheet.platform()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>();
+    List<String> zeros = sheet.newZeros(filled);
+    if (!zeros.isEmpty()) {
+      lines.add("Moodle can skip a grade of 0, so check there: " + String.join("; ", zeros));
+    }
+    List<String> replaced = sheet.replaced(filled);
+    if (!replaced.isEmpty() && !isTotal) {
+      lines.add("it replaces the grade of " + String.join("; ", replaced));
+      lines.add("to keep a grade that a teacher gave, write the difference into changes.csv");
+    }
+    return lines.stream().map(GradeProgress::line).toList();
   }
 
   private static String summary(List<Grade> grades) {

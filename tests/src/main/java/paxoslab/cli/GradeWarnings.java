@@ -31,9 +31,11 @@ record GradeWarnings(
    */
   void tell(List<Grade> grades, List<Worksheet> worksheets, @Nullable Instant closes) {
     tellAnonymous(grades);
-    tellUnknown(grades);
-    tellNoTimes(grades);
-    worksheets.forEach(sheet -> tellMisfits(sheet, grades));
+    // Of the others the staff must say first who they are.
+    List<Grade> known = grades.stream().filter(g -> g.student().doubt().isEmpty()).toList();
+    tellUnknown(known);
+    tellNoTimes(known);
+    worksheets.forEach(sheet -> tellMisfits(sheet, known));
     tellHidden(grades, closes);
   }
 
@@ -53,10 +55,7 @@ record GradeWarnings(
             .toList();
     // Of hidden names nobody can tell who is missing.
     if (!missing.isEmpty() && grades.stream().noneMatch(g -> g.student().isAnonymous())) {
-      String names =
-          missing.stream().limit(5).map(GradeProgress::shown).collect(Collectors.joining("; "));
-      String more = missing.size() > 5 ? " and " + (missing.size() - 5) + " more" : "";
-      warn("in the roster, but not submitted: %s%s", names, more);
+      warn("in the roster, but not submitted: %s", GradeProgress.some(missing));
     }
   }
 
@@ -87,6 +86,16 @@ record GradeWarnings(
     }
     int points = grades.stream().mapToInt(grade -> grade.result().points()).max().orElse(0);
     String most = sheet.maximum().stripTrailingZeros().toPlainString();
+    List<String> above =
+        grades.stream()
+            .filter(g -> g.score().compareTo(BigDecimal.valueOf(points)) > 0)
+            .map(g -> g.student().name())
+            .toList();
+    if (!above.isEmpty()) {
+      warn(
+          "%s takes no more than its maximum, but pages and totals count the whole bonus of %s",
+          platform, GradeProgress.some(above));
+    }
     int compared = sheet.hasShares() ? 0 : sheet.maximum().compareTo(BigDecimal.valueOf(points));
     if (compared != 0 && sheet.maximum().signum() > 0 && !grades.isEmpty()) {
       warn(
@@ -114,7 +123,7 @@ record GradeWarnings(
       warn(
           "canvas.csv has the grade of a group in one member's row (%s). Canvas gives it to all"
               + " members, unless the assignment grades them individually: then run this again with"
-              + " the groups' CSV from Canvas's People page as --roster",
+              + " the groups' CSV from Canvas's People page as --roster. A course's total needs that in any case",
           String.join("; ", groups));
     }
   }
@@ -133,14 +142,19 @@ record GradeWarnings(
 
   /** Lateness can cost nothing where nobody knows when a submission came. */
   private void tellNoTimes(List<Grade> grades) {
-    long without = grades.stream().filter(g -> g.student().submitted() == null).count();
+    List<Student> without =
+        grades.stream().map(Grade::student).filter(one -> one.submitted() == null).toList();
     boolean costs =
         rubric.late().percentPerDay() > 0 || rubric.late().mostDays() < Integer.MAX_VALUE;
-    if (costs && without > 0) {
+    if (costs && !without.isEmpty()) {
       warn(
-          "no submission time is known of %d of %d, who don't count as late; name Moodle's"
-              + " worksheet of this download as --roster, or a table with a column \"submitted\"",
-          without, grades.size());
+          "no submission time is known of %d of %d, who don't count as late (%s); give %s as --roster",
+          without.size(),
+          grades.size(),
+          GradeProgress.some(without.stream().map(Student::name).toList()),
+          without.get(0).replyTo().isEmpty()
+              ? "Moodle's worksheet of this download, or a table with a column \"submitted\","
+              : "a table with a column \"submitted\"");
     }
   }
 

@@ -34,7 +34,8 @@ record UploadReport(
           String column =
               hasColumn ? ", for the column " + GradeProgress.line(use.sheet().column()) : "";
           lines.add("  %-8s  %s%s".formatted(use.purpose(), surroundings.named(file), column));
-          GradeReport.zeros(use.sheet(), file).ifPresent(line -> lines.add(" ".repeat(12) + line));
+          GradeReport.checks(use.sheet(), file, use.isTotal())
+              .forEach(line -> lines.add(" ".repeat(12) + line));
         }
       }
     }

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseWorks.Work;
 import paxoslab.course.SamePerson.Question;
@@ -213,15 +214,17 @@ public final class CoursePeople {
     return known.student(person);
   }
 
-  /** A text for the staff that tells a line's person from others. */
-  String line(int line) {
-    return inWords(known.same().of(line));
-  }
-
-  /** Staff know an address better than a platform's number. */
-  String inWords(int person) {
-    Student is = student(person);
-    return is.email().isEmpty() ? is.inFull() : "%s (%s)".formatted(is.name(), is.email());
+  /** The two people of a question; once they are one, as they were called before. */
+  List<String> inWords(Question two) {
+    boolean areOne = known.same().of(two.one()) == known.same().of(two.other());
+    return Stream.of(two.one(), two.other())
+        .map(
+            line ->
+                areOne
+                    ? known.lines.get(line).completing(Student.of(""), true)
+                    : student(known.same().of(line)))
+        .map(one -> one.name().isEmpty() ? one.submission() : one.inFull())
+        .toList();
   }
 
   /** The pairs of people who may be one, and of whom one at least has handed in something. */
@@ -236,7 +239,7 @@ public final class CoursePeople {
   /** The open questions in words. */
   public List<String> open() {
     return questions().stream()
-        .map(two -> "%s: the same person as %s?".formatted(line(two.one()), line(two.other())))
+        .map(two -> String.join(": the same person as ", inWords(two)) + "?")
         .toList();
   }
 
@@ -246,7 +249,8 @@ public final class CoursePeople {
     for (String lab : works.all().stream().map(Work::lab).distinct().toList()) {
       works
           .rivals(lab)
-          .forEach((who, its) -> lines.add(inWords(who) + ": " + String.join(" or ", its)));
+          .forEach(
+              (who, its) -> lines.add(student(who).inFull() + ": " + String.join(" or ", its)));
     }
     return List.copyOf(lines);
   }
@@ -269,7 +273,7 @@ public final class CoursePeople {
   }
 
   private void add(Map<Integer, Set<String>> others, int one, int other) {
-    others.computeIfAbsent(one, o -> new LinkedHashSet<>()).add(inWords(other));
+    others.computeIfAbsent(one, o -> new LinkedHashSet<>()).add(student(other).inFull());
   }
 
   /** The people of the last table, in its order, and then some others. */

@@ -252,7 +252,7 @@ final class Delivery {
   String lateMarks() {
     return markedLate.isEmpty()
         ? ""
-        : "marked as late by Canvas, which doesn't say by how much, so nothing is deducted: "
+        : "marked as late by Canvas, which doesn't say by how much, so the mark deducts nothing: "
             + String.join(", ", markedLate);
   }
 

@@ -130,13 +130,18 @@ public record Grade(
 
   public String comment() {
     String reason = result.reasonInShort();
-    String late = daysLate == 0 ? "" : "; " + PricedMistake.counted(daysLate, "day") + " late";
+    String lateness = daysLate == 0 ? "" : "; " + PricedMistake.counted(daysLate, "day") + " late";
+    String more =
+        lateness
+            + changes.stream()
+                .map(one -> "; " + one.signed() + " by the staff")
+                .collect(Collectors.joining());
     return switch (result.status()) {
-      case NEEDS_A_LOOK -> "needs a look: " + reason + late;
-      case REFUSED -> "could not be used: " + reason + late;
-      case CRASHED -> "the grading failed; ask the staff" + late;
-      case OUT_OF_TIME -> "ran out of time: " + reason + late;
-      case GRADED -> result.headline().replaceFirst("\\.$", "") + late;
+      case NEEDS_A_LOOK -> "needs a look: " + reason + more;
+      case REFUSED -> "could not be used: " + reason + more;
+      case CRASHED -> "the grading failed; ask the staff" + more;
+      case OUT_OF_TIME -> "ran out of time: " + reason + more;
+      case GRADED -> result.headline().replaceFirst("\\.$", "") + more;
     };
   }
 }

@@ -1,6 +1,7 @@
 package paxoslab.course;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -18,7 +19,7 @@ import paxoslab.course.GradeResult.Status;
  *
  * @param submissions those to grade, by the names that their results have
  * @param students all students, each with the place of the result in this lab, if there is one
- * @param late names of results whose submission was handed in again too late
+ * @param late names of submissions that came too late to replace a result
  * @param renewed names of results that a new version replaces because no date says otherwise
  */
 public record LabPlan(
@@ -61,17 +62,20 @@ public record LabPlan(
           old == null || old.status() != Status.GRADED || isAsked ? null : old.solutionSha256();
       boolean isOpen = digest == null;
       boolean isSame = lab.digest(submission).equals(digest);
+      boolean isMoodles = who.stream().anyMatch(students::isFromMoodle);
+      // What the staff have fixed in a folder keeps its time; a new upload has another one.
+      boolean keepsTime = !own.isEmpty() && (!isMoodles || Files.isDirectory(submission.path()));
       boolean isLate =
           who.stream()
               .allMatch(
                   one ->
                       isLate(
                           students.dated(one, place, true),
-                          !own.isEmpty() || students.hasTime(one),
+                          keepsTime || students.hasTime(one),
                           rubric));
       if (!isOpen && !isSame && (isLate || its.size() > 1)) {
         // Members of a new group may have worked alone before.
-        late.add(place);
+        late.add(submission.name());
       } else if (!isSame || isSameFile(submission, old)) {
         boolean isTaken = !place.equals(own) && !its.isEmpty() && !taken.add(place);
         String result = isTaken || its.size() > 1 ? submission.name() : place;
@@ -81,6 +85,7 @@ public record LabPlan(
             .filter(
                 one ->
                     !isSame
+                        || (isMoodles && place.equals(submission.name()))
                         || !isLater(
                             students.dated(one, place, true), students.dated(one, place, false)))
             .forEach(dated::add);

@@ -92,6 +92,13 @@ public final class LabStudents {
         .anyMatch(one -> one != null && one.submitted() != null);
   }
 
+  /**
+   * True if a person's submission is from Moodle, whose worksheet has the time of its last version.
+   */
+  boolean isFromMoodle(int person) {
+    return download.containsKey(person) && download.get(person).isFromMoodle();
+  }
+
   /** The students with the dates that this run tells. */
   public Roster now() {
     return now(who -> true);

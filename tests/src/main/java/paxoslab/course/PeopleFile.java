@@ -74,9 +74,8 @@ final class PeopleFile {
       if (one.isSame() != null || open.contains(one)) {
         String number = String.valueOf(i + 1);
         rows.add(number);
-        table.row(
-            List.of(
-                people.line(one.one()), people.line(one.other()), answer(one.isSame()), number));
+        List<String> both = people.inWords(one);
+        table.row(List.of(both.get(0), both.get(1), answer(one.isSame()), number));
       }
     }
     if (!rows.isEmpty() || Files.exists(folder.resolve(NAME))) {

@@ -118,7 +118,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
           place
               + (called.isEmpty()
                       ? "there is no submission or student %s; write a name, an address or a login"
-                      : "%s has handed in nothing, so there is no grade to change; delete the row")
+                      : "%s has handed in nothing; to give points all the same, grade an empty folder with their name")
                   .formatted(named));
     }
     boolean isOneWork = found.stream().map(Student::submission).distinct().count() == 1;
@@ -128,7 +128,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
         && !isOpen
         && (!isOneWork
             || found.stream().filter(one -> called.contains(one.person())).count() > 1)) {
-      List<String> all = found.stream().map(one -> people.inWords(one.person())).toList();
+      List<String> all = found.stream().map(Student::inFull).toList();
       throw new CourseException(
           "%s%s may be %s; write what tells them apart"
               .formatted(place, named, String.join(" or ", all)));

@@ -81,7 +81,7 @@ public record Student(
     return name.equals(submission);
   }
 
-  /** The name, and what tells this person from others: a number, an address or the submission. */
+  /** The name, and what tells this person from others: an address, a number or the submission. */
   public String inFull() {
     return isUnknown() && !isNameless() && !submission.isEmpty()
         ? name + " (" + submission + ")"
@@ -89,7 +89,7 @@ public record Student(
   }
 
   private String inShort() {
-    return Stream.of(id, sisId, login, email)
+    return Stream.of(email, id, sisId, login)
         .filter(text -> !text.isEmpty())
         .findFirst()
         .map(key -> name + " (" + key + ")")

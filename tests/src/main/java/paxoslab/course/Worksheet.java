@@ -5,11 +5,13 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -189,19 +191,36 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
    * always does, earlier ones did where there was a comment and no grade.
    */
   public List<String> newZeros(Worksheet filled) {
-    Set<String> zeros = filled.zeros();
-    zeros.removeAll(zeros());
-    return people().stream()
-        .filter(one -> isMoodles() && filled.isMoodles() && zeros.contains(one.id()))
-        .map(one -> one.email().isEmpty() ? one.name() : one.name() + " (" + one.email() + ")")
-        .toList();
+    return changed(filled, (before, now) -> isMoodles() && now.equals("0"));
   }
 
-  private Set<String> zeros() {
-    return table.rows().stream()
-        .filter(row -> row.cells().get(grade).strip().matches("0([.,]0*)?"))
-        .map(this::id)
-        .collect(Collectors.toCollection(HashSet::new));
+  /** The students who have a grade here, which the filled table replaces by another one. */
+  public List<String> replaced(Worksheet filled) {
+    return changed(filled, (before, now) -> !before.isEmpty());
+  }
+
+  private List<String> changed(Worksheet filled, BiPredicate<String, String> counts) {
+    Map<String, String> before = grades();
+    Map<String, String> now = (isMoodles() ? filled : filled.at(column())).grades();
+    List<String> names = new ArrayList<>();
+    for (Student one : people()) {
+      String old = before.getOrDefault(one.id(), "");
+      String written = now.getOrDefault(one.id(), old);
+      if (!written.equals(old) && counts.test(old, written)) {
+        names.add(one.inFull() + (old.isEmpty() ? "" : ", who has " + old));
+      }
+    }
+    return names;
+  }
+
+  /** The grades by the students' numbers, without zeros at the end. */
+  private Map<String, String> grades() {
+    Map<String, String> grades = new HashMap<>();
+    for (Row row : table.rows()) {
+      String cell = row.cells().get(grade).strip().replace(',', '.');
+      grades.put(id(row), cell.contains(".") ? cell.replaceFirst("\\.?0*$", "") : cell);
+    }
+    return grades;
   }
 
   /** True if Moodle's worksheet has a time at which somebody handed in. */

@@ -4,8 +4,10 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CsvTable;
@@ -134,8 +136,14 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
     List<String> header = new ArrayList<>(List.of("name", "email"));
     header.addAll(heads());
     CsvTable table = new CsvTable().row(header);
+    Map<String, Long> names =
+        rows.stream()
+            .collect(Collectors.groupingBy(row -> row.student.name(), Collectors.counting()));
     for (Row row : rows) {
-      List<String> cells = new ArrayList<>(List.of(row.student().name(), row.student().email()));
+      Student is = row.student;
+      // Canvas tells no addresses.
+      boolean isClear = !is.email().isEmpty() || names.getOrDefault(is.name(), 0L) == 1;
+      List<String> cells = new ArrayList<>(List.of(isClear ? is.name() : is.inFull(), is.email()));
       cells.addAll(cells(row));
       table.row(cells);
     }

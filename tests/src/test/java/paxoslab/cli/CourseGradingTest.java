@@ -86,6 +86,7 @@ class CourseGradingTest {
     answer("yes");
     assertThat(lab.run("grade", "--in", "two", "--out", "r", "--roster", "roster.csv")).isZero();
 
+    assertThat(text("r/people.csv")).contains("Cy Young (cy@x),\"Young, Cy (cy.young@x)\",yes");
     assertThat(text("r/grades.csv"))
         .isEqualTo(
             """
@@ -295,6 +296,44 @@ class CourseGradingTest {
     }
     lab.run("grade", "--in", "one", "--roster", "roster.csv", "--out", "r");
     assertThat(text("r/grades.csv")).as("with its own download").contains("cy@x,60,40,100\n");
+  }
+
+  @Test
+  void newUploadDoesNotInheritTheTimeOfTheOldOne() throws IOException {
+    String folder = "Ada Lee_17_assignsubmission_file_";
+    String row = "Participant 17,Ada Lee,,%s,60.00,Yes,%s,-,\n";
+    String past = COURSE.replace("2026-10-01", "2024-10-01");
+    Files.writeString(root.resolve("course.json"), past);
+    HandedIn.promiseBreaker(root.resolve("one/" + folder), "ada");
+    HandedIn.correct(root.resolve("two"), folder);
+    Files.writeString(root.resolve("one.csv"), HEAD + row.formatted("", "2024-10-01 10:00"));
+    Files.writeString(root.resolve("two.csv"), HEAD + row.formatted("20.00", "2024-10-02 10:00"));
+    lab.run("grade", "--in", "one", "--roster", "one.csv", "--out", "r");
+
+    lab.run("grade", "--in", "two", "--out", "r");
+    assertThat(lab.out()).contains("earlier grades stay: Ada Lee_17");
+    assertThat(text("r/grades.csv")).contains("Ada Lee,,20,,20\n");
+
+    lab.run("grade", "--in", "two", "--out", "r", "--regrade", "Ada Lee_17");
+    lab.run("grade", "--in", "two", "--roster", "two.csv", "--out", "r");
+    assertThat(lab.out())
+        .contains("15 \u2192 12", "it replaces the grade of Ada Lee (17), who has 20");
+    assertThat(text("r/grades.csv")).contains("Ada Lee,,48,,48\n");
+  }
+
+  @Test
+  void studentWithoutASubmissionGetsPointsThroughAnEmptyFolder() throws IOException {
+    HandedIn.store(root.resolve("in"), "ada");
+    roster("ada,Ada Lee,ada@x,\n,Bob Roe,bob@x,\n");
+    lab.run("grade", "--in", "in", "--roster", "roster.csv", "--out", "r");
+    Files.writeString(
+        root.resolve("r/labs/A/changes.csv"), "student,points,reason\nbob@x,5,A talk\n");
+    assertThat(lab.run("grade", "--in", "in", "--out", "r")).isEqualTo(2);
+    Files.createDirectories(root.resolve("Bob Roe"));
+
+    lab.run("grade", "Bob Roe", "--lab", "A", "--out", "r");
+
+    assertThat(text("r/grades.csv")).contains("Bob Roe,bob@x,20,,20\n");
   }
 
   @Test

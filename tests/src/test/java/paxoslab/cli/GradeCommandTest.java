@@ -525,7 +525,9 @@ class GradeCommandTest {
 
     assertThat(lab.out()).as("nothing is graded again").contains("3 of 3 are already graded");
     assertThat(Files.readString(root.resolve("r/moodle.csv")))
-        .contains(row.formatted(18, "Bob B", 7.5, comment));
+        .contains(
+            row.formatted(
+                18, "Bob B", 7.5, comment.replace("lesson", "lesson; +2.5 by the staff")));
     assertThat(Files.readString(root.resolve("r/html/students/Bob B_18.html")))
         .contains("An appeal", "7.5 of 15 points");
     assertThat(Files.readString(root.resolve("r/history.csv")))

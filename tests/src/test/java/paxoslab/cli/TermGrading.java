@@ -208,7 +208,9 @@ final class TermGrading implements WorkerCommands.Maker {
           points.put(labs.get(i), Integer.valueOf(row.get(2 + i)));
         }
       }
-      rows.add(new Row(row.get(0), row.get(1), points, row.get(2 + labs.size())));
+      rows.add(
+          new Row(
+              row.get(0).replaceFirst(" \\(.*", ""), row.get(1), points, row.get(2 + labs.size())));
     }
     return rows;
   }

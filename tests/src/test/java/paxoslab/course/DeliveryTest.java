@@ -210,7 +210,7 @@ class DeliveryTest {
         .extracting(Student::replyTo)
         .contains("doejane_12345_678901", "leekim_12346_678903");
     assertThat(canvas.students()).extracting(Student::submitted).containsOnlyNulls();
-    assertThat(canvas.lateMarks()).endsWith("so nothing is deducted: doejane");
+    assertThat(canvas.lateMarks()).endsWith("so the mark deducts nothing: doejane");
   }
 
   /** Canvas names a group's file after the group, with the number of one member. */

@@ -163,7 +163,10 @@ class FilledWorksheetTest {
     Path filled = folder.resolve("filled.csv");
     Files.write(filled, new FilledWorksheet(sheet, entries).bytes());
 
-    assertThat(sheet.newZeros(Worksheet.read(filled).orElseThrow())).containsExactly("Ada", "Cy");
+    assertThat(sheet.newZeros(Worksheet.read(filled).orElseThrow()))
+        .containsExactly("Ada (17)", "Cy (19), who has 4");
+    assertThat(sheet.replaced(Worksheet.read(filled).orElseThrow()))
+        .containsExactly("Cy (19), who has 4");
   }
 
   private static final String CANVAS =
