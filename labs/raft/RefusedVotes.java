@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
@@ -30,7 +31,7 @@ final class RefusedVotes {
   private final Set<List<Object>> voted = new HashSet<>();
   private final Map<String, Set<WriteArgs>> asked = new HashMap<>();
 
-  private record Given(int term, String candidate) {}
+  private record Given(int term, String candidate, Moment since) {}
 
   /** By server: its latest vote. */
   private final Map<String, Given> latest = new HashMap<>();
@@ -47,7 +48,7 @@ final class RefusedVotes {
             "good-candidate",
             "A server that hasn't voted in a term votes for a candidate whose log is up-to-date.")
         .from("Raft, figure 2, RequestVote 2, and section 5.4.1")
-        .asks("Which of two logs is more up-to-date if the longer one ends with an older term?")
+        .asks("What becomes of {p}'s vote when a new term begins, and which logs are good enough?")
         .sends(VoteArgs.class, votes::votes)
         .receives(EntriesArgs.class, (now, args) -> votes.refusals.remove(now.node()))
         .restarts(now -> votes.refusals.remove(now.node()))
@@ -68,7 +69,7 @@ final class RefusedVotes {
 
   private void votes(Moment now, VoteArgs vote) {
     voted.add(List.of(now.node(), vote.term()));
-    Given old = latest.put(now.node(), new Given(vote.term(), vote.candidateId()));
+    Given old = latest.put(now.node(), new Given(vote.term(), vote.candidateId(), now));
     changesCandidate |=
         old != null
             && !old.candidate().equals(vote.candidateId())
@@ -96,7 +97,7 @@ final class RefusedVotes {
                   .formatted(now.node(), old.term(), vote.term(), vote.candidateId());
       now.breaks(
           "%s, whose log %s; its own %s.".formatted(cause, words(end), words(own)),
-          all.subList(0, TERMS - 1));
+          Stream.concat(Stream.ofNullable(old).map(Given::since), all.stream()).toList());
     }
   }
 

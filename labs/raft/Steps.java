@@ -31,6 +31,9 @@ public final class Steps {
   public static int leaderAfter(int term, Service<Writer> raft) {
     runUntil(raft, () -> term(raft) > term);
     int stood = raft.latest(VoteArgs.class).map(VoteArgs::term).orElse(0);
+    raft.expect(
+        raft.requests() > 0,
+        "nobody stands for election; RaftServer needs a task that watches its election timeout");
     String votes =
         raft.latest(VoteReply.class, reply -> reply.ok() && reply.term() > term)
             .map(reply -> "none got a majority; the last vote was given in term " + reply.term())

@@ -232,6 +232,9 @@ public abstract class AnswerChecks {
                     : "",
                 also);
     // With several numbers it is the client that makes many operations of one.
+    if (!renumbered.isEmpty()) {
+      text = name(again.call().peer()) + " asked again with a new number, so " + text;
+    }
     Send line = renumbered.isEmpty() ? null : sends.get(sends.size() - 1);
     TraceEvent applied = line == null ? appliedAgain(again, misfit) : null;
     if (applied != null) {
