@@ -156,11 +156,13 @@ class BackupLessons {
     bank.await();
   }
 
-  @Lesson(id = "V11", points = 7, seeds = 20, title = "The lesson plays the view service")
+  @Lesson(id = "V11", points = 7, seeds = 12, title = "The lesson plays the view service")
   void viewsChange(@Servers(value = 4, clients = 3) Service<Teller> bank) {
     HonestViews views = new HonestViews();
     Storm storm = bank.storm(List.of(1, 2, 3), (same, server) -> views);
     firstViewComesLate(bank);
+    oldBackupAnswersLate(bank, views);
+    oldRequestsComeAgain(bank, views);
     bank.rule((message, choices) -> views.shieldBackup(message, bank));
     storm.play();
   }
@@ -178,6 +180,36 @@ class BackupLessons {
       bank.run(millis(100));
       bank.client(0).ask(c -> c.deposit("ada", 1));
     }
+  }
+
+  /** The yes of b1 arrives when b2 is the backup, and has got nothing. */
+  private static void oldBackupAnswersLate(Service<Teller> bank, HonestViews views) {
+    bank.run(millis(500));
+    bank.rule(requests(CopyArgs.class).to(bank.node("b2")).lost());
+    bank.rule(repliesTo(CopyArgs.class).late(millis(450)));
+    bank.client(0).ask(c -> c.deposit("ada", 1));
+    views.replaceBackup();
+    views.replacePrimary();
+    bank.run(seconds(1));
+    bank.clearRules();
+  }
+
+  /** A deposit and its copy arrive again after the next ones, and then the backup takes over. */
+  private static void oldRequestsComeAgain(Service<Teller> bank, HonestViews views) {
+    bank.run(seconds(2));
+    bank.client(0).ask(c -> c.deposit("bob", 0));
+    bank.await();
+    bank.rule(requests(DepositArgs.class).twice(millis(200)));
+    bank.rule(requests(CopyArgs.class).twice(millis(400)));
+    bank.client(0).ask(c -> c.deposit("bob", 2));
+    bank.await();
+    bank.clearRules();
+    bank.client(0).ask(c -> c.deposit("bob", 3));
+    bank.run(millis(500));
+    views.replacePrimary();
+    bank.run(millis(600));
+    bank.client(1).ask(c -> c.deposit("bob", 0));
+    bank.await();
   }
 
   @Lesson(id = "V12", points = 4, title = "The old primary comes back when the new one is gone")

@@ -28,8 +28,16 @@ final class HonestViews implements HonestServer {
   private View view = new View(0, "", "");
   private boolean ready;
 
-  /** One for each view that it will end as soon as it may; it decides who seems silent. */
-  private final Deque<Random> silences = new ArrayDeque<>();
+  /**
+   * Who seems silent in a view.
+   *
+   * @param primary false for the backup
+   * @param next picks the next backup among the idle servers, or none
+   */
+  private record Silence(boolean primary, int next) {}
+
+  /** One for each view that it will end as soon as it may. */
+  private final Deque<Silence> silences = new ArrayDeque<>();
 
   @Override
   public @Nullable Record answer(Record request) {
@@ -47,8 +55,18 @@ final class HonestViews implements HonestServer {
   @Override
   public void act(Random random) {
     if (silences.size() < MOST_AHEAD) {
-      silences.add(random);
+      silences.add(new Silence(random.nextInt(4) > 0, random.nextInt(Integer.MAX_VALUE)));
     }
+  }
+
+  /** As soon as it may, it makes an idle server the backup. */
+  void replaceBackup() {
+    silences.add(new Silence(false, 0));
+  }
+
+  /** As soon as it may, it makes the backup the primary. */
+  void replacePrimary() {
+    silences.add(new Silence(true, 0));
   }
 
   /**
@@ -71,10 +89,9 @@ final class HonestViews implements HonestServer {
     } else if (ready && view.backup().isEmpty() && !idle.isEmpty()) {
       begin(view.primary(), idle.get(view.number() % idle.size()));
     } else if (ready && !view.backup().isEmpty() && !silences.isEmpty()) {
-      Random random = silences.remove();
+      Silence silence = silences.remove();
       idle.add("");
-      String primary = random.nextInt(4) == 0 ? view.primary() : view.backup();
-      begin(primary, idle.get(random.nextInt(idle.size())));
+      begin(silence.primary() ? view.backup() : view.primary(), idle.get(silence.next() % idle.size()));
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
@@ -253,26 +254,20 @@ final class AppliedEntries {
 
   /** A server answers for an entry that no majority has: has it applied that entry itself? */
   private void answeredAlone(Moment now, Place own, String text) {
-    String leaders =
-        logs.at(latest.getOrDefault(now.node(), 0), own.index())
-            .filter(place -> !place.equals(own))
+    Set<List<Integer>> done = new HashSet<>();
+    String its =
+        logs.upTo(own).stream()
             .map(entries::get)
+            .filter(entry -> entry != null && done.add(operation(entry)))
             .map(Entry::word)
-            .orElse("");
-    boolean isOwn = text.endsWith(entries.get(own).word());
-    if (isOwn && (leaders.isEmpty() || !text.contains(leaders))) {
-      tooEarly(now, own)
-          .filter(deed -> deed.isProven() || !entries.get(own).word().isEmpty())
-          .ifPresent(deed -> deed.at().breaks(deed.text(), sent.get(own), now));
+            .collect(Collectors.joining());
+    if (text.equals(its)) {
+      tooEarly(now, own).ifPresent(deed -> deed.at().breaks(deed.text(), sent.get(own), now));
     }
   }
 
-  /**
-   * Why a server has applied an entry that its leader doesn't have.
-   *
-   * @param isProven false if the same message brought the leader's entry
-   */
-  private record Deed(Moment at, String text, boolean isProven) {}
+  /** Why a server has applied an entry that its leader doesn't have. */
+  private record Deed(Moment at, String text) {}
 
   private Optional<Deed> tooEarly(Moment now, Place own) {
     int index = own.index();
@@ -303,8 +298,7 @@ final class AppliedEntries {
                 .formatted(server, leader, committed, message.end(), word, index)
             : "%s committed before it had compared its log with %s's: %2$s had committed up to entry %d, and %1$s applied its own %s as entry %d."
                 .formatted(server, leader, committed, word, index);
-    boolean brings = message.args().prevLogIndex() < index && index <= message.end();
-    return Optional.of(new Deed(message.since(), text, !brings));
+    return Optional.of(new Deed(message.since(), text));
   }
 
   /** No leader had committed as far while the server had that entry. */
@@ -318,7 +312,6 @@ final class AppliedEntries {
             new Deed(
                 now,
                 "%s applied %s, entry %d, %s, although no leader had committed it: later it was replaced."
-                    .formatted(now.node(), word, own.index(), when),
-                false));
+                    .formatted(now.node(), word, own.index(), when)));
   }
 }

@@ -139,7 +139,11 @@ class LogLessons {
     raft.run(seconds(2));
     raft.client(0).ask(c -> c.write(""));
     raft.run(seconds(1));
+    // One message may end its term, replace the read's entry, and commit the new one.
+    raft.rule(repliesTo(EntriesArgs.class).to(old).lost());
     raft.heal();
+    raft.run(millis(200));
+    raft.clearRules();
     raft.await();
     raft.run(seconds(1));
     newLeaderIsAsked(raft);

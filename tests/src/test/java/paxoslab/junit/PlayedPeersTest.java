@@ -14,6 +14,7 @@ import paxoslab.child.ChildLimits;
 import paxoslab.child.Jail;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.GoodPeer;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
