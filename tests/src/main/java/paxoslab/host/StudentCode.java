@@ -19,9 +19,7 @@ final class StudentCode {
         break;
       }
       // The class that Java makes for a lambda has no source.
-      if (frame.getClassName().startsWith(host.studentPackage)
-          && frame.getFileName() != null
-          && frames.size() < MOST_FRAMES) {
+      if (isStudents(frame, host) && frame.getFileName() != null && frames.size() < MOST_FRAMES) {
         frames.add(describe(frame));
       }
     }
@@ -31,10 +29,15 @@ final class StudentCode {
   /** The same for a waiting task: the lab's own frames lie above the student's. */
   static List<String> framesOfWaiting(StackTraceElement[] stack, LocalHost host) {
     int first = 0;
-    while (first < stack.length && !stack[first].getClassName().startsWith(host.studentPackage)) {
+    while (first < stack.length && !isStudents(stack[first], host)) {
       first++;
     }
     return frames(Arrays.copyOfRange(stack, first, stack.length), host);
+  }
+
+  private static boolean isStudents(StackTraceElement frame, LocalHost host) {
+    String type = frame.getClassName();
+    return type.startsWith(host.studentPackage) || type.startsWith(host.packageBelow);
   }
 
   /** The student's innermost line on the current thread, or null. */

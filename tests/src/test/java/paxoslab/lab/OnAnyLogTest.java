@@ -122,6 +122,19 @@ class OnAnyLogTest {
     assertThat(finding).extracting(Finding::text).asString().startsWith(sentence);
   }
 
+  @Test
+  void exceptionInRaftHasItsLineThere() {
+    Sources raft = Labs.find("raft", PROJECT).referenceAsStudents(PROJECT);
+    Map<String, String> files = new TreeMap<>(raft.files());
+    files.compute(
+        "SharedText.java", (name, text) -> text.replace("text +=", "text.charAt(-1); text +="));
+    Solution wrong = SolutionCompiler.compile(raft.with("throwing", files));
+    assertThat(failure(SolutionCompiler.compile(store()), wrong, "J01"))
+        .extracting(Finding::where)
+        .asString()
+        .contains("SharedText.java:");
+  }
+
   /** Rafts without snapshots, with snapshots of their text, and with those of any machine. */
   @ParameterizedTest
   @ValueSource(strings = {"raft/tasks", "snapshots/tasks", "snapshots/callbacks"})
