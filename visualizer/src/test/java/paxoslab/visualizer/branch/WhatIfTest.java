@@ -8,8 +8,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.host.CarrierPool;
+import paxoslab.junit.LessonRunner;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.solution.Solution;
+import paxoslab.store.Assignment;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -63,6 +66,27 @@ class WhatIfTest {
       same++;
     }
     return same;
+  }
+
+  @Test
+  void aStoreOnTheStaffsRaftGoesOnWithoutAMessage() throws Exception {
+    Assignment kv = Assignment.of("kv", ROOT);
+    Trace run;
+    try (CarrierPool pool = new CarrierPool()) {
+      Solution store = kv.solution("reference", "reference", ROOT);
+      run = new LessonRunner(store, pool).run(kv.lessons().get(0), 1).trace();
+    }
+    WhatIf whatIf = WhatIf.of(run, null, ROOT);
+    Change drop =
+        IntStream.range(0, whatIf.original().timeline().size())
+            .mapToObj(whatIf.original()::changes)
+            .flatMap(List::stream)
+            .filter(change -> change.kind() == Kind.DROP)
+            .findFirst()
+            .orElseThrow();
+    Branch branch = whatIf.play(whatIf.original(), drop);
+    assertThat(branch.trace().events()).isNotEqualTo(run.events());
+    assertThat(branch.trace().failure()).isEmpty();
   }
 
   // ---- the three changes ----
