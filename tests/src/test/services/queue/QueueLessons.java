@@ -17,9 +17,9 @@ class QueueLessons {
     var item = queue.client(0).ask(c -> c.take());
     queue.run(seconds(1));
     queue.expect(!queue.client(0).isFree(), "there was nothing to take", "Who waits?");
-    queue.client(1).tell(c -> c.put("a"));
+    queue.client(1).tell(c -> c.put("a;\\;b"));
     queue.await();
-    queue.expect(item.get().equals("a"), "it is a", "What was put?");
+    queue.expect(item.get().equals("a;\\;b"), "it is the item", "What was put?");
   }
 
   @Lesson(id = "Q02", points = 5, title = "Servers crash while clients wait")
