@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,11 +66,11 @@ record GradedFile(RunAgain again, CodeLines code) {
         sources(folder).stream()
             .filter(file -> file.endsWith(name) && text(file).equals(text))
             .toList();
-    return same.isEmpty() ? "" : GRADED + same.get(0) + "\n" + others(same.get(0), text);
+    return same.isEmpty() ? "" : GRADED + same.get(0) + "\n" + others(same.get(0), text, folder);
   }
 
   /** Files that declare the same class, or one that could take its place. */
-  private String others(Path graded, String text) {
+  private String others(Path graded, String text, Path folder) {
     Matcher role = INTERFACE.matcher(text);
     String name = String.valueOf(graded.getFileName()).replace(".java", "");
     Pattern same =
@@ -81,7 +82,8 @@ record GradedFile(RunAgain again, CodeLines code) {
                         ? "|\\bimplements\\s[^{]*\\b" + Pattern.quote(role.group(1)) + "\\b"
                         : ""));
     StringBuilder out = new StringBuilder();
-    sources(again.root()).stream()
+    Stream.concat(sources(folder).stream(), sources(again.root()).stream())
+        .distinct()
         .filter(file -> !file.equals(graded))
         .filter(file -> !text(file).equals(text) && same.matcher(text(file)).find())
         .limit(MOST_NAMED)

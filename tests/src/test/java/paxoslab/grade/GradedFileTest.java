@@ -55,6 +55,14 @@ class GradedFileTest {
   }
 
   @Test
+  void workInAnotherFileOfAFolderOutsideTheProjectIsNamed(@TempDir Path own) throws IOException {
+    Files.writeString(own.resolve("PaxosPeer.java"), STUB);
+    Path other = Files.writeString(own.resolve("Mine.java"), "class Mine implements Paxos {}");
+
+    assertThat(remark(own.toString())).endsWith("not graded  " + other + "\n");
+  }
+
+  @Test
   void fileOfNamedFolderIsFound() throws IOException {
     Path own = put("work/deep/PaxosPeer.java", STUB);
 
