@@ -33,6 +33,7 @@ class ChildBenchTest {
         .startsWith("CPU-s", "times the CPU time", "ms", "CPU-s");
   }
 
+  @Nightly
   @Test
   void jobIsMeasuredWithAllItsProcesses() throws Exception {
     Path busy = folder.resolve("Busy.java");

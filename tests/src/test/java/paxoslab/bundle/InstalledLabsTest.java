@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import paxoslab.junit.Nightly;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
@@ -25,6 +26,7 @@ class InstalledLabsTest {
     }
   }
 
+  @Nightly
   @Test
   void runsForClassRevealNothingOfTheSolution() throws IOException {
     LeakCheck leaks = new LeakCheck(StaffTexts.of(ROOT));

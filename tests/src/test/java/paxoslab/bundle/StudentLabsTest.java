@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.LessonRunner;
+import paxoslab.junit.Nightly;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
@@ -68,6 +69,7 @@ class StudentLabsTest {
         .doesNotContain("start-returns");
   }
 
+  @Nightly
   @Test
   void honestServersOfLessonsComeCompiledAndStillPlay() throws IOException {
     Map<String, byte[]> files = files("raft");

@@ -60,6 +60,7 @@ class ChildCompilerTest {
     }
   }
 
+  @Nightly
   @Test
   void constantThatDoublesFillsTheCompilerAndNobodyElse() {
     StringBuilder code = new StringBuilder("static final String A0 = \"0123456789\";\n");

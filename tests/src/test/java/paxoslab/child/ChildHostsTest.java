@@ -47,6 +47,7 @@ class ChildHostsTest {
   }
 
   /** Compiling runs no code of a student's: the peers may begin where it was done. */
+  @Nightly
   @Test
   void peersBeginInTheProcessThatCompiledThem() {
     Sources sources = new Sources("ada", SolutionCompiler.STUDENT_PACKAGE, FILES, List.of());

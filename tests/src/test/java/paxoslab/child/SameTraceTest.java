@@ -99,6 +99,7 @@ class SameTraceTest {
   }
 
   /** Crashes and disks; with tokens, a disk holds what the child wrote, and the trace the words. */
+  @Nightly
   @ParameterizedTest
   @MethodSource("crashes")
   void crashedPeersGiveTheSameTraceInTheChild(String id) {
@@ -128,6 +129,7 @@ class SameTraceTest {
   }
 
   /** A task that has ended holds no value, though its carrier may still be reading the pipe. */
+  @Nightly
   @ParameterizedTest
   @MethodSource("audits")
   void valuesAreLetGoInTheChildToo(String id) {

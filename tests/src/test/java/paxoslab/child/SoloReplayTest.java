@@ -62,6 +62,7 @@ class SoloReplayTest {
   }
 
   /** It earns lessons about rivals, and no rule about messages sees it. */
+  @Nightly
   @Test
   void ballotsFromACounterInSharedMemoryAreCaught() {
     Solution gossip =

@@ -185,6 +185,7 @@ class AutograderCommandTest {
     }
   }
 
+  @Nightly
   @Test
   void theSameBuildGivesTheSameBytes() throws IOException {
     lab.run("autograder", "out.zip");

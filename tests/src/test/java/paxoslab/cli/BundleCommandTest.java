@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.StaffTree;
+import paxoslab.junit.Nightly;
 
 class BundleCommandTest {
   private static final String LESSON =
@@ -67,6 +68,7 @@ class BundleCommandTest {
     assertThat(root.resolve("out.zip")).isNotEmptyFile();
   }
 
+  @Nightly
   @Test
   void thereIsNoBundleWithoutALessonThatTheCourseGrades() throws Exception {
     tree.complete();

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.junit.LessonMethod;
+import paxoslab.junit.Nightly;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
@@ -19,6 +20,7 @@ class ExampleLessonTest {
 
   @TempDir private Path root;
 
+  @Nightly
   @Test
   void correctSolutionOfEachLabPassesIt() throws IOException {
     for (String folder : List.of("labs", "reference-solution", "lab-skeleton")) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.HandedIn;
+import paxoslab.junit.Nightly;
 
 /** A search that several machines share is the search that one of them would make. */
 class ExploreShardsTest {
@@ -65,6 +66,7 @@ class ExploreShardsTest {
         .doesNotContain("not here");
   }
 
+  @Nightly
   @Test
   void firstFindingBySeedIsThatOfTheWholeSearch() throws IOException {
     solution = HandedIn.promiseBreaker(root, "bob").toString();

@@ -18,6 +18,7 @@ import paxoslab.grade.Report;
 import paxoslab.grade.RunAgain;
 import paxoslab.grade.TraceFolder;
 import paxoslab.junit.LessonMethod;
+import paxoslab.junit.Nightly;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
@@ -59,6 +60,7 @@ class FurtherRunsTest {
         .doesNotContain("0 of 1 lessons");
   }
 
+  @Nightly
   @Test
   void tellWhichMistakeOfAPeerTheyFound() throws IOException {
     Path fault =

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.junit.Nightly;
 
 /** The launcher for Linux and macOS, and the build that it shares with the one for Windows. */
 @Timeout(120)
@@ -159,6 +160,7 @@ class LauncherTest {
   }
 
   /** The shell makes the folder, for this JVM may run in the plain locale too. */
+  @Nightly
   @Test
   void plainLocaleIsNoObstacleToAFolderWithAnUmlaut() throws IOException {
     tree.buildFromSource();

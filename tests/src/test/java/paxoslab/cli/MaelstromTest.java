@@ -46,6 +46,7 @@ class MaelstromTest {
     }
   }
 
+  @Nightly
   @Test
   void oneNodeAnswersAsTheWorkloadDemands() throws Exception {
     start("n0");

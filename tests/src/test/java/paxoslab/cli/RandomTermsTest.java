@@ -17,7 +17,7 @@ import paxoslab.trace.Folders;
 
 /** A person stays one person, in all grades of a term, whatever changes and whatever staff type. */
 class RandomTermsTest {
-  private static final int TERMS = Integer.getInteger("lab.terms", Nightly.IS_ON ? 5 : 2);
+  private static final int TERMS = Integer.getInteger("lab.terms", Nightly.IS_ON ? 5 : 1);
   private static final int FIRST_SEED = Integer.getInteger("lab.terms.from", 1);
   private static final int MOST_PEOPLE =
       Integer.getInteger("lab.terms.people", Nightly.IS_ON ? 20 : 8);

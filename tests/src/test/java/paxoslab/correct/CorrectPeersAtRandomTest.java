@@ -63,6 +63,7 @@ class CorrectPeersAtRandomTest {
   /**
    * Four peers of which two start: the others may have to start as well, to learn what they lost.
    */
+  @Nightly
   @ParameterizedTest
   @MethodSource("styles")
   void exploredSchedulesRaiseNoAlarm(String style) {

@@ -63,6 +63,7 @@ class DurablePeersTest {
   }
 
   /** Crashes come between two writes, and between a request and its copy. */
+  @Nightly
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

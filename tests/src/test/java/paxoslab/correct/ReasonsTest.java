@@ -19,6 +19,7 @@ import paxoslab.diagnose.Heading;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.LessonRunner;
+import paxoslab.junit.Nightly;
 import paxoslab.junit.RunOptions;
 import paxoslab.junit.SeedRun;
 import paxoslab.rules.Cause;
@@ -262,6 +263,7 @@ class ReasonsTest {
     assertThat(failure(code, lesson).cause()).isEqualTo(cause.id());
   }
 
+  @Nightly
   @Test
   void saysOnceWhereAStateWasLost() {
     Case mistake = cases().get(0);

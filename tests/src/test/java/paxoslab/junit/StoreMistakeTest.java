@@ -8,6 +8,7 @@ import paxoslab.trace.Finding;
 
 /** A store's wrong answer is often given by innocent code; the line that led to it is named. */
 class StoreMistakeTest {
+  @Nightly
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -123,9 +123,7 @@ class LabsTest {
     List<FaultFile> faults = FaultFile.all(lab.faults());
     assertThat(faults).hasSizeGreaterThanOrEqualTo(10);
     FaultTrial trial = new FaultTrial(lab.referenceAsStudents(ROOT), LessonMethod.of(lab));
-    // Runs of many groups take long, so a usual build plays the first alone; of others, four.
-    int some = lab.kit().needsPeers() ? 1 : 4;
-    List<FaultFile> played = Nightly.IS_ON ? faults : faults.subList(0, some);
+    List<FaultFile> played = Nightly.IS_ON ? faults : faults.subList(0, 1);
     assertThat(new FaultRound(trial).play(played, false, verdict -> {}))
         .allMatch(FaultVerdict::asDemanded);
   }

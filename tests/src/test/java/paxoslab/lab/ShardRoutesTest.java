@@ -58,7 +58,7 @@ class ShardRoutesTest {
     FaultTrial changes = new FaultTrial(onPaxos(lab), List.of());
     Solution other = changes.broken(FaultFile.read(route));
     RunOptions options =
-        new RunOptions(Math.max(1, Integer.getInteger("lab.random.runs", 100) / 200), null, false);
+        new RunOptions(Math.max(1, Integer.getInteger("lab.random.runs", 100) / 500), null, false);
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(other, pool);
       List<LessonMethod> lessons = LessonMethod.of(lab);
