@@ -1,20 +1,29 @@
 package paxoslab.visualizer.branch;
 
 import java.util.LinkedHashMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.ClientOperation;
+import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.wire.Value;
 
 /**
  * The outcome of a choice: how a branch ends, and how the recorded run did.
  *
  * @param heading in one sentence, such as {@code Without accept 3 "a" from p0 to p1, "b" is chosen}
- * @param detail the rule that breaks in one of the two, or that none does
+ * @param detail what it means; empty if the heading says that a rule breaks
  */
 public record Consequence(String heading, String detail) {
   private static final int VALUE = 20;
@@ -24,37 +33,69 @@ public record Consequence(String heading, String detail) {
     if (original.trace().events().equals(branch.trace().events())) {
       return new Consequence("Nothing changes: the run ends before that", "");
     }
-    Optional<Finding> before = original.trace().failure();
-    Optional<Finding> after = branch.trace().failure();
-    String result = result(before, after);
-    if (result.isEmpty()) {
-      result = result(original.timeline(), branch.timeline());
+    Finding before = original.trace().failure().orElse(null);
+    Finding after = branch.trace().failure().orElse(null);
+    if (after != null && (before == null || before.rule().equals(after.rule()))) {
+      return new Consequence(
+          change.condition() + (before == null ? "a" : "the same") + " rule breaks", "");
+    } else if (before != null && after == null) {
+      return new Consequence(
+          change.condition() + "the mistake doesn't show",
+          "It is still in the code." + missing(before, original.timeline(), branch.timeline()));
     }
-    String rules =
-        after
-            .map(Finding::text)
-            .or(() -> before.map(finding -> "As it ran: " + finding.text()))
-            .orElse("Both runs keep the rules.");
-    String heading = change.condition() + result;
+    // Another rule than before is no news: it is the same mistake.
     return new Consequence(
-        heading.substring(0, 1).toUpperCase(Locale.ROOT) + heading.substring(1), rules);
+        change.condition() + result(original.timeline(), branch.timeline()),
+        after == null
+            ? "Both runs keep the rules."
+            : "The mistake is still in the code: "
+                + Evidence.of(after, branch.timeline()).verdict()
+                + ".");
   }
 
-  private static String result(Optional<Finding> before, Optional<Finding> after) {
-    if (after.isEmpty()) {
-      return before.isEmpty() ? "" : "no rule breaks";
-    }
-    return before.isEmpty()
-        ? "a rule breaks"
-        : before.get().rule().equals(after.get().rule())
-            ? "the same rule breaks"
-            : "another rule breaks";
+  /** The first step of a mistake's proof that doesn't happen in a branch. */
+  private static String missing(Finding broken, Timeline original, Timeline branch) {
+    Set<String> happens =
+        IntStream.range(0, branch.size())
+            .mapToObj(new Captions(branch)::at)
+            .collect(Collectors.toSet());
+    return ProofPoint.of(broken, original).stream()
+        .filter(
+            step -> step.number() > 0 && !happens.contains(new Captions(original).at(step.index())))
+        .findFirst()
+        .map(step -> " But step %d doesn't happen now (%s).".formatted(step.number(), step.words()))
+        .orElse("");
   }
 
   private static String result(Timeline before, Timeline after) {
-    return before.hasClients()
-        ? answers(before, after)
-        : decisions(before, decided(before), decided(after));
+    if (before.operations().all().isEmpty() && !before.isPaxos()) {
+      return after
+          .roles()
+          .begins(after)
+          .mapToObj(
+              i -> after.laneName(after.lane(i)) + " " + after.roles().at(i, after.lane(i)).words())
+          .reduce((earlier, later) -> later)
+          .orElse("nobody takes charge");
+    } else if (before.hasClients()) {
+      return answers(before, after);
+    }
+    List<Map.Entry<Integer, Value>> was = decided(before);
+    List<Map.Entry<Integer, Value>> is = decided(after);
+    for (Map.Entry<Integer, Value> one : is) {
+      if (!was.contains(one)) {
+        return after.words(one.getValue(), VALUE)
+            + " is chosen"
+            + (is.size() == 1 ? "" : " in instance " + one.getKey());
+      }
+    }
+    boolean fewer = is.size() < was.size();
+    return switch (is.size()) {
+      case 0 -> "nothing is chosen";
+      case 1 ->
+          (fewer ? "only %s is chosen" : "%s is still chosen")
+              .formatted(chosen(after).orElseThrow());
+      default -> fewer ? "fewer values are chosen" : "the same values are chosen";
+    };
   }
 
   private static String answers(Timeline before, Timeline after) {
@@ -73,30 +114,19 @@ public record Consequence(String heading, String detail) {
         : operation.isRead() ? "reads \"" + operation.read() + '"' : "is complete";
   }
 
-  /** The values that were chosen, by instance. */
-  private static Map<Integer, Object> decided(Timeline run) {
-    Map<Integer, Object> decided = new LinkedHashMap<>();
-    run.trace().events().stream()
-        .filter(e -> e instanceof Result r && r.isChosen() && r.value() != null)
-        .forEach(e -> decided.putIfAbsent(((Result) e).seq(), ((Result) e).value()));
-    return decided;
+  /** The value that was chosen last in a run, in words. */
+  public static Optional<String> chosen(Timeline run) {
+    return decided(run).stream()
+        .reduce((earlier, later) -> later)
+        .map(one -> run.words(one.getValue(), VALUE));
   }
 
-  private static String decisions(
-      Timeline run, Map<Integer, Object> before, Map<Integer, Object> after) {
-    for (Map.Entry<Integer, Object> one : after.entrySet()) {
-      if (!one.getValue().equals(before.get(one.getKey()))) {
-        String where = after.size() == 1 ? "" : " in instance " + one.getKey();
-        return run.words(one.getValue(), VALUE) + " is chosen" + where;
-      }
-    }
-    if (after.size() < before.size()) {
-      return after.isEmpty() ? "nothing is chosen" : "fewer instances are decided";
-    } else if (after.isEmpty()) {
-      return "nothing is chosen either";
-    }
-    return after.size() == 1
-        ? run.words(after.values().iterator().next(), VALUE) + " is still chosen"
-        : "the same values are chosen";
+  /** The values that peers report as chosen, each with its instance. */
+  private static List<Map.Entry<Integer, Value>> decided(Timeline run) {
+    return RunIndex.all(run.trace().events(), Result.class)
+        .filter(Result::isChosen)
+        .flatMap(r -> Stream.ofNullable(r.value()).map(value -> Map.entry(r.seq(), value)))
+        .distinct()
+        .toList();
   }
 }

@@ -70,28 +70,30 @@ public final class TwoClusters {
     return compared(run).timeline();
   }
 
-  private boolean isSame(Branch run) {
-    return compared(run).parting().same();
+  /** True once the two clusters do different things. */
+  public boolean part(Branch run) {
+    return !compared(run).parting().same();
   }
 
-  /** Says how to play both, that they do the same, why they part, or what came of it. */
+  /** Says what the clusters are, that they do the same, or why they part. */
   public String tell(Branch run) {
     if (run.parent().isEmpty()) {
-      return "What you do to the lower cluster happens in both";
-    } else if (isSame(run)) {
-      return "Both clusters do the same so far";
+      return "Two clusters get the same messages, but one lacks a rule";
     }
-    return run.trace().failure().map(Finding::text).orElseGet(() -> why(run));
+    return part(run) ? why(run) : "Both clusters do the same so far";
   }
 
-  /** More of the same: the rule, what the reference does instead, or why two values were chosen. */
-  public String detail(Branch run) {
-    if (isSame(run)) {
-      return "The lower one lacks a rule: " + Rules.find(rule.rule()).orElseThrow().sentence();
-    }
-    return run.trace().failure().isPresent()
-        ? why(run) + " With the rule no second value is chosen."
-        : "With the rule: " + compared(run).parting().right();
+  /** The rule in a sentence. */
+  public String rule() {
+    return "The rule: " + Rules.find(rule.rule()).orElseThrow().sentence();
+  }
+
+  /** What a cluster does where the two part, after a colon; empty while they do the same. */
+  public String deed(Branch run, boolean withRule) {
+    FirstDifference parting = compared(run).parting();
+    return parting.same()
+        ? ""
+        : ": " + (withRule ? parting.right() : parting.left()).replaceFirst("\\.$", "");
   }
 
   private String why(Branch run) {

@@ -107,11 +107,11 @@ final class ArrowWords extends Marks {
 
   /** True if the peer that tells a decision has the word at its sign. */
   private boolean isNamed(Arrow arrow) {
-    int column = timeline.column(arrow.start());
+
     // In a store's run without a lecture there may be no room for words at its signs.
     boolean told = !timeline.foldsPaxos() || plan.look().stops() != null;
     return told
-        && IntStream.iterate(arrow.start(), i -> i >= 0 && timeline.column(i) == column, i -> i - 1)
+        && IntStream.rangeClosed(timeline.firstOfStep(arrow.start()), arrow.start())
             .anyMatch(this::isChosen);
   }
 
@@ -129,6 +129,7 @@ final class ArrowWords extends Marks {
    */
   boolean explains(Arrow arrow) {
     return timeline.bringsValue(arrow.start())
+        || (plan.look().strip() != null && (arrow.rejected() || arrow.kind() == Kind.REQUEST))
         || (isMissed(arrow) && (timeline.hasClients() || plan.look().isForClass()));
   }
 

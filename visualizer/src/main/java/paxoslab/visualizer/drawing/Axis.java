@@ -5,8 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.LaneOrder;
+import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -15,9 +14,6 @@ public final class Axis {
   /** Two steps at nearly one time are drawn so far apart. */
   private static final double LEAST = 0.45;
 
-  /** Half the width of an event's sign. */
-  private static final double SIGN = 0.3;
-
   private static final double MARKED = 2.2;
 
   /** The width of a step that consists of an answer on which nobody acts. */
@@ -25,9 +21,6 @@ public final class Axis {
 
   /** Before a run that begins with a call there is room for its word. */
   private static final double LEAD = 1;
-
-  /** Of more events signs are too near to each other for that to matter. */
-  private static final int MOST_MOVED = 200;
 
   private final Timeline timeline;
 
@@ -49,7 +42,7 @@ public final class Axis {
   }
 
   /** The same with free columns after the last one. */
-  Axis until(double newEnd) {
+  public Axis until(double newEnd) {
     return new Axis(timeline, middles, newEnd, pauses);
   }
 
@@ -58,7 +51,7 @@ public final class Axis {
    *
    * @param marked the indexes of those that may get a number, which needs more
    */
-  Axis(Timeline timeline, BitSet kept, Set<Integer> marked) {
+  public Axis(Timeline timeline, BitSet kept, Set<Integer> marked) {
     this.timeline = timeline;
     this.middles = new double[timeline.columnCount()];
     for (int i = kept.nextSetBit(0); i >= 0; i = kept.nextSetBit(i + 1)) {
@@ -73,14 +66,16 @@ public final class Axis {
       before += wide;
     }
     int last = kept.length() - 1;
-    if (kept.cardinality() < MOST_MOVED) {
-      for (int i = kept.nextSetBit(0); i >= 0; i = kept.nextSetBit(i + 1)) {
-        keepClear(i, kept);
-      }
-    }
+
     // What leaves there needs room.
     double after = last >= 0 && timeline.carries(last) != null ? 1 : 0;
     after = Silence.of(timeline).isEmpty() ? after : MARKED;
+    // So do the words of the last step, if they tell more than what a peer does.
+    boolean tells =
+        last >= 0
+            && marked.contains(last)
+            && EventWords.inShort(timeline.event(last), timeline).contains(", ");
+    after += tells ? MARKED / 2 : 0;
     this.end = last < 0 ? 0 : middles[timeline.column(last)] + after;
     this.pauses = Pause.among(kept, timeline);
   }
@@ -109,33 +104,6 @@ public final class Axis {
       moved[c] += missing * Math.min(1, (double) (c - first) / Math.max(1, last - first));
     }
     return new Axis(timeline, moved, end + missing, pauses);
-  }
-
-  /** Moves a step on by half a column if a message to another peer would run through its sign. */
-  private void keepClear(int index, BitSet kept) {
-    if (timeline.isIdle(index)) {
-      return; // It has no sign.
-    }
-    int column = timeline.column(index);
-    LaneOrder order = timeline.order();
-    int lane = order.rank(timeline.lane(index));
-    for (Arrow arrow : timeline.arrows().crossing(index, index)) {
-      boolean drawn = arrow.end() >= 0 && kept.get(arrow.start()) && kept.get(arrow.end());
-      int from = order.rank(arrow.from());
-      int to = order.rank(arrow.to());
-      int low = Math.min(from, to);
-      int high = Math.max(from, to);
-      if (drawn && lane > low && lane < high) {
-        double share = (double) (lane - from) / (to - from);
-        double left = at(arrow.start());
-        double passes = left + (at(arrow.end()) - left) * share;
-        if (Math.abs(passes - middles[column]) < SIGN) {
-          for (int c = column; c < middles.length; c++) {
-            middles[c] += 0.5;
-          }
-        }
-      }
-    }
   }
 
   /** Steps stand as far apart as they are in virtual time, except that none covers another. */
@@ -172,7 +140,7 @@ public final class Axis {
     return middles[timeline.column(index)];
   }
 
-  double length() {
+  public double length() {
     return end;
   }
 

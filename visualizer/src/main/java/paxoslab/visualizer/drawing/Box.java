@@ -8,6 +8,11 @@ public record Box(double x, double y, double width, double height) {
     return new Box(centre.x() - width / 2, centre.y() - height / 2, width, height);
   }
 
+  /** One of this size around a point. */
+  Box at(Point centre) {
+    return around(centre, width, height);
+  }
+
   double right() {
     return x + width;
   }

@@ -1,9 +1,7 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.stream.IntStream;
 import paxoslab.visualizer.drawing.Mark.Font;
-import paxoslab.visualizer.playback.AcceptorState;
-import paxoslab.visualizer.playback.ServerTable;
+import paxoslab.visualizer.playback.Holdings;
 
 /** Above each column whose it is, and below it what the peer knows by now. */
 final class ColumnWords extends Marks {
@@ -13,26 +11,11 @@ final class ColumnWords extends Marks {
   /** So many things that a lab's servers know have room there. */
   private static final int ROWS = 2;
 
-  /** In a narrower column a number has no room for its word, which then stands above the row. */
-  private static final double WIDE = 100;
-
   private final Sketch page;
-  private final boolean wide;
-  private final int instance;
-  private double baseline;
 
   ColumnWords(Plan plan, Sketch page) {
     super(plan);
     this.page = page;
-    this.wide = view.laneHeight() >= page.px(WIDE);
-    this.instance = plan.lastInstance();
-  }
-
-  /** The peers that have a column. */
-  private IntStream peers() {
-    return timeline.peerLanes().stream()
-        .mapToInt(lane -> lane)
-        .filter(lane -> !view.isFolded(lane));
   }
 
   void draw(DrawingOptions frame) {
@@ -40,16 +23,15 @@ final class ColumnWords extends Marks {
     page.box(new Box(0, 0, frame.width(), page.px(HEAD - 8)), 0, theme.ground());
     page.box(new Box(0, foot + page.px(4), frame.width(), page.px(FOOT)), 0, theme.ground());
     drawNames();
-    baseline = foot + page.px(wide ? 0 : -4);
-    if (LaneHeads.hasTable(timeline)) {
-      ServerTable table = timeline.table();
-      for (int i = 0; i < Math.min(ROWS, table.heads().size()); i++) {
-        int column = i;
-        row(table.heads().get(i), frame.width() / 2, (at, lane) -> table.at(at, lane, column));
-      }
-    } else if (instance >= 0) {
-      row("promised", frame.width() / 2, (at, lane) -> Sketch.number(state(at, lane).np()));
-      row("accepted", frame.width() / 2, (at, lane) -> Sketch.number(state(at, lane).na()));
+    Holdings holdings = new Holdings(timeline, plan.lastInstance());
+    for (int column = 0; column < Math.min(ROWS, holdings.heads().size()); column++) {
+      double baseline = foot + page.px(15 + 38 * column);
+      page.centred(
+          new Point(frame.width() / 2, baseline),
+          holdings.heads().get(column),
+          page.font(14, false),
+          theme.muted());
+      row(holdings, column, baseline + page.px(19));
     }
   }
 
@@ -57,40 +39,20 @@ final class ColumnWords extends Marks {
     for (int lane : view.lanes()) {
       Point head = new Point(view.y(lane), page.px(20));
       String name = timeline.laneName(lane);
-      page.centred(head, name, page.font(wide ? 20 : 16, true), theme.text());
+      page.centred(
+          head, name, page.font(view.laneHeight() < page.px(100) ? 16 : 20, true), theme.text());
     }
   }
 
-  /** Tells in a word or a number what a peer knows right after an event. */
-  private interface Told {
-    String at(int index, int lane);
-  }
-
-  /** A word of each peer; nothing where none has any. */
-  private void row(String word, double middle, Told told) {
-    if (peers().allMatch(lane -> told.at(plan.present(), lane).equals("–"))) {
-      return;
-    }
-    if (!wide) {
-      baseline += page.px(19);
-      page.centred(new Point(middle, baseline), word, page.font(14, false), theme.muted());
-    }
-    baseline += page.px(wide ? 26 : 19);
+  private void row(Holdings holdings, int column, double baseline) {
     boolean breaks = plan.findings().stream().anyMatch(f -> timeline.indexOf(f) == plan.present());
-    peers()
-        .forEach(
-            lane -> {
-              String now = told.at(plan.present(), lane);
-              boolean changed = !now.equals(told.at(plan.present() - 1, lane));
-              int ink = !changed ? theme.second() : breaks ? theme.violation() : theme.text();
-              Font font = page.font(15, changed);
-              String text = wide && !now.equals("–") ? word + " " + now : now;
-              String whole = page.fit(text, font, view.laneHeight() - page.px(4));
-              page.centred(new Point(view.y(lane), baseline), whole, font, ink);
-            });
-  }
-
-  private AcceptorState state(int index, int lane) {
-    return plan.acceptors().at(index, instance, lane);
+    for (int lane : view.lanes().stream().filter(lane -> !timeline.isClient(lane)).toList()) {
+      boolean changed = holdings.changes(plan.present(), lane, column);
+      int ink = !changed ? theme.second() : breaks ? theme.violation() : theme.text();
+      Font font = page.font(15, changed);
+      String text =
+          page.fit(holdings.at(plan.present(), lane, column), font, view.laneHeight() - page.px(4));
+      page.centred(new Point(view.y(lane), baseline), text, font, ink);
+    }
   }
 }

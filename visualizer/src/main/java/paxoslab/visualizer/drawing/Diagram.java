@@ -1,19 +1,15 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.playback.AcceptorState;
-import paxoslab.visualizer.playback.Acceptors;
-import paxoslab.visualizer.playback.Arrow;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.LaneOrder;
 import paxoslab.visualizer.playback.Notes.Note;
-import paxoslab.visualizer.playback.Selection;
+import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -28,8 +24,8 @@ public final class Diagram {
   static final double RULER = 30;
 
   private static final double LEGEND = 36;
-  private static final double HEAD_OF_STRIP = 28;
-  private static final double FOOT_OF_STRIP = 34;
+  private static final double HEAD_OF_STRIP = 24;
+  private static final double FOOT_OF_STRIP = 18;
   private static final double EDGE = 24;
 
   /** Beside the legend of a store's run a window has a button that opens its servers' messages. */
@@ -43,21 +39,23 @@ public final class Diagram {
   /** Between two events of a story's step. */
   private static final double STEP = 28;
 
+  /** The scale of a stamp. */
+  private static final double SMALL = 0.5;
+
   private static final int CROWDED = 7;
   private static final int FEW = 5;
 
   private final Timeline timeline;
-  private final Acceptors acceptors;
+
   private final TextMeasure measure;
   private final Framing framing;
-  private Legend.@Nullable Kinds kinds;
 
   /** Prepares a run to be drawn with the fonts that {@code measure} knows. */
   public Diagram(Timeline timeline, TextMeasure measure) {
     this.timeline = timeline;
-    this.acceptors = new Acceptors(timeline);
+
     this.measure = measure;
-    this.framing = new Framing(timeline, acceptors, measure);
+    this.framing = new Framing(timeline, measure);
   }
 
   public Drawing draw(DrawingOptions frame, int present) {
@@ -65,7 +63,10 @@ public final class Diagram {
   }
 
   public Drawing draw(DrawingOptions frame, int present, Look look) {
-    return draw(frame, present, look, null, List.of(Headline.proof(timeline, present)));
+    Optional<Finding> broken =
+        look.endsNow() ? Evidence.focus(timeline, present) : Evidence.about(timeline, present);
+    Slide slide = Slide.of(timeline, present, broken.filter(any -> !look.quiz()));
+    return draw(frame, present, look, slide, List.of(slide));
   }
 
   /**
@@ -77,78 +78,47 @@ public final class Diagram {
   public Drawing drawStop(DrawingOptions frame, Stops stops, int index, boolean asks) {
     Note note = Objects.requireNonNull(stops.notes().get(index));
     boolean waits = asks && !note.ask().isEmpty();
-    Look look = Look.ALL.asking(waits).lecture(stops, note, timeline, selection());
-    int last = Stops.marks(note, timeline).stream().reduce(index, Math::max);
-    int present = waits ? index : last;
-    List<List<String>> said = new ArrayList<>(List.of(Headline.proof(timeline, present)));
-    stops.notes().values().forEach(one -> said.add(one.choices()));
-    return draw(frame, present, look, note, said);
+    Look look = Look.ALL.asking(waits).lecture(stops, note, timeline);
+    Slide slide = Slide.at(timeline, index, note, waits);
+    return draw(
+        frame,
+        waits ? index : Stops.shown(note, index, timeline),
+        look,
+        slide,
+        stops.slides(timeline));
   }
 
   /**
    * Draws a whole picture.
    *
-   * @param said all that the boxes below its headline may say
+   * @param all the slides that have the same room above the lanes
    */
-  private Drawing draw(
-      DrawingOptions frame, int present, Look look, @Nullable Note note, List<List<String>> said) {
+  private Drawing draw(DrawingOptions frame, int present, Look look, Slide slide, List<Slide> all) {
     Sketch sketch = new Sketch(frame, measure);
-    double headline = Headline.height(sketch, said, frame.width());
+    double headline = Headline.height(sketch, all, frame.width());
     Box lanes = aboveObject(sketch, lanes(sketch, frame, headline, 0));
     Plan plan = plan(sketch, lanes, frame, present, look);
     drawRun(plan, frame);
-    new Headline(plan).draw(frame.width(), note);
+    new Headline(plan).draw(frame.width(), slide);
     legend(plan, frame);
     return sketch.finish();
   }
 
   private void legend(Plan plan, DrawingOptions frame) {
-    Sketch sketch = plan.sketch();
-    double height = sketch.px(LEGEND);
-    kinds = kinds == null ? Legend.Kinds.of(timeline, any -> true) : kinds;
-    boolean all = plan.look().kept() == null;
-    Predicate<Arrow> seen =
-        arrow ->
-            plan.isDrawn(arrow) && !plan.isHidden(arrow.end() < 0 ? timeline.size() : arrow.end());
-    Legend.Kinds drawn = all ? kinds : Legend.Kinds.of(timeline, seen);
-    double beside = timeline.isPaxos() && timeline.hasClients() ? sketch.px(BUTTON) : 0;
-    new Legend(sketch, drawn, !frame.hidden().isEmpty(), all || sketch.hasDashes())
-        .draw(new Box(0, frame.height() - height, frame.width() - beside, height));
+    double height = plan.sketch().px(LEGEND);
+    double beside = timeline.hasClients() ? plan.sketch().px(BUTTON) : 0;
+    new Legend(plan).draw(new Box(0, frame.height() - height, frame.width() - beside, height));
   }
 
+  /** The lanes alone, for a window or a page that has the words elsewhere. */
   public Drawing drawLanes(DrawingOptions frame, int present, Look look) {
     Sketch sketch = new Sketch(frame, measure);
     Plan plan = plan(sketch, lanesAlone(sketch, frame, look), frame, present, look);
     drawRun(plan, frame);
-    legend(plan, frame);
+    if (look.strip() == null) {
+      legend(plan, frame);
+    }
     return sketch.finish();
-  }
-
-  /**
-   * One strip of a screen on which somebody chooses how a run goes on.
-   *
-   * @param keys is told the places of the keys
-   */
-  public Drawing drawStrip(DrawingOptions frame, int present, Look look, Consumer<List<Box>> keys) {
-    Sketch sketch = new Sketch(frame, measure);
-    Plan plan = plan(sketch, lanesAlone(sketch, frame, look), frame, present, look);
-    drawRun(plan, frame);
-    keys.accept(new EndMarks(plan).keys());
-    return sketch.finish();
-  }
-
-  /** Decides what is drawn in every picture of this run. */
-  public Selection selection() {
-    return framing.selection();
-  }
-
-  /** The instance of which an event tells; -1 for none. */
-  public int instance(int index) {
-    return index < 0 ? -1 : acceptors.instance(index);
-  }
-
-  AcceptorState state(int index, int instance, int peer) {
-    return acceptors.at(index, instance, peer);
   }
 
   /**
@@ -167,11 +137,29 @@ public final class Diagram {
     return sketch.finish();
   }
 
+  /** As small as a stamp, and without words: a run, or of a long one what leads to its mistake. */
+  public Drawing drawSmall(DrawingOptions size) {
+    DrawingOptions frame = size.scaled(SMALL);
+    Sketch sketch = new Sketch(frame, measure);
+    Box lanes = new Box(0, 0, frame.width(), frame.height());
+    int last = Math.max(0, timeline.size() - 1);
+    BitSet kept = Objects.requireNonNull(Look.ALL.forClass(timeline).kept());
+    Viewport view =
+        Viewport.of(timeline, new Axis(timeline, kept, Set.of()), lanes, SMALL, 0, 1).whole();
+    Look look = Look.ALL.keeping(kept).marking(List.of());
+    Plan plan = new Plan(sketch, view, new Labels(sketch, lanes), last, look, kept);
+    view.lanes().forEach(new LaneMarks(plan)::drawLane);
+    new ArrowMarks(plan).draw();
+    new EventMarks(plan).drawPoints();
+    return new Drawing(
+        frame.width(), frame.height(), frame.theme().panel(), sketch.finish().marks());
+  }
+
   /** For a narrow page: time runs down, each peer is a column, and its state stands at its foot. */
   public Drawing drawColumns(DrawingOptions frame, int present, Look wanted) {
     Set<Integer> proof = framing.proof(present);
     boolean all = wanted.isForClass() || proof.isEmpty();
-    Look look = all ? wanted : wanted.keeping(selection().only(proof));
+    Look look = all ? wanted : wanted.keeping(timeline.selection().only(proof));
     Sketch page = new Sketch(frame, measure);
     double head = page.px(ColumnWords.HEAD);
     double foot = page.px(ColumnWords.FOOT);
@@ -179,9 +167,7 @@ public final class Diagram {
     Sketch sketch = page.down();
     Labels labels = new Labels(sketch, lanes.grown(page.px(4)));
     Viewport view = framing.view(frame, lanes, present, look);
-    BitSet shown = framing.shown(present, look);
-    boolean many = acceptors.manyInstances(shown);
-    Plan plan = new Plan(sketch, view, labels, timeline, acceptors, present, look, shown, many);
+    Plan plan = new Plan(sketch, view, labels, present, look, framing.shown(present, look));
     drawMarks(plan, false);
     new ColumnWords(plan, page).draw(frame);
     labels.write();
@@ -219,7 +205,7 @@ public final class Diagram {
     Sketch sketch = page.down();
     Labels labels = new Labels(sketch, new Box(head, 0, high, width));
     Look look = Look.ALL.keeping(events).marking(List.of());
-    Plan plan = new Plan(sketch, view, labels, timeline, acceptors, last, look, events, false);
+    Plan plan = new Plan(sketch, view, labels, last, look, events);
     lanes.forEach(new LaneMarks(plan)::drawLane);
     new ArrowMarks(plan).draw();
     new EventMarks(plan).drawPoints();
@@ -267,7 +253,7 @@ public final class Diagram {
   }
 
   private Box lanes(Sketch sketch, DrawingOptions frame, double above, double below) {
-    double left = HeadWidth.of(sketch, frame, timeline);
+    double left = LaneHeads.width(sketch, frame, timeline);
     double width = frame.width() - left - sketch.px(EDGE);
     double height = frame.height() - sketch.px(above + strip() + RULER + LEGEND + below);
     return new Box(left, sketch.px(above + strip()), Math.max(1, width), Math.max(1, height));
@@ -281,21 +267,20 @@ public final class Diagram {
   private Plan plan(Sketch sketch, Box lanes, DrawingOptions frame, int present, Look look) {
     Look near = framing.near(frame, lanes, present, look);
     Viewport view = framing.view(frame, lanes, present, near);
-    double above = look.isForClass() ? STRIP - 16 : strip();
+    double above = look.isForClass() || look.strip() != null ? STRIP - 16 : strip();
+    double foot = look.strip() == null ? 0 : sketch.px(FOOT_OF_STRIP);
     double strip = Math.min(sketch.px(above), lanes.y());
     double aside = sketch.px(BEFORE);
     double width = lanes.width() + aside + sketch.px(EDGE / 3);
-    Box room = new Box(lanes.x() - aside, lanes.y() - strip, width, lanes.height() + strip);
+    Box room = new Box(lanes.x() - aside, lanes.y() - strip, width, lanes.height() + strip + foot);
     Labels labels = new Labels(sketch, room);
     labels.edge(new Point(lanes.x(), lanes.y() - strip), new Point(lanes.x(), lanes.bottom()));
-    BitSet shown = framing.shown(present, near);
-    boolean many = acceptors.manyInstances(shown);
-    return new Plan(sketch, view, labels, timeline, acceptors, present, near, shown, many);
+    return new Plan(sketch, view, labels, present, near, framing.shown(present, near));
   }
 
   private void drawRun(Plan plan, DrawingOptions frame) {
     drawMarks(plan, false);
-    new LaneHeads(plan, HeadWidth.of(plan.sketch(), frame, timeline)).draw(frame);
+    new LaneHeads(plan, LaneHeads.width(plan.sketch(), frame, timeline)).draw(frame);
     if (plan.look().strip() == null && hasObject()) {
       new OperationMarks(plan).drawObject(plan.view().area().bottom() + plan.sketch().px(14));
     }
@@ -328,7 +313,10 @@ public final class Diagram {
       ArrowMarks arrows = new ArrowMarks(plan);
       arrows.draw();
       events.drawPoints();
-      new EndMarks(plan).draw(arrows.routes());
+      Strip strip = plan.look().strip();
+      if (strip != null) {
+        new EndMarks(plan, strip).draw(arrows.routes());
+      }
     } else {
       new DenseMarks(plan).draw();
       events.drawRuler();
@@ -336,7 +324,6 @@ public final class Diagram {
     if (plan.hasBars()) {
       if (parts != null) {
         parts.drawEffects();
-        parts.drawProof();
       }
       new OperationMarks(plan).draw();
     }

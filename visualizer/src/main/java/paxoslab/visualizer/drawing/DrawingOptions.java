@@ -5,7 +5,7 @@ import java.util.Set;
 /**
  * How a run is to be drawn.
  *
- * @param scale of texts and marks: 1 at a desk, 1.35 for a room
+ * @param scale of texts and marks: 1 at a desk, up to 2 for a room
  * @param spacing what distances along the lanes mean
  * @param zoom how wide steps are: 1 as they can be read, less to see more of a run
  * @param hidden the lanes that somebody doesn't want to see: they share one thin row
@@ -25,7 +25,7 @@ public record DrawingOptions(
   public static final int MIN_HEIGHT = 360;
 
   /** The scale for a room: larger texts, readable from the back row. */
-  public static final double PRESENT = 1.35;
+  public static final double PRESENT = 2;
 
   /** A picture of this height has the texts of a desk. */
   private static final double DESK = 900;

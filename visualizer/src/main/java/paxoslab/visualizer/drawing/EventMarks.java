@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.Acceptors;
 import paxoslab.visualizer.playback.Selection;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -105,14 +104,7 @@ final class EventMarks extends Marks {
 
   /** True for the first event of a step that is drawn. */
   private boolean beginsStep(int i) {
-    int before = i - 1;
-    while (before >= 0 && timeline.column(before) == timeline.column(i)) {
-      if (plan.isKept(before)) {
-        return false;
-      }
-      before--;
-    }
-    return true;
+    return IntStream.range(timeline.firstOfStep(i), i).noneMatch(plan::isKept);
   }
 
   private static boolean chosen(TraceEvent e) {
@@ -222,7 +214,7 @@ final class EventMarks extends Marks {
           ? "complete"
           : (r.op().equals("get") ? "read " : "") + Wording.value(r.value(), Wording.LABEL_VALUE);
     } else if (e instanceof TraceEvent.Call c) {
-      return c.op().equals("start") ? started(c, timeline, plan.acceptors()) : "done " + c.seq();
+      return c.op().equals("start") ? started(c, timeline) : "done " + c.seq();
     } else if (e instanceof TraceEvent.Result r && chosen(e)) {
       // The call of start beside it has the number, too.
       boolean named = timeline.hasClients() || plan.manyInstances();
@@ -278,8 +270,8 @@ final class EventMarks extends Marks {
     return who + (silent.isEmpty() ? "no reply" : "no reply from " + silent);
   }
 
-  static String started(TraceEvent.Call call, Timeline timeline, Acceptors acceptors) {
-    boolean named = timeline.hasClients() || acceptors.manyInstances();
+  static String started(TraceEvent.Call call, Timeline timeline) {
+    boolean named = timeline.hasClients() || timeline.acceptors().manyInstances();
     return (named ? "#" + call.seq() + " start " : "start ")
         + timeline.words(call.value(), Wording.LABEL_VALUE);
   }

@@ -5,10 +5,8 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.playback.Acceptors;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.LaneOrder;
-import paxoslab.visualizer.playback.Selection;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Chooses the part of a run that a picture shows, and gives its events their places. */
@@ -22,18 +20,18 @@ final class Framing {
   private static final double NARROWER = 0.75;
 
   private final Timeline timeline;
-  private final Acceptors acceptors;
+
   private final IdleClients idle;
   private final WordRoom room;
-  private @Nullable Selection selection;
+
   private final Map<DrawingOptions.Spacing, Axis> axes =
       new EnumMap<>(DrawingOptions.Spacing.class);
 
-  Framing(Timeline timeline, Acceptors acceptors, TextMeasure measure) {
+  Framing(Timeline timeline, TextMeasure measure) {
     this.timeline = timeline;
-    this.acceptors = acceptors;
+
     this.idle = new IdleClients(timeline);
-    this.room = new WordRoom(timeline, acceptors, measure);
+    this.room = new WordRoom(timeline, measure);
   }
 
   /**
@@ -45,7 +43,7 @@ final class Framing {
     return timeline
         .parts()
         .filter(any -> look.strip() == null)
-        .map(parts -> new GroupRows(parts, lanes, frame.scale(), frame.hidden()))
+        .map(parts -> new GroupRows(parts, lanes, frame.scale()))
         .map(view::grouped)
         .orElse(view);
   }
@@ -53,11 +51,8 @@ final class Framing {
   private Viewport viewOfLanes(DrawingOptions frame, Box lanes, int present, Look look) {
     Strip strip = look.strip();
     if (strip != null) {
-      double length =
-          strip.length(lanes.width() / frame.scale() / Viewport.NARROWEST / frame.zoom());
-      Axis shared = strip.axis().until(length);
-      double scale = frame.scale();
-      Viewport view = Viewport.of(timeline, shared, lanes, scale, strip.middle(), frame.zoom());
+      Viewport view =
+          Viewport.of(timeline, strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
       // Of two runs, a lane has the same place in both.
       LaneOrder plain = LaneOrder.plain(timeline.laneNames().size());
       return idle.fold(whole(view, frame).ordered(plain), frame.hidden(), null);
@@ -67,31 +62,24 @@ final class Framing {
             ? axes.computeIfAbsent(frame.spacing(), this::axis)
             : new Axis(
                 timeline, look.kept(), look.stops() == null ? numbered(present) : look.stops());
-    Viewport view = Viewport.of(timeline, axis, lanes, frame.scale(), present, frame.zoom());
+    Viewport view =
+        Viewport.of(timeline, axis, lanes, frame.scale(), axis.at(present), frame.zoom());
     if (look.isForClass() && look.kept() != null) {
       view = room.in(view.whole(), look.kept());
       return idle.fold(view, frame.hidden(), look.kept());
     }
     view = room.in(whole(view, frame), shown(present, look));
     boolean ends = look.kept() == null ? look.endsNow() : view.leastZoom() < 1;
-    if (timeline.size() > 0 && ends) {
-      view = view.endingAt(present);
-    } else if (timeline.size() > 0 && look.kept() == null && frame.zoom() == 1) {
-      view = view.showing(proof(present), present);
-    }
-    return idle.fold(view, frame.hidden(), shown(present, look));
+    return idle.fold(
+        timeline.size() > 0 && ends ? view.endingAt(present) : view,
+        frame.hidden(),
+        shown(present, look));
   }
 
   private Axis axis(DrawingOptions.Spacing spacing) {
     return spacing == DrawingOptions.Spacing.TIME
         ? Axis.byTime(timeline)
-        : new Axis(timeline, selection().all(), Set.of());
-  }
-
-  /** Decides what is drawn in every picture of this run. */
-  Selection selection() {
-    selection = selection == null ? new Selection(timeline, acceptors) : selection;
-    return selection;
+        : new Axis(timeline, timeline.selection().all(), numbered(0));
   }
 
   /**
@@ -102,7 +90,7 @@ final class Framing {
     if (look.strip() != null || look.kept() != null || timeline.size() == 0) {
       return look.kept();
     }
-    BitSet shown = selection().at(present);
+    BitSet shown = timeline.selection().at(present);
     if (look.lit() != null) {
       shown.or(look.lit());
     }
@@ -129,7 +117,7 @@ final class Framing {
     double width = Math.min(lanes.width(), WIDE * frame.scale());
     Box least = new Box(lanes.x(), lanes.y(), width, lanes.height());
     boolean seen = !timeline.hasClients() && view(frame, least, present, look).isWhole();
-    return seen ? look : look.keeping(selection().only(proof));
+    return seen ? look : look.keeping(timeline.selection().only(proof));
   }
 
   /** The events with a number, beside which words have to stand. */

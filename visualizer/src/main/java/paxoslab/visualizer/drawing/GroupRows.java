@@ -2,7 +2,6 @@ package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,9 +27,6 @@ final class GroupRows {
   /** That of a line above another object, whose signs reach into it: type doesn't shrink. */
   private static final double LEAST = 34;
 
-  /** The height of a server's line in an open group. */
-  private static final double SERVER = 22;
-
   private static final double MOST = 1.5;
 
   private final PartHistory parts;
@@ -44,14 +40,10 @@ final class GroupRows {
 
   private final List<Integer> clients;
 
-  /** Lanes whose groups somebody has opened. */
-  private final Set<Integer> opened;
-
   /** By group the parts that it ever had. */
   private final List<TreeSet<Integer>> held = new ArrayList<>();
 
-  GroupRows(PartHistory parts, Box area, double scale, Set<Integer> opened) {
-    this.opened = opened;
+  GroupRows(PartHistory parts, Box area, double scale) {
     this.parts = parts;
     this.area = area;
     this.clients =
@@ -102,26 +94,7 @@ final class GroupRows {
   }
 
   private double units(int group) {
-    return 2 * INSIDE
-        + strands(group).size() * STRAND
-        + objects(group).size() * (WIDE + NOTE)
-        + servers(group) * SERVER;
-  }
-
-  /** So many servers have a line: all of an open group. */
-  int servers(int group) {
-    List<Integer> servers = parts.groups().get(group).nodes();
-    return servers.stream().anyMatch(opened::contains) ? servers.size() : 0;
-  }
-
-  /** The height of one server's line in an open group. */
-  double server(int group, int number) {
-    return floor(group) + (number + 0.5) * SERVER * unit;
-  }
-
-  /** The lower end of the room for parts and their words. */
-  double floor(int group) {
-    return box(group).bottom() - servers(group) * SERVER * unit;
+    return 2 * INSIDE + strands(group).size() * STRAND + objects(group).size() * (WIDE + NOTE);
   }
 
   /** The place of a group. */
@@ -138,7 +111,7 @@ final class GroupRows {
     List<String> objects = objects(group);
     int below = objects.size() - 1 - objects.indexOf(object);
     double units = INSIDE + NOTE + WIDE / 2 + below * (WIDE + NOTE);
-    return floor(group) - units * unit - below * more;
+    return box(group).bottom() - units * unit - below * more;
   }
 
   /** The upper end of the first object. */

@@ -1,18 +1,11 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.drawing.Mark.Font;
-import paxoslab.visualizer.playback.Captions;
-import paxoslab.visualizer.playback.Evidence;
-import paxoslab.visualizer.playback.Notes.Note;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Silence;
-import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Slide;
 
 /**
  * Above a whole picture: which run it is, and one sentence, which says what broke, or else what
@@ -42,65 +35,35 @@ final class Headline extends Marks {
   /**
    * The room that it needs at any event of a run, so that the lanes don't move.
    *
-   * @param said the texts of the boxes, of which one list is shown at a time
+   * @param slides of which one is shown at a time
    */
-  static double height(Sketch sketch, Collection<List<String>> said, double width) {
-    double boxes = said.stream().mapToDouble(texts -> rows(sketch, texts, width)).max().orElse(0);
+  static double height(Sketch sketch, List<Slide> slides, double width) {
+    double boxes =
+        slides.stream().mapToDouble(one -> rows(sketch, one.boxes(), width)).max().orElse(0);
     return SENTENCE + Math.max(boxes, LINE) + SMALL;
   }
 
-  /** What proves the finding that a picture of a run speaks of; empty without one. */
-  static List<String> proof(Timeline timeline, int present) {
-    return Evidence.about(timeline, present)
-        .map(finding -> ProofPoint.of(finding, timeline))
-        .orElse(List.of())
-        .stream()
-        .map(ProofPoint::words)
-        .toList();
-  }
-
-  /**
-   * Writes it.
-   *
-   * @param note what a lecture says here; null outside one
-   */
-  void draw(double width, @Nullable Note note) {
+  void draw(double width, Slide slide) {
     double left = sketch.px(INSET);
-    double room = width - 2 * left;
     Font small = sketch.font(14, false);
     String place = place();
     double right = width - left - sketch.width(place, small);
     sketch.words(right, sketch.px(TITLE), place, small, theme.muted());
     Header header = timeline.trace().header();
-    Optional<Finding> broken = plan.focus();
-    boolean asks = note != null && plan.look().quiz();
-    boolean named = broken.isPresent() || note != null;
-    String title = (header.scenario() + "  " + (named ? header.title() : "")).strip();
+    String title = (header.scenario() + "  " + header.title()).strip();
     sketch.fitted(
         left, sketch.px(TITLE), right - left - small.size(), title, small, theme.second());
-    String says =
-        note != null && (asks || !note.text().isEmpty())
-            ? asks ? note.ask() : note.text()
-            : broken.isPresent() ? plan.proof().verdict() : header.title();
-    double indent = broken.isPresent() ? sketch.px(38) : 0;
-    if (broken.isPresent()) {
+
+    boolean wrong = slide.broken() != null;
+    double indent = wrong ? sketch.px(38) : 0;
+    if (wrong) {
       FindingMarks.triangle(sketch, new Point(left + sketch.px(13), sketch.px(SENTENCE - 9)), 14);
     }
-    int ink = broken.isPresent() ? theme.violation() : theme.text();
-    sentence(says.replaceFirst("(?<!\\.)\\.$", ""), left + indent, room - indent, ink);
-    if (!named) {
-      String happens = new Captions(timeline).at(plan.present()).replaceFirst("\\.$", "");
-      double baseline = sketch.px(SENTENCE + LINE * 1.3);
-      sketch.fitted(left, baseline, room, happens, sketch.font(18, false), theme.text());
-      return;
+    int ink = wrong ? theme.violation() : theme.text();
+    sentence(slide.sentence(), left + indent, width - 2 * left - indent, ink);
+    for (int i = 0; i < slide.boxes().size(); i++) {
+      box(slide, i, width);
     }
-    List<String> texts =
-        note != null && (asks || note.names())
-            ? note.choices()
-            : note != null && plan.look().marks() != null
-                ? List.of()
-                : proof(timeline, plan.present());
-    boxes(texts, width, asks);
   }
 
   private String place() {
@@ -144,47 +107,43 @@ final class Headline extends Marks {
   }
 
   /** The height of a box at scale 1: all are as high as the highest. */
-  private static double high(Sketch sketch, List<String> texts, double width) {
-    double wide = wide(sketch, texts.size(), width);
-    int lines = texts.stream().mapToInt(t -> wrapped(sketch, t, wide).size()).max().orElse(1);
+  private static double high(Sketch sketch, List<ProofPoint> boxes, double width) {
+    double wide = wide(sketch, boxes.size(), width);
+    int lines =
+        boxes.stream().mapToInt(b -> wrapped(sketch, b.words(), wide).size()).max().orElse(1);
     return lines * LINE + PAD * 1.4;
   }
 
   /** The height of all rows of boxes, with the gap above each, at scale 1. */
-  private static double rows(Sketch sketch, List<String> texts, double width) {
-    int rows = (texts.size() + ROW - 1) / ROW;
-    return rows == 0 ? 0 : rows * (high(sketch, texts, width) + GAP);
+  private static double rows(Sketch sketch, List<ProofPoint> boxes, double width) {
+    int rows = (boxes.size() + ROW - 1) / ROW;
+    return rows == 0 ? 0 : rows * (high(sketch, boxes, width) + GAP);
   }
 
-  private void boxes(List<String> texts, double width, boolean asks) {
-    if (texts.isEmpty()) {
-      return;
-    }
-    double wide = wide(sketch, texts.size(), width);
-    double high = sketch.px(high(sketch, texts, width));
+  private void box(Slide slide, int place, double width) {
+    ProofPoint point = slide.boxes().get(place);
+    int row = inRow(slide.boxes().size());
+    double wide = wide(sketch, slide.boxes().size(), width);
+    double high = sketch.px(high(sketch, slide.boxes(), width));
+    double x = sketch.px(INSET) + place % row * (wide + sketch.px(GAP));
+    double y = sketch.px(SENTENCE + GAP + 4) + place / row * (high + sketch.px(GAP));
+    boolean right = slide.right() == place + 1;
+    sketch.frame(
+        new Box(x, y, wide, high), right ? 3 : 1.5, 0, right ? theme.text() : theme.border());
+
     Font font = sketch.font(TEXT, false);
-    int row = inRow(texts.size());
-    // A reason that is no step of the run comes last, and has no number.
-    int numbers = (int) plan.evidence().values().stream().distinct().filter(n -> n > 0).count();
-    for (int i = 0; i < texts.size(); i++) {
-      double x = sketch.px(INSET) + i % row * (wide + sketch.px(GAP));
-      double y = sketch.px(SENTENCE + GAP + 4) + i / row * (high + sketch.px(GAP));
-      sketch.frame(new Box(x, y, wide, high), 1.5, 0, theme.border());
-      double left = x + sketch.px(PAD);
-      if (asks) {
-        sketch.words(left, y + high / 2 + font.size() * 0.4, i + 1 + ".", font, theme.second());
-      } else if (i < numbers) {
-        Point centre = new Point(left + sketch.px(DISC), y + high / 2);
-        FindingMarks.disc(sketch, centre, String.valueOf(i + 1), DISC, plan.markInk());
-      }
-      boolean numbered = asks || i < numbers;
-      left += numbered ? sketch.px(2 * DISC + PAD) : 0;
-      List<String> lines = wrapped(sketch, texts.get(i), wide);
-      double baseline = y + high / 2 - sketch.px(LINE) * (lines.size() / 2.0 - 0.75);
-      for (String line : lines) {
-        sketch.words(left, baseline, line, font, theme.text());
-        baseline += sketch.px(LINE);
-      }
+    Point sign = new Point(x + sketch.px(PAD + DISC), y + high / 2);
+    if (slide.kind() != Slide.Kind.TELLS) {
+      sketch.centred(sign, point.number() + ".", font, theme.second());
+    } else if (point.number() > 0) {
+      FindingMarks.disc(sketch, sign, String.valueOf(point.number()), DISC, plan.markInk());
+    }
+    double left = x + sketch.px(point.number() > 0 ? 2 * (DISC + PAD) : PAD);
+    List<String> lines = wrapped(sketch, point.words(), wide);
+    double baseline = y + high / 2 - sketch.px(LINE) * (lines.size() / 2.0 - 0.75);
+    for (String line : lines) {
+      sketch.words(left, baseline, line, font, theme.text());
+      baseline += sketch.px(LINE);
     }
   }
 }

@@ -2,17 +2,18 @@ package paxoslab.visualizer.drawing;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import paxoslab.api.AcceptArgs;
 import paxoslab.api.Fate;
 import paxoslab.trace.Header.Group;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.AcceptorState;
 import paxoslab.visualizer.playback.Disks;
-import paxoslab.visualizer.playback.ServerTable;
+import paxoslab.visualizer.playback.Holdings;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.wire.Brief;
@@ -21,9 +22,19 @@ import paxoslab.wire.Value;
 /** Left of the lanes: whose they are, and what each peer has promised and accepted by now. */
 final class LaneHeads extends Marks {
   static final double INSET = 24;
-  static final double NAME = 56;
-  static final double PROMISED = 70;
-  static final double GROUPS = 100;
+  private static final double NAME = 56;
+  private static final double GROUPS = 100;
+
+  /** A narrower picture has room for names alone. */
+  private static final double NARROW = 560;
+
+  /** A picture so wide shows in whole words what is on a disk, which takes so much. */
+  private static final double ROOMY = 800;
+
+  private static final double DISK = 300;
+
+  /** So many events are searched for what a run has to show there. */
+  private static final int EARLY = 2_000;
 
   /** The width of a column that a lab declares. */
   private static final double COLUMN = 72;
@@ -32,7 +43,7 @@ final class LaneHeads extends Marks {
   private static final double KEY = 128;
 
   /** A lower lane has no room for a second line below its name. */
-  private static final double SECOND_LINE = 52;
+  private static final double SECOND_LINE = 50;
 
   static final int VALUE = 14;
   private static final int HELD = 36;
@@ -52,6 +63,7 @@ final class LaneHeads extends Marks {
 
   private final double width;
   private final int instance;
+  private final Holdings holdings;
   private final List<Integer> others;
 
   /** The baseline of the next line below the name of a lane, and where there is no room for one. */
@@ -63,19 +75,32 @@ final class LaneHeads extends Marks {
     super(plan);
     this.width = width;
     this.instance = timeline.foldsPaxos() ? TraceEvent.NONE : plan.lastInstance();
+    this.holdings = new Holdings(timeline, instance);
     this.others =
         plan.acceptors().manyInstances()
             ? plan.acceptors().recentInstances(plan.present(), RECENT)
             : List.of();
   }
 
-  /** True where servers' names have columns beside them that don't tell of acceptors. */
-  static boolean hasTable(Timeline timeline) {
-    return !timeline.isPaxos() || timeline.foldsPaxos();
-  }
-
-  static double column(Timeline timeline) {
-    return timeline.foldsPaxos() ? KEY : COLUMN;
+  /** How wide they are in a picture: names alone where there is little room, or nothing else. */
+  static double width(Sketch sketch, DrawingOptions frame, Timeline timeline) {
+    int columns = new Holdings(timeline, 0).heads().size();
+    if (frame.width() < sketch.px(NARROW) || columns == 0) {
+      return sketch.px(timeline.parts().isPresent() ? GROUPS : INSET + NAME + 4);
+    } else if (!Holdings.areVotes(timeline)) {
+      return sketch.px(INSET + NAME + columns * (timeline.foldsPaxos() ? KEY : COLUMN));
+    }
+    List<TraceEvent> early = timeline.trace().events().subList(0, Math.min(timeline.size(), EARLY));
+    double vote =
+        RunIndex.all(early, TraceEvent.Send.class)
+            .filter(send -> send.msg() instanceof AcceptArgs)
+            .map(send -> timeline.words(((AcceptArgs) send.msg()).v(), VALUE) + " at 10")
+            .mapToDouble(text -> sketch.width(text, sketch.font(16, true)))
+            .reduce(sketch.px(COLUMN + BESIDE), Math::max);
+    boolean disks =
+        frame.width() > sketch.px(ROOMY)
+            && early.stream().anyMatch(TraceEvent.Disk.class::isInstance);
+    return Math.max(disks ? sketch.px(DISK) : 0, sketch.px(INSET + NAME + COLUMN + BESIDE) + vote);
   }
 
   /** Covers what stands out of the lanes, and writes the heads. */
@@ -97,18 +122,10 @@ final class LaneHeads extends Marks {
       free = baseline - size * 0.1;
       boolean cells = width > sketch.px(GROUPS) && !timeline.isClient(lane);
       double above = baseline - Math.max(sketch.px(34), size * 1.7);
-      if (cells && first && plan.look().isForClass()) {
-        // The heads of the columns have their room before there is anything below them.
-        double high = sketch.px(20);
-        plan.labels().reserve(new Box(0, above - high, accepted() + sketch.px(64), high * 1.2));
-      }
-      if (cells && first && instance >= 0) {
+      if (cells && first) {
         titles(above);
       }
       head(lane, baseline, size, cells);
-      if (cells && hasTable(timeline)) {
-        row(lane, baseline, first);
-      }
       first &= !cells;
     }
     if (!view.folded().isEmpty()) {
@@ -116,25 +133,47 @@ final class LaneHeads extends Marks {
     }
   }
 
-  /** What a lab's server knows, in the columns that the lab declares. */
-  private void row(int lane, double baseline, boolean first) {
-    ServerTable table = timeline.table();
-    double wide = column(timeline);
-    for (int i = 0; i < table.heads().size(); i++) {
-      double left = promised() + sketch.px(i * wide);
-      if (first) {
-        Font small = sketch.font(14, false);
-        // Near the upper edge it stands closer to its column.
-        double above = Math.max(small.size(), baseline - sketch.px(34));
-        String head = above < baseline - small.size() * 1.2 ? table.heads().get(i) : "";
-        sketch.fitted(left, above, sketch.px(wide - 4), head, small, theme.muted());
+  private void titles(double wanted) {
+    Font font = sketch.font(14, false);
+    // Near the upper edge they stand closer to their columns.
+    double baseline = Math.max(font.size(), wanted);
+    if (baseline > wanted + font.size()
+        || (instance >= 0
+            && view.lanes().stream()
+                .allMatch(lane -> RowWords.of(plan, instance, lane).isPresent()))) {
+      return; // There is no room above so many lanes, or no row has ballots.
+    }
+    if (instance >= 0 && plan.acceptors().manyInstances()) {
+      sketch.words(sketch.px(INSET), baseline, "#" + instance, font, theme.second());
+    }
+    for (int i = 0; i < holdings.heads().size(); i++) {
+      sketch.fitted(
+          left(i), baseline, left(i + 1) - left(i), holdings.heads().get(i), font, theme.muted());
+    }
+  }
+
+  /** Where a column begins; the last one takes the rest. */
+  private double left(int column) {
+    return column == holdings.heads().size() ? width : promised() + sketch.px(column * COLUMN);
+  }
+
+  /** A value that the present event has changed stands on the ground of what happens now. */
+  private void row(int lane, double baseline) {
+    for (int i = 0; i < holdings.heads().size(); i++) {
+      boolean changed = holdings.changes(plan.present(), lane, i);
+      Font font = sketch.font(16, changed);
+      String text =
+          sketch.fit(
+              holdings.at(plan.present(), lane, i), font, left(i + 1) - left(i) - sketch.px(12));
+      if (changed) {
+        double pad = sketch.px(6);
+        double wide = sketch.width(text, font) + 2 * pad;
+        sketch.box(
+            new Box(left(i) - pad, baseline - sketch.px(20), wide, sketch.px(28)), 4, theme.now());
       }
-      String now = table.at(plan.present(), lane, i);
-      boolean changed = !now.equals(table.at(plan.present() - 1, lane, i));
-      boolean counts = table.heads().get(i).equals(timeline.roles().time());
+      boolean counts = holdings.heads().get(i).equals(timeline.roles().time());
       int term = timeline.roles().at(plan.present(), lane).number();
-      int ink = counts ? theme.term(term) : theme.text();
-      cell(left, wide, baseline, now, "", changed, ink);
+      sketch.words(left(i), baseline, text, font, counts ? theme.term(term) : theme.text());
     }
   }
 
@@ -152,25 +191,6 @@ final class LaneHeads extends Marks {
     return sketch.px(INSET + NAME);
   }
 
-  private double accepted() {
-    return promised() + sketch.px(PROMISED);
-  }
-
-  private void titles(double baseline) {
-    Font font = sketch.font(14, false);
-    if (baseline < font.size()) {
-      return; // Above so many lanes there is no room.
-    }
-    if (plan.acceptors().manyInstances()) {
-      sketch.words(sketch.px(INSET), baseline, "#" + instance, font, theme.second());
-    }
-    if (view.lanes().stream().allMatch(p -> RowWords.of(plan, instance, p).isPresent())) {
-      return; // No row has ballots.
-    }
-    sketch.words(promised(), baseline, "promised", font, theme.muted());
-    sketch.words(accepted(), baseline, "accepted", font, theme.muted());
-  }
-
   private void head(int lane, double baseline, double size, boolean cells) {
     double left = sketch.px(INSET);
     double room = (cells ? promised() : width) - left - sketch.px(4);
@@ -184,7 +204,11 @@ final class LaneHeads extends Marks {
     double below = next;
     double low = view.y(lane) + view.laneHeight() / 2 + sketch.px(BELOW_LANE);
     // The last lane ends with the picture.
-    bottom = Math.min(low, view.area().bottom() - sketch.px(plan.hasRuler() ? 0 : 4));
+    bottom =
+        Math.min(
+            low,
+            view.area().bottom()
+                + sketch.px(plan.look().strip() != null ? BELOW_LANE : plan.hasRuler() ? 0 : -4));
     bottom = view.folded().isEmpty() ? bottom : Math.min(bottom, view.thinRow().y());
     if (group != null) {
       String servers = group.nodes().size() + " servers";
@@ -193,11 +217,21 @@ final class LaneHeads extends Marks {
       String role = stopped ? "stopped" : "client";
       sketch.fitted(left, next, room, role, sketch.font(14, false), theme.second());
     }
+    Optional<RowWords> words = RowWords.of(plan, instance, lane).filter(any -> instance >= 0);
+    if (cells) {
+      words.ifPresentOrElse(
+          told ->
+              sketch.fitted(
+                  promised(),
+                  baseline,
+                  width - promised(),
+                  told.text(),
+                  sketch.font(15, true),
+                  told.ink()),
+          () -> row(lane, baseline));
+    }
     if (cells && instance >= 0) {
       AcceptorState state = plan.acceptors().at(plan.present(), instance, lane);
-      Optional<RowWords> words = RowWords.of(plan, instance, lane);
-      words.ifPresentOrElse(
-          told -> row(told, baseline), () -> votes(state, before(lane), baseline));
       if (second && (state.chosen() != null || state.fate() == Fate.FORGOTTEN || stopped)) {
         String fate =
             state.chosen() != null
@@ -227,23 +261,6 @@ final class LaneHeads extends Marks {
     }
   }
 
-  private void row(RowWords told, double baseline) {
-    Font font = sketch.font(15, true);
-    double room = width - promised();
-    sketch.fitted(promised(), baseline, room, told.text(), font, told.ink());
-  }
-
-  private void votes(AcceptorState state, AcceptorState before, double baseline) {
-    String promise = Sketch.number(state.np());
-    cell(promised(), PROMISED, baseline, promise, "", before.np() != state.np(), theme.text());
-    boolean voted = state.na() >= 0;
-    String value = voted ? timeline.words(state.va(), VALUE) : "–";
-    String at = voted ? " at " + state.na() : "";
-    double rest = (width - accepted()) / sketch.px(1);
-    boolean same = before.na() == state.na() && Objects.equals(before.va(), state.va());
-    cell(accepted(), rest, baseline, value, at, !same, theme.text());
-  }
-
   private void log(int lane, boolean stopped, double baseline) {
     Font font = sketch.font(14, false);
     if (next > bottom + font.size() * 0.3) {
@@ -260,17 +277,6 @@ final class LaneHeads extends Marks {
   /** True if the next line would stand in the row that idle clients share. */
   private boolean meetsThinRow() {
     return !view.folded().isEmpty() && next > view.thinRow().y();
-  }
-
-  /**
-   * The state with which to compare that of a peer: before the present event, or in another run.
-   */
-  private AcceptorState before(int lane) {
-    Strip strip = plan.look().strip();
-    if (strip != null && strip.other() != null) {
-      return strip.other().state(strip.otherAt(), instance, lane);
-    }
-    return plan.acceptors().at(plan.present() - 1, instance, lane);
   }
 
   /** Such as {@code also chosen #0, #2}: of the other instances spoken of lately. */
@@ -337,30 +343,5 @@ final class LaneHeads extends Marks {
       sketch.fitted(promised(), next, room, text, font, ink);
       next += sketch.px(LINE);
     }
-  }
-
-  /**
-   * A value that the present event has changed stands on the ground of what happens now.
-   *
-   * @param end what stands there whole, however long the text before it is
-   */
-  private void cell(
-      double left,
-      double width,
-      double baseline,
-      String text,
-      String end,
-      boolean changed,
-      int ink) {
-    Font font = sketch.font(16, changed);
-    double room = sketch.px(width - 14) - sketch.width(end, font);
-    String shown = sketch.fit(text, font, room) + end;
-    if (changed) {
-      double pad = sketch.px(6);
-      double wide = sketch.width(shown, font) + 2 * pad;
-      Box ground = new Box(left - pad, baseline - sketch.px(20), wide, sketch.px(28));
-      sketch.box(ground, 4, theme.now());
-    }
-    sketch.words(left, baseline, shown, font, ink);
   }
 }

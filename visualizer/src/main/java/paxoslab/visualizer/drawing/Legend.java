@@ -3,99 +3,63 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.PartHistory;
+import paxoslab.visualizer.playback.Holdings;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.Timeline;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
-final class Legend {
+final class Legend extends Marks {
   private static final double INSET = 24;
   private static final double GAP = 24;
   private static final double TEXT = 14;
   private static final double SWATCH = 24;
   private static final double SAMPLE = 30;
 
-  private final Sketch sketch;
-  private final Theme theme;
-  private final List<Entry> entries;
+  /** The first messages of a long run show all kinds that it has. */
+  private static final int FIRST = 5_000;
+
+  private final List<Entry> entries = new ArrayList<>();
   private double unit;
 
-  /**
-   * The signs that a run needs, and so the words.
-   *
-   * @param clients true if clients of a store take part
-   * @param paxos false where no message has a phase: in another lab, and where Paxos is folded
-   * @param parts what groups hand to each other, such as {@code shard}; "" for nothing
-   */
-  record Kinds(
-      boolean decided,
-      boolean refused,
-      boolean lost,
-      boolean clients,
-      boolean paxos,
-      String parts) {
-    /** A long run has them all. */
-    private static final int LONG = 50_000;
-
-    /** Those of the messages that are drawn. */
-    static Kinds of(Timeline timeline, Predicate<Arrow> drawn) {
-      boolean decided = timeline.size() > LONG;
-      boolean refused = decided;
-      boolean lost = decided;
-      boolean folded = timeline.foldsPaxos();
-      for (Arrow arrow : decided ? List.<Arrow>of() : timeline.arrows()) {
-        // Where Paxos is folded, its decisions have signs.
-        decided |= arrow.phase() == Phase.DECIDE && (folded || drawn.test(arrow));
-        if (drawn.test(arrow) && (!folded || arrow.phase() == Phase.STORE)) {
-          refused |= arrow.rejected();
-          lost |= arrow.isLost() || arrow.outcome() == Arrow.Outcome.UNHEARD;
-        }
-      }
-      String parts = timeline.parts().map(PartHistory::word).orElse("");
-      boolean phases = timeline.isPaxos() && !folded;
-      return new Kinds(decided, refused, lost, timeline.hasClients(), phases, parts);
-    }
-  }
-
-  /**
-   * Chooses the entries for a run.
-   *
-   * @param open true if a group shows what its servers hear
-   * @param underway true if a message may be on its way
-   */
-  Legend(Sketch sketch, Kinds kinds, boolean open, boolean underway) {
-    this.sketch = sketch;
-    this.theme = sketch.theme();
-    this.entries = new ArrayList<>();
-    if (!kinds.parts().isEmpty()) {
-      line("another " + kinds.parts(), theme.faint(theme.muted(), 0.3), 0);
-      if (open) {
-        line("prepare", theme.phase(Phase.PREPARE), 0);
-        line("accept", theme.phase(Phase.ACCEPT), 0);
-        line("decided", theme.phase(Phase.DECIDE), 0);
-      }
+  /** Chooses the entries for the messages that are drawn. */
+  Legend(Plan plan) {
+    super(plan);
+    if (timeline.parts().isPresent()) {
+      line("another " + timeline.parts().get().word(), theme.faint(theme.muted(), 0.3), 0);
       return;
     }
-    if (kinds.clients()) {
-      line(kinds.paxos() || kinds.decided() ? "client's" : "message", theme.phase(Phase.STORE), 0);
+    List<Arrow> drawn =
+        timeline.arrows().stream()
+            .limit(FIRST)
+            .filter(
+                arrow ->
+                    plan.isDrawn(arrow)
+                        && !plan.isHidden(arrow.end() < 0 ? timeline.size() : arrow.end()))
+            .toList();
+    boolean phases =
+        Holdings.areVotes(timeline)
+            || drawn.stream().anyMatch(arrow -> arrow.phase() == Phase.ACCEPT);
+    // Where Paxos is folded, its decisions have signs.
+    boolean decided =
+        timeline.foldsPaxos() || drawn.stream().anyMatch(arrow -> arrow.phase() == Phase.DECIDE);
+    if (timeline.hasClients()) {
+      line(phases || decided ? "client's" : "message", theme.phase(Phase.STORE), 0);
     }
-    if (kinds.paxos()) {
+    if (phases) {
       line("phase 1, prepare", theme.phase(Phase.PREPARE), 0);
       line("phase 2, accept", theme.phase(Phase.ACCEPT), 0);
     }
-    if (kinds.decided()) {
+    if (decided) {
       line("decided", theme.decided(), 0);
     }
-    if (kinds.refused()) {
+    if (drawn.stream().anyMatch(Arrow::rejected)) {
       line("refused", theme.reject(), 0);
     }
-    if (kinds.lost()) {
+    if (drawn.stream().anyMatch(a -> a.isLost() || a.outcome() == Arrow.Outcome.UNHEARD)) {
       entries.add(new Entry("lost", SWATCH, this::cross));
     }
-    if (underway) {
+    if (plan.look().kept() == null || sketch.hasDashes()) {
       line("on its way", theme.second(), 4);
     }
   }

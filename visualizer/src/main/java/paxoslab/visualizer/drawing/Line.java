@@ -53,8 +53,8 @@ record Line(List<Point> points, Box around) {
   }
 
   /** True if most of it is seen with a word on it, and enough to follow it. */
-  boolean isLongFor(double width, double height, double scale) {
-    double hidden = Math.min(width / around.width(), height / around.height());
+  boolean isLongFor(Box word, double scale) {
+    double hidden = Math.min(word.width() / around.width(), word.height() / around.height());
     return hidden < 0.5 && (1 - hidden) * length() > SEEN * scale;
   }
 
@@ -80,16 +80,6 @@ record Line(List<Point> points, Box around) {
       }
     }
     return false;
-  }
-
-  /** False if who looks from a point along its row meets another line before this one. */
-  boolean isNextTo(Point point, List<Line> lines) {
-    Point from = points.get(0);
-    double share = (point.y() - from.y()) / (end().y() - from.y());
-    return isLoop()
-        || !(share >= 0 && share <= 1)
-        || lines.stream()
-            .noneMatch(line -> line != this && line.isCrossedBy(point, from.toward(end(), share)));
   }
 
   boolean touches(Box box) {

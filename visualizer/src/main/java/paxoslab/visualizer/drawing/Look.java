@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Notes.Note;
-import paxoslab.visualizer.playback.Selection;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -51,15 +51,11 @@ public record Look(
     return new Look(lit, quiz, events, marks, stops, named, strip);
   }
 
-  /**
-   * A lecture's whole picture, with the events of one stop numbered.
-   *
-   * @param selection decides what is shown of the run
-   */
-  public Look lecture(Stops stops, @Nullable Note here, Timeline run, Selection selection) {
+  /** A lecture's whole picture, with the events of one stop numbered. */
+  public Look lecture(Stops stops, @Nullable Note here, Timeline run) {
     Set<Integer> topic = stops.topic(run);
     int last = run.lastOfStep(Collections.max(topic));
-    BitSet events = selection.lecture(topic, last, STEPS);
+    BitSet events = run.selection().lecture(topic, last, STEPS);
     List<Integer> marks = marks(stops, here, run);
     boolean says = marks == null || (here != null && here.names());
     return new Look(lit, quiz, events, marks, topic, says, strip);
@@ -72,9 +68,15 @@ public record Look(
         : Stops.marks(here, run);
   }
 
-  /** These events, each in the place that it has when all of them have happened. */
-  public Look forClass(@Nullable BitSet events, Set<Integer> numbered) {
-    return new Look(lit, quiz, events, marks, numbered, named, strip);
+  /** A run without notes for a class: all of it, or of a long one what leads to its mistake. */
+  public Look forClass(Timeline run) {
+    Set<Integer> topic =
+        Evidence.main(run.trace())
+            .map(broken -> Evidence.of(broken, run).numbers().keySet())
+            .orElse(Set.of());
+    BitSet few = run.selection().lecture(topic, run.size() - 1, STEPS);
+    return new Look(
+        lit, quiz, few.isEmpty() ? run.selection().all() : few, marks, topic, named, strip);
   }
 
   public Look marking(@Nullable List<Integer> events) {
@@ -92,7 +94,7 @@ public record Look(
 
   /** True if nothing is drawn of what comes after the present event. */
   boolean endsNow() {
-    return isForClass() || quiz || (strip != null && strip.ends() != null);
+    return isForClass() || quiz || (strip != null && strip.open());
   }
 
   /** True unless the event is to be dimmed, because somebody looks at others. */

@@ -3,7 +3,6 @@ package paxoslab.visualizer.drawing;
 import java.util.List;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.ClientOperation;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.ObjectHistory;
@@ -253,23 +252,17 @@ final class OperationMarks extends Marks {
     if ((source == null || place < 0) && !wrong.isRead()) {
       return; // What it would have been told can't be pointed at.
     } else if (source == null || place < 0) {
-      arrow(from, new Point(from.x(), top - sketch.px(3)));
+      sketch.blame(from, new Point(from.x(), top - sketch.px(3)), 0);
       note(from.x(), top, "%s should have %s this".formatted(client, got));
       return;
     }
     Box held = piece(place, top);
     sketch.frame(held, 3, 0, theme.violation());
     double end = Math.min(held.right() - sketch.px(2 * PAD), from.x());
-    arrow(from, new Point(Math.max(held.x(), end), held.y() - sketch.px(3)));
+    sketch.blame(from, new Point(Math.max(held.x(), end), held.y() - sketch.px(3)), 0);
     boolean over = place + 1 < object.values().size();
     String when = over ? ", and it was over before " + client + " asked" : "";
     note(held.x(), top, client + " " + got + " this" + when);
-  }
-
-  private void arrow(Point from, Point tip) {
-    double angle = Math.atan2(tip.y() - from.y(), tip.x() - from.x());
-    sketch.line(from, Sketch.back(tip, angle, sketch.px(10)), 3, theme.violation());
-    sketch.head(tip, angle, sketch.px(14), Arrow.Kind.REQUEST, theme.violation());
   }
 
   /** Writes below the object. */

@@ -105,7 +105,12 @@ public final class Overview {
         .orElse(Map.of())
         .forEach(
             (number, index) ->
-                FindingMarks.disc(sketch, new Point(x(frame, index), middle), number, 9));
+                FindingMarks.disc(
+                    sketch,
+                    new Point(x(frame, index), middle),
+                    String.valueOf(number),
+                    9,
+                    frame.theme().violation()));
   }
 
   private static void flag(Sketch sketch, double x, double height) {

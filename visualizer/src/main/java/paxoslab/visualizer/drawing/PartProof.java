@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
@@ -54,7 +55,7 @@ final class PartProof extends Marks {
                         6);
                   });
         });
-    plan.proof().told().keySet().forEach(this::read);
+    plan.told().keySet().forEach(this::read);
     News.of(timeline, parts).stream()
         .filter(news -> !plan.isHidden(news.index()) && view.shows(news.index()))
         .forEach(this::hear);
@@ -79,17 +80,27 @@ final class PartProof extends Marks {
     }
   }
 
-  /** Says below the object's strand what a server of the group knows from then on. */
+  /** Says what a server of the group knows from then on. */
   private void hear(News news) {
-    Font font = sketch.font(15, true);
-    double x = view.x(news.index());
-    double y = rows.y(parts.object(), news.group()) + rows.wide() / 2;
-    sketch.add(new Mark.Disc(new Point(x, y), sketch.px(5), theme.text()));
-    double wide = sketch.width(news.words(), font) / 2;
-    double below = y + sketch.px(5) + 0.8 * font.size();
+    Point at =
+        new Point(view.x(news.index()), rows.y(parts.object(), news.group()) + rows.wide() / 2);
+    sketch.add(new Mark.Disc(at, sketch.px(5), theme.text()));
+    below(
+        plan,
+        new Point(at.x(), at.y() + sketch.px(5)),
+        news.words(),
+        sketch.font(15, true),
+        theme.text());
+  }
+
+  /** Says below the edge of an object's strand what happened there. */
+  static void below(Plan plan, Point edge, String words, Font font, int ink) {
+    double wide = plan.sketch().width(words, font);
     List<Point> places =
-        List.of(new Point(x + wide, below), new Point(x, below), new Point(x - wide, below));
-    plan.labels().near(places, news.words(), font, theme.text(), Labels.PROOF);
+        Stream.of(0.0, 0.25, -0.25, 0.5, -0.5)
+            .map(x -> new Point(edge.x() + x * wide, edge.y() + 0.8 * font.size()))
+            .toList();
+    plan.labels().over(places, words, font, ink, Labels.PROOF - 1);
   }
 
   /** A client asks a group that refuses. */
@@ -145,24 +156,19 @@ final class PartProof extends Marks {
   }
 
   private void red(Point from, Point tip, double dash) {
-    double angle = Math.atan2(tip.y() - from.y(), tip.x() - from.x());
-    sketch.dashed(from, Sketch.back(tip, angle, sketch.px(10)), 3, dash, theme.violation());
-    sketch.head(tip, angle, sketch.px(14), Arrow.Kind.REQUEST, theme.violation());
+    sketch.blame(from, tip, dash);
     plan.labels().line(List.of(from, tip));
   }
 
   /** Says below a strand what happened to it. */
-  void note(String words, double at, boolean right, String object, int group) {
+  private void note(String words, double at, boolean right, String object, int group) {
     Font font = sketch.font(15, true);
     double wide = sketch.width(words, font);
     double x = Math.min(right ? at : at - wide, view.area().right() - wide - sketch.px(8));
-    words(words, x, object, group, font, theme.violation());
-  }
 
-  private void words(String words, double x, String object, int group, Font font, int ink) {
     double y =
         rows.y(object, group) + rows.wide() / 2 + Math.min(1.15 * font.size(), rows.note() * 0.8);
-    sketch.words(x, y, words, font, ink);
+    sketch.words(x, y, words, font, theme.violation());
     Box room = new Box(x, y - font.size(), sketch.width(words, font), font.size() * 1.2);
     plan.labels().reserve(room);
   }

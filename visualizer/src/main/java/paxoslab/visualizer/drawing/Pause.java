@@ -105,7 +105,9 @@ record Pause(int before, int after) {
     }
     TraceEvent next = timeline.event(after);
     String time = Times.about(micros(timeline));
-    if (!(next instanceof TraceEvent.Timer || next instanceof TraceEvent.Timeout)) {
+    // A server in charge sends heartbeats all the time: it neither waits nor tries.
+    if (!(next instanceof TraceEvent.Timer || next instanceof TraceEvent.Timeout)
+        || (timeline.roles().at(before, next.peer()).leads() && !isLate(timeline))) {
       return time + PASS;
     }
     boolean tries =

@@ -82,9 +82,9 @@ final class PauseMarks extends Marks {
     double first = sketch.px(10) + font.size() * 0.7;
     double farthest = Math.max(sketch.px(60), view.laneHeight() / 2);
     for (double off = first; off < farthest; off += font.size() * 1.2) {
-      for (double aside : new double[] {0, -sketch.px(ASIDE), sketch.px(ASIDE)}) {
-        places.add(new Point(middle.x() + aside, middle.y() + off));
-        places.add(new Point(middle.x() + aside, middle.y() - off));
+      for (double aside : new double[] {0, -ASIDE, ASIDE, -2 * ASIDE, 2 * ASIDE}) {
+        places.add(new Point(middle.x() + sketch.px(aside), middle.y() + off));
+        places.add(new Point(middle.x() + sketch.px(aside), middle.y() - off));
       }
     }
     return places;

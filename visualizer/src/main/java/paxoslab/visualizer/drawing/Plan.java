@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,40 +28,41 @@ import paxoslab.visualizer.playback.Wording;
  * @param shown the indexes of the events that are drawn; null for all
  * @param manyInstances true if these are about more than one, so that words have to name it
  * @param proof of the finding to speak of; none while a class guesses
+ * @param told by the index of an event, the words of the findings so far about it alone
  */
 record Plan(
     Sketch sketch,
     Viewport view,
     Labels labels,
     Timeline timeline,
-    Acceptors acceptors,
     int present,
     Look look,
     @Nullable BitSet shown,
     boolean manyInstances,
-    Evidence proof) {
+    Evidence proof,
+    Map<Integer, String> told) {
   Plan(
-      Sketch sketch,
-      Viewport view,
-      Labels labels,
-      Timeline timeline,
-      Acceptors acceptors,
-      int present,
-      Look look,
-      @Nullable BitSet shown,
-      boolean many) {
-    // It takes long to find, and each event asks for it.
+      Sketch sketch, Viewport view, Labels labels, int present, Look look, @Nullable BitSet shown) {
+    // These take long to find, and each event asks for them.
     this(
         sketch,
         view,
         labels,
-        timeline,
-        acceptors,
+        view.timeline(),
         present,
         look,
         shown,
-        many,
-        Evidence.told(focus(look, timeline, present), timeline, present));
+        view.timeline().acceptors().manyInstances(shown),
+        focus(look, view.timeline(), present)
+            .map(f -> Evidence.of(f, view.timeline()))
+            .orElse(Evidence.NONE),
+        focus(look, view.timeline(), present)
+            .map(f -> Evidence.told(view.timeline(), Math.max(present, view.timeline().indexOf(f))))
+            .orElseGet(TreeMap::new));
+  }
+
+  Acceptors acceptors() {
+    return timeline.acceptors();
   }
 
   boolean isLit(int index) {
@@ -82,14 +84,11 @@ record Plan(
    * A class sees where the lecture is in any case.
    */
   int playhead() {
-    int at = Math.min(present, timeline.size() - 1);
-    while (at >= 0 && timeline.column(at) == timeline.column(present)) {
-      if (isKept(at)) {
-        return at;
-      }
-      at--;
-    }
-    return look.isForClass() ? present : -1;
+    IntStream step =
+        timeline.size() == 0
+            ? IntStream.empty()
+            : IntStream.rangeClosed(timeline.firstOfStep(present), present);
+    return step.filter(this::isKept).max().orElse(look.isForClass() ? present : -1);
   }
 
   /** True from the first event on that is drawn. */
@@ -167,18 +166,18 @@ record Plan(
 
   /** An event's effect in two words, if its sign says so; empty for all others. */
   String inShort(int index) {
-    if (proof.told().containsKey(index)) {
-      return proof.told().get(index);
+    if (told.containsKey(index)) {
+      return told.get(index);
     }
     Set<Integer> stops = look.stops();
     TraceEvent event = timeline.event(index);
     // In a run of Paxos a call says what it is beside its sign.
     boolean call = event instanceof TraceEvent.Call && !timeline.hasClients();
-    boolean told =
+    boolean says =
         stops == null
             ? evidence().containsKey(index)
             : stops.contains(index) && !call && !(event instanceof TraceEvent.Result);
-    return told ? EventWords.inShort(event, timeline) : "";
+    return says ? EventWords.inShort(event, timeline) : "";
   }
 
   /** The events that the picture is about now: they are bright, also while a class guesses. */
@@ -194,19 +193,15 @@ record Plan(
     return look.endsNow() && index > present;
   }
 
-  /** False for a part of a story, and at the end of a run where nobody chooses how it goes on. */
+  /** False for a part of a story, and where somebody chooses how a run goes on. */
   boolean hasPresent() {
-    Strip strip = look.strip();
-    if (strip == null) {
-      return look.hasPresent();
-    }
-    int from = strip.open() && strip.ends() != null ? present : present + 1;
-    return IntStream.range(from, timeline.size()).anyMatch(timeline::isStep);
+    return look.hasPresent()
+        && (look.strip() == null || look.strip().message() < 0 && !look.strip().open());
   }
 
   /** A message's label: with its instance, where a run has several. */
   String label(Arrow arrow) {
-    int instance = acceptors.instance(arrow.start());
+    int instance = acceptors().instance(arrow.start());
     String prefix = instance >= 0 && manyInstances ? "#" + instance + " " : "";
     return prefix + timeline.label(arrow);
   }
@@ -214,15 +209,17 @@ record Plan(
   /** The instance that the present event or the last one before it speaks of; -1 for none. */
   int lastInstance() {
     Strip strip = look.strip();
-    if (strip != null && strip.instance() >= 0) {
-      return strip.instance();
+    int asked = strip == null || strip.message() < 0 ? -1 : acceptors().instance(strip.message());
+    if (asked >= 0) {
+      return asked;
     }
     int broken = focus().map(finding -> timeline.indexOf(finding.at())).orElse(-1);
-    if (broken >= 0 && Silence.endsAt(present, timeline) && acceptors.instance(broken) >= 0) {
-      return acceptors.instance(broken);
+    if (broken >= 0 && Silence.endsAt(present, timeline) && acceptors().instance(broken) >= 0) {
+      return acceptors().instance(broken);
     }
-    List<Integer> recent = timeline.size() == 0 ? List.of() : acceptors.recentInstances(present, 1);
-    return recent.isEmpty() ? -1 : recent.get(0);
+    List<Integer> recent =
+        timeline.size() == 0 ? List.of() : acceptors().recentInstances(present, 1);
+    return !recent.isEmpty() ? recent.get(0) : strip != null && timeline.isPaxosAlone() ? 0 : -1;
   }
 
   /** The colour of a value that is chosen: once that breaks a rule, it is red. */

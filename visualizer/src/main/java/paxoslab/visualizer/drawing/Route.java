@@ -127,7 +127,7 @@ record Route(Arrow arrow, List<Point> points) {
     // None gets through a cut.
     return far >= least || isCut(arrow, view.timeline())
         ? far
-        : meets ? (1 + LOST_AT) * lane : least;
+        : meets ? (1 + LOST_AT) * lane : Math.max(far, Math.min(least, AT_NEXT * AT_NEXT * way));
   }
 
   /** True for a message that a cut stops. */

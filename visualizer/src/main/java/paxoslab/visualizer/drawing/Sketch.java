@@ -155,6 +155,13 @@ final class Sketch {
             : new Mark.Path(points, px(2), 0, ink));
   }
 
+  /** A red arrow to what is wrong. */
+  void blame(Point from, Point tip, double dash) {
+    double angle = Math.atan2(tip.y() - from.y(), tip.x() - from.x());
+    dashed(from, back(tip, angle, px(10)), 3, dash, theme().violation());
+    head(tip, angle, px(14), Arrow.Kind.REQUEST, theme().violation());
+  }
+
   /** The place so far before another on a way in some direction. */
   static Point back(Point from, double angle, double length) {
     return new Point(from.x() - length * Math.cos(angle), from.y() - length * Math.sin(angle));

@@ -1,7 +1,6 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -41,15 +40,6 @@ record Viewport(
 
   /** Steps narrower than this can't be told apart. */
   private static final double DENSE = 10;
-
-  /** So much room is left on both sides of events that are to be seen. */
-  private static final double BESIDE = 60;
-
-  static Viewport of(
-      Timeline timeline, Axis axis, Box area, double scale, int present, double zoom) {
-    double middle = timeline.size() == 0 ? 0 : axis.at(present);
-    return of(timeline, axis, area, scale, middle, zoom);
-  }
 
   static Viewport of(
       Timeline timeline, Axis axis, Box area, double scale, double middle, double zoom) {
@@ -110,28 +100,6 @@ record Viewport(
   /** The same with all clients, and groups in place of their servers. */
   Viewport grouped(GroupRows groups) {
     return with(new BitSet(), order, groups);
-  }
-
-  /**
-   * The same run with some earlier events in sight beside the present one: with narrower steps if
-   * need be, but none so narrow that they can't be told apart. If that is too little for all, the
-   * last of them.
-   */
-  Viewport showing(Collection<Integer> earlier, int present) {
-    if (shows(present) && earlier.stream().allMatch(this::shows)) {
-      return this;
-    }
-    double last = axis.at(present);
-    double room = Math.max(1, area.width() - 2 * BESIDE * scale);
-    double most = room / (DENSE * scale);
-    double first =
-        earlier.stream()
-            .map(axis::at)
-            .filter(place -> place <= last && last - place <= most)
-            .min(Comparator.naturalOrder())
-            .orElse(last);
-    double zoom = Math.min(1, room / Math.max(1, last - first) / readable);
-    return of(timeline, axis, area, scale, (first + last) / 2, zoom);
   }
 
   boolean isWhole() {

@@ -7,7 +7,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Mark.Font;
-import paxoslab.visualizer.playback.Acceptors;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.ClientOperation;
 import paxoslab.visualizer.playback.Cut;
@@ -19,7 +18,7 @@ import paxoslab.visualizer.playback.PartHistory;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Gives steps the room of the words that explain a run. */
-record WordRoom(Timeline timeline, Acceptors acceptors, TextMeasure measure) {
+record WordRoom(Timeline timeline, TextMeasure measure) {
   /** More operations can't all have room. */
   private static final int MANY = 24;
 
@@ -164,8 +163,7 @@ record WordRoom(Timeline timeline, Acceptors acceptors, TextMeasure measure) {
     for (int i = shown.nextSetBit(0); i >= 0; i = shown.nextSetBit(i + 1)) {
       if (timeline.event(i) instanceof TraceEvent.Call call && call.op().equals("start")) {
         double left = view.x(i) - view.area().x();
-        missing =
-            Math.max(missing, width(EventMarks.started(call, timeline, acceptors), view) - left);
+        missing = Math.max(missing, width(EventMarks.started(call, timeline), view) - left);
       }
     }
     return view.leading(missing);

@@ -125,12 +125,12 @@ record Recorder(Path root) {
 
   /** A run for class, with some of its findings: nothing in it tells of the code that played it. */
   static Trace shown(Exhibit exhibit, Trace trace, List<Finding> findings) {
-    return new Trace(
-        header(trace, exhibit.name().substring(0, 2), exhibit.title()),
-        // A scene makes its choices again; those of a search are all that leads back to its run.
-        exhibit.duel() == null ? List.of() : trace.choices(),
-        trace.events().stream().map(Recorder::bare).toList(),
-        findings.stream().map(f -> f.shownBy(f.evidence(), null)).toList());
+    Header header = header(trace, exhibit.name().substring(0, 2), exhibit.title());
+    // A scene makes its choices again; those of a search are all that leads back to its run.
+    return shown(
+        new Trace(
+            header, exhibit.duel() == null ? List.of() : trace.choices(), trace.events(), findings),
+        "");
   }
 
   /** A run of a lesson for class: nothing in it tells of the code that played it. */

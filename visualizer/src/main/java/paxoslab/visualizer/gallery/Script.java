@@ -32,9 +32,6 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
   private static final Gson GSON =
       new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
 
-  private static final Set<String> FIELDS =
-      Set.of("event", "text", "ask", "choices", "right", "answer", "marks");
-
   private static final String WORDS = "use words of the sentence that the window shows there";
 
   Script {
@@ -85,16 +82,7 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
   }
 
   private static Stop stop(Fields note) {
-    note.only(FIELDS);
-    List<String> choices = note.values("choices", "use some text in quotes", Optional::of);
-    Integer right = note.whole("right", 1, Math.max(1, choices.size()));
-    Note said =
-        new Note(
-            text(note, "text"),
-            text(note, "ask"),
-            choices,
-            Objects.requireNonNullElse(right, 0),
-            text(note, "answer"));
+    Note said = Note.of(note, List.of());
     return new Stop(
         note.values("event", WORDS, Script::words),
         said,
@@ -117,14 +105,7 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
     add(all, "title", title);
     JsonArray stops = new JsonArray();
     for (Stop stop : notes) {
-      JsonObject note = new JsonObject();
-      if (!stop.event.isEmpty()) {
-        Object words = stop.event.size() == 1 ? stop.event.get(0) : stop.event;
-        note.add("event", GSON.toJsonTree(words));
-      }
-      add(note, "text", stop.said.text());
-      add(note, "ask", stop.said.ask());
-      stops.add(note);
+      stops.add(stop.said.json(stop.event.size() == 1 ? stop.event.get(0) : stop.event));
     }
     all.add("notes", stops);
     WholeFile.write(file, GSON.toJson(all) + "\n");

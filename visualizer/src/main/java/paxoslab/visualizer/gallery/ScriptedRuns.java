@@ -15,6 +15,7 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.store.Part;
 import paxoslab.trace.Trace;
+import paxoslab.visualizer.playback.Notes;
 import paxoslab.visualizer.playback.TraceFile;
 
 /**
@@ -73,7 +74,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     long seed = Files.exists(trace) ? TraceFile.header(trace).seed() : 1;
     Moments moments = new ScriptPlayer(root, progress).play(script, lesson, seed);
     Trace shown = Recorder.shown(moments.trace(), script.title());
-    shelf.writeLecture(name, moments.notes());
+    Notes.write(trace.resolveSibling(trace.getFileName() + ".notes.json"), moments.notes(), true);
     Shelf.write(shelf.runs(), name, shown);
     if (lab == null) {
       new OwnExhibits(root, progress).writePage();

@@ -1,17 +1,11 @@
 package paxoslab.visualizer.gallery;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.UserError;
@@ -19,14 +13,12 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
-import paxoslab.trace.WholeFile;
 import paxoslab.visualizer.drawing.Theme;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Notes;
-import paxoslab.visualizer.playback.Notes.Note;
 import paxoslab.visualizer.playback.TraceFile;
 
 /**
@@ -38,14 +30,9 @@ import paxoslab.visualizer.playback.TraceFile;
 record Shelf(Path runs, Path scripts) {
   private static final String TRACE = ".jsonl";
   private static final String SCRIPT = ".json";
-  private static final Gson GSON =
-      new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
 
   /** More of them need a larger picture. */
   private static final int MANY_LANES = 5;
-
-  /** Values that a file leaves out. */
-  private static final Set<String> EMPTY = Set.of("\"\"", "[]", "0");
 
   /** That of a lab; null stands for Paxos, whose runs come from the course. */
   static Shelf of(@Nullable InstalledLab lab, Path root) {
@@ -128,25 +115,5 @@ record Shelf(Path runs, Path scripts) {
     Path picture = folder.resolve(name + ".png");
     RunExporter.write(
         run, Code.NONE, ExportKind.PNG, picture, end.with(Notes.of(file)), percent -> {});
-  }
-
-  /** Writes the lecture on a run; what somebody notes in the window goes to another file. */
-  void writeLecture(String name, Map<Integer, Note> notes) throws IOException {
-    JsonArray list = new JsonArray();
-    notes.forEach(
-        (event, said) -> {
-          JsonObject note = new JsonObject();
-          note.addProperty("event", event);
-          GSON.toJsonTree(said).getAsJsonObject().entrySet().stream()
-              .filter(field -> !EMPTY.contains(field.getValue().toString()))
-              .forEach(field -> note.add(field.getKey(), field.getValue()));
-          list.add(note);
-        });
-    JsonObject all = new JsonObject();
-    all.addProperty("format", "paxoslab-notes");
-    all.addProperty("version", 1);
-    all.addProperty("lecture", true);
-    all.add("notes", list);
-    WholeFile.write(runs.resolve(name + TRACE + ".notes.json"), GSON.toJson(all) + "\n");
   }
 }

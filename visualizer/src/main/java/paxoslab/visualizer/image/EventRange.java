@@ -79,7 +79,8 @@ public record EventRange(int from, int until) {
     if (finding.isPresent()) {
       int last = shows(timeline, finding.get());
       String why = "around the finding at event " + timeline.event(last).id();
-      return new Place(proof(timeline, finding.get()), last, why);
+      IntStream proof = finding.get().evidence().stream().mapToInt(timeline::indexOf);
+      return new Place(proof.filter(i -> i >= 0).reduce(last, Math::min), last, why);
     }
     int asked = at == TraceEvent.NONE ? -1 : timeline.indexAtOrBefore(at);
     if (asked >= first && asked < end) {
@@ -96,16 +97,6 @@ public record EventRange(int from, int until) {
   private static int shows(Timeline timeline, Finding finding) {
     int at = timeline.indexOf(finding.at());
     return at >= 0 ? at : timeline.indexOf(finding);
-  }
-
-  /** The index of the first event that proves a finding. */
-  private static int proof(Timeline timeline, Finding finding) {
-    int last = shows(timeline, finding);
-    return finding.evidence().stream()
-        .map(timeline::indexOf)
-        .filter(i -> i >= 0 && i <= last)
-        .min(Integer::compare)
-        .orElse(last);
   }
 
   private static String words(int id, String none) {

@@ -29,6 +29,7 @@ import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Notes.Note;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.SavedPage;
+import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -47,6 +48,10 @@ final class HtmlExporter {
 
   private static final double WIDE = 840;
   private static final double LEAST = 540;
+
+  /** A lecture has its words above the picture, which takes the whole width. */
+  private static final double LECTURE = 1320;
+
   private static final double NARROW = 358;
   private static final double TALL = 560;
 
@@ -105,7 +110,10 @@ final class HtmlExporter {
     double more = Math.max(1, Math.min(MOST, timeline.laneNames().size() / LANES));
     this.pictures =
         List.of(
-            new Picture(WIDE * more, height * more, diagram::drawLanes),
+            new Picture(
+                (stops.notes().isEmpty() ? WIDE : LECTURE) * more,
+                height * more,
+                diagram::drawLanes),
             new Picture(NARROW, TALL, diagram::drawColumns));
   }
 
@@ -124,15 +132,7 @@ final class HtmlExporter {
     Note note = stops.notes().get(indexes.get(step));
     return stops.notes().isEmpty()
         ? Look.ALL
-        : Look.ALL.asking(asks.contains(step)).lecture(stops, note, timeline, diagram.selection());
-  }
-
-  /** The event up to which a step shows the run. */
-  private int present(int step) {
-    int index = indexes.get(step);
-    return asks.contains(step - 1)
-        ? Stops.answered(Objects.requireNonNull(stops.notes().get(index)), index, timeline)
-        : index;
+        : Look.ALL.asking(asks.contains(step)).lecture(stops, note, timeline);
   }
 
   /**
@@ -173,22 +173,20 @@ final class HtmlExporter {
     List<Integer> sides = new ArrayList<>();
     for (int step = 0; step < indexes.size(); step++) {
       int index = indexes.get(step);
-      int present = present(step);
+      Note note = stops.notes().get(index);
+      boolean waits = asks.contains(step);
+      int present = waits ? index : Stops.shown(note, index, timeline);
       Look look = look(step);
       for (int i = 0; i < pictures.size(); i++) {
         Picture picture = pictures.get(i);
         steps.get(i).add(numbers(colours -> picture.at(present, look, colours)));
       }
-      Note note = stops.notes().get(index);
-      boolean waits = asks.contains(step);
-      String head =
-          note == null
-              ? PageWords.head(timeline, captions, index)
-              : PageWords.stop(timeline, captions, note, index, waits);
+      Slide slide = Slide.at(timeline, index, note, waits);
+      String head = PageWords.head(slide);
       String side =
-          note == null || note.ask().isEmpty()
+          slide.kind() == Slide.Kind.TELLS
               ? PageWords.side(timeline, code, places, index)
-              : PageWords.choices(note, waits);
+              : PageWords.choices(slide);
       heads.add(words.computeIfAbsent(head, any -> words.size()));
       sides.add(words.computeIfAbsent(side, any -> words.size()));
       percent.accept(100 * heads.size() / indexes.size());
@@ -229,6 +227,7 @@ final class HtmlExporter {
             Map.entry("@HEIGHT@", String.valueOf(Math.round(pictures.get(0).height()))),
             Map.entry("@NARROW@", String.valueOf(Math.round(NARROW))),
             Map.entry("@TALL@", String.valueOf(Math.round(TALL))),
+            Map.entry("@KIND@", stops.notes().isEmpty() ? "run" : "lecture"),
             Map.entry("@FACES@", SvgText.FACES),
             Map.entry("@INKS@", inks.style(".dark{%s}.light{%s}\n")),
             Map.entry("@PART@", shown.leftOut().map(HtmlExporter::part).orElse("")),

@@ -9,6 +9,7 @@ import paxoslab.trace.TraceEvent.Drop;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.visualizer.image.EventRange.Excerpt;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -53,12 +54,10 @@ final class MermaidExporter {
   }
 
   private void tell(int index, TraceEvent event) {
-    if (event instanceof Deliver d) {
-      message(d.from(), "->>", d.to(), d.send());
-    } else if (event instanceof DeliverReply d) {
-      message(d.from(), "-->>", d.to(), d.send());
-    } else if (event instanceof Drop d) {
-      lost(d);
+    if (event instanceof Deliver || event instanceof DeliverReply || event instanceof Drop) {
+      timeline.arrows().crossing(index, index).stream()
+          .filter(arrow -> arrow.end() == index)
+          .forEach(this::message);
     } else if (!(event instanceof Send || event instanceof Reply || saysLittle(event))) {
       note(timeline.lane(index) < 0 ? all() : "n" + timeline.lane(index), captions.at(index));
     }
@@ -69,17 +68,9 @@ final class MermaidExporter {
     return event instanceof TraceEvent.Result result && !result.isChosen() && !result.isStores();
   }
 
-  private void message(int from, String arrow, int to, int sent) {
-    line("n%d%sn%d: %s".formatted(from, arrow, to, label(sent)));
-  }
-
-  private void lost(Drop drop) {
-    TraceEvent sent = timeline.message(drop.send()).orElse(null);
-    if (sent instanceof Send s) {
-      message(s.from(), "-x", s.to(), drop.send());
-    } else if (sent instanceof Reply r) {
-      message(r.from(), "--x", r.to(), drop.send());
-    }
+  private void message(Arrow arrow) {
+    String sign = (arrow.kind() == Arrow.Kind.REPLY ? "--" : "-") + (arrow.isHeard() ? ">>" : "x");
+    line("n%d%sn%d: %s".formatted(arrow.from(), sign, arrow.to(), safe(timeline.label(arrow))));
   }
 
   private void finding(Finding finding) {
@@ -94,12 +85,6 @@ final class MermaidExporter {
   private String all() {
     int last = timeline.trace().header().nodes().size() - 1;
     return last == 0 ? "n0" : "n0,n" + last;
-  }
-
-  private String label(int sent) {
-    int index = timeline.indexOf(sent);
-    Record message = index < 0 ? null : timeline.carries(index);
-    return message == null ? "a message" : safe(timeline.label(message));
   }
 
   private void line(String text) {

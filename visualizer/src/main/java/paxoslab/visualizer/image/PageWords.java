@@ -1,16 +1,15 @@
 package paxoslab.visualizer.image;
 
-import static paxoslab.visualizer.image.SvgPainter.escaped;
+import static paxoslab.visualizer.image.StoryPicture.escaped;
 
 import java.util.List;
 import java.util.Optional;
 import paxoslab.trace.Finding;
-import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.Evidence;
-import paxoslab.visualizer.playback.Notes.Note;
 import paxoslab.visualizer.playback.ProofPoint;
+import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Snippet;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
@@ -20,57 +19,27 @@ import paxoslab.visualizer.playback.Wording;
 final class PageWords {
   private PageWords() {}
 
-  /** One sentence: what broke, with the steps that prove it, or else what happens now. */
-  static String head(Timeline timeline, Captions captions, int index) {
-    return Evidence.focus(timeline, index)
-        .map(broken -> withSteps(Evidence.of(broken, timeline).verdict(), broken, timeline))
-        .orElseGet(() -> headline(captions.at(index)));
-  }
-
-  /** The words of a lecture where it stops: its question, the answer, or a sentence. */
-  static String stop(Timeline timeline, Captions captions, Note note, int index, boolean waits) {
-    if (waits) {
-      return escaped(note.ask());
-    } else if (!note.ask().isEmpty()) {
-      String answer = note.answer().isEmpty() ? note.text() : note.answer();
-      return answer.isEmpty() ? head(timeline, captions, index) : escaped(answer);
-    }
-    if (Stops.of(timeline).breaks(note, timeline)) {
-      return withSteps(note.text(), Evidence.focus(timeline, index).orElseThrow(), timeline);
-    }
-    StringBuilder html = new StringBuilder(headline(note.text()));
-    for (int i = 0; note.names() && i < note.choices().size(); i++) {
-      step(html, i + 1, note.choices().get(i));
+  /** The sentence, with the steps that prove it. */
+  static String head(Slide slide) {
+    StringBuilder html = new StringBuilder(escaped(slide.sentence()));
+    for (ProofPoint step :
+        slide.kind() == Slide.Kind.TELLS ? slide.boxes() : List.<ProofPoint>of()) {
+      String disc = step.number() > 0 ? "<i class=\"disc\">" + step.number() + "</i> " : "";
+      html.append("<small>").append(disc).append(escaped(step.words())).append("</small>");
     }
     return html.toString();
-  }
-
-  private static String headline(String sentence) {
-    return escaped(sentence.replaceFirst("(?<!\\.)\\.$", ""));
-  }
-
-  private static String withSteps(String sentence, Finding broken, Timeline timeline) {
-    StringBuilder html = new StringBuilder(headline(sentence));
-    ProofPoint.of(broken, timeline).forEach(step -> step(html, step.number(), step.words()));
-    return html.toString();
-  }
-
-  private static void step(StringBuilder html, int number, String words) {
-    String disc = number > 0 ? "<i class=\"disc\">" + number + "</i> " : "";
-    html.append("<small>").append(disc).append(escaped(words)).append("</small>");
   }
 
   /** The answers from which a reader chooses, or once that is done, with the right one marked. */
-  static String choices(Note note, boolean waits) {
-    List<String> choices = note.choices();
-    if (waits && choices.isEmpty()) {
+  static String choices(Slide slide) {
+    boolean waits = slide.kind() == Slide.Kind.ASKS;
+    if (waits && slide.boxes().isEmpty()) {
       return "<button type=\"button\">Show the answer</button>";
     }
     StringBuilder html = new StringBuilder();
-    for (int i = 0; i < choices.size(); i++) {
-      String sign = waits ? i + 1 + ". " : note.right() == i + 1 ? "✓ " : "";
-      String element = waits ? "button" : sign.isEmpty() ? "p" : "h2";
-      add(html, element, sign + choices.get(i));
+    for (ProofPoint choice : slide.boxes()) {
+      String sign = waits ? choice.number() + ". " : slide.right() == choice.number() ? "✓ " : "";
+      add(html, waits ? "button" : sign.isEmpty() ? "p" : "h2", sign + choice.words());
     }
     return html.toString();
   }
@@ -95,21 +64,27 @@ final class PageWords {
             .filter(at -> code.text(at).isPresent())
             .orElse(null);
     if (line != null) {
-      code(html, Snippet.of(code, line));
+      html.append(code(Snippet.of(code, line), "ran"));
+      add(html, "small", line.file());
     }
     return html.toString();
   }
 
-  private static void code(StringBuilder html, Snippet snippet) {
-    html.append("<pre>");
+  /**
+   * A few lines of the student's, as both pages show them.
+   *
+   * @param marked the class of those that the step is about
+   */
+  static String code(Snippet snippet, String marked) {
+    StringBuilder html = new StringBuilder("<ol class=\"code\">");
     for (Snippet.Row row : snippet.rows()) {
-      String text = " ".repeat(row.indent()) + escaped(row.text());
-      html.append(row.gap() ? "<i>…</i>\n" : "");
-      html.append("<i>%d</i>".formatted(row.number()));
-      html.append(row.marked() ? "<b>" + text + "</b>\n" : text + "\n");
+      html.append(row.gap() ? "<li><b>…</b></li>" : "");
+      html.append(
+          "<li class=\"%s\"><b>%d</b><code style=\"--in:%dch\">%s</code></li>"
+              .formatted(
+                  row.marked() ? marked : "", row.number(), row.indent(), escaped(row.text())));
     }
-    html.append("</pre>");
-    add(html, "small", snippet.file());
+    return html + "</ol>";
   }
 
   private static void add(StringBuilder html, String element, String text) {

@@ -72,6 +72,7 @@ public final class RunExporter {
     if (trace.events().isEmpty()) {
       throw new IllegalArgumentException("the trace holds no events; there is nothing to show");
     }
+    Timeline timeline = new Timeline(trace, options.notes());
     switch (kind) {
       case PNG -> {
         BufferedImage image = image(trace, options);
@@ -79,13 +80,13 @@ public final class RunExporter {
       }
       case SVG -> text(file, svg(trace, options));
       case GIF -> {
-        return gif(trace, file, options, percent);
+        return gif(timeline, file, options, percent);
       }
       case HTML -> {
-        return html(trace, code, file, options, percent);
+        return html(timeline, code, file, options, percent);
       }
       case MMD -> {
-        return mermaid(trace, file, options);
+        return mermaid(timeline, file, options);
       }
       case SHIVIZ -> {
         StringBuilder log = new StringBuilder();
@@ -127,8 +128,8 @@ public final class RunExporter {
   }
 
   private static Optional<String> gif(
-      Trace trace, Path file, SnapshotOptions options, IntConsumer percent) throws IOException {
-    Timeline timeline = new Timeline(trace, options.notes());
+      Timeline timeline, Path file, SnapshotOptions options, IntConsumer percent)
+      throws IOException {
     Excerpt shown = options.range().excerpt(timeline, MOST_FRAMES, options.at(), "a GIF");
     WholeFile.write(file, out -> frames(timeline, shown.indexes(), options, out, percent));
     return shown.leftOut();
@@ -149,11 +150,11 @@ public final class RunExporter {
     Diagram diagram = new Diagram(timeline, ImagePainter.measure());
     // The last picture has all colours.
     int last = indexes.get(indexes.size() - 1);
-    List<Integer> steps = steps(timeline, indexes, diagram.selection().all());
+    List<Integer> steps = steps(timeline, indexes, timeline.selection().all());
     Finding broken = Evidence.main(timeline.trace()).orElse(null);
     if (steps.size() > FEW && broken != null && indexes.contains(timeline.indexOf(broken))) {
       Set<Integer> proof = Evidence.of(broken, timeline).numbers().keySet();
-      steps = steps(timeline, indexes, diagram.selection().only(proof));
+      steps = steps(timeline, indexes, timeline.selection().only(proof));
     }
     BufferedImage begin = ImagePainter.paint(diagram.draw(size, steps.get(0)));
     BufferedImage end = ImagePainter.paint(diagram.draw(size, last));
@@ -175,9 +176,8 @@ public final class RunExporter {
   }
 
   /** All events, or as many as Mermaid takes. */
-  private static Optional<String> mermaid(Trace trace, Path file, SnapshotOptions options)
+  private static Optional<String> mermaid(Timeline timeline, Path file, SnapshotOptions options)
       throws IOException {
-    Timeline timeline = new Timeline(trace, options.notes());
     int most = timeline.size();
     while (true) {
       Excerpt shown = options.range().excerpt(timeline, most, options.at(), "Mermaid");
@@ -192,15 +192,14 @@ public final class RunExporter {
   }
 
   private static Optional<String> html(
-      Trace trace, Code code, Path file, SnapshotOptions options, IntConsumer percent)
+      Timeline timeline, Code code, Path file, SnapshotOptions options, IntConsumer percent)
       throws IOException {
-    Timeline timeline = new Timeline(trace, options.notes());
     Excerpt shown = options.range().excerpt(timeline, MOST_STEPS, options.at(), "a page");
     // It opens where a lecture begins, or else where a rule breaks.
     int first =
         Stream.concat(
                 Stops.of(timeline).notes().keySet().stream(),
-                Evidence.main(trace).map(timeline::indexOf).stream())
+                Evidence.main(timeline.trace()).map(timeline::indexOf).stream())
             .filter(index -> index >= shown.first() && index < shown.end())
             .findFirst()
             .orElse(shown.focus());

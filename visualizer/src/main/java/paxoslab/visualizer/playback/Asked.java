@@ -1,11 +1,8 @@
 package paxoslab.visualizer.playback;
 
 import java.util.Optional;
-import paxoslab.api.AppendArgs;
-import paxoslab.api.GetArgs;
-import paxoslab.api.PutArgs;
 import paxoslab.api.Request;
-import paxoslab.wire.LabRequest;
+import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
@@ -20,14 +17,7 @@ public record Asked(String clientId, long opId, ClientOperation operation) {
 
   /** The client and operation behind a request; empty for a message between peers. */
   static Optional<Id> id(Request<?> request) {
-    if (request instanceof PutArgs put) {
-      return Optional.of(new Id(put.clientId(), put.opId()));
-    } else if (request instanceof AppendArgs append) {
-      return Optional.of(new Id(append.clientId(), append.opId()));
-    } else if (request instanceof GetArgs get) {
-      return Optional.of(new Id(get.clientId(), get.opId()));
-    }
-    return request instanceof LabRequest lab ? id(lab.body()) : Optional.empty();
+    return Messages.isOfStore(request) ? id(Messages.body(request)) : Optional.empty();
   }
 
   /** The client and operation that a record of another lab names. */

@@ -1,8 +1,5 @@
 package paxoslab.visualizer.playback;
 
-import java.util.BitSet;
-import java.util.HashMap;
-import java.util.Map;
 import paxoslab.trace.TraceEvent;
 
 /**
@@ -15,9 +12,6 @@ import paxoslab.trace.TraceEvent;
  */
 public record FirstDifference(int index, String left, String right) {
   private static final String END = "The run ends.";
-
-  /** To put more events into words takes a second. */
-  private static final int MOST = 100_000;
 
   public static FirstDifference of(Timeline left, Timeline right) {
     Captions first = new Captions(left);
@@ -33,29 +27,6 @@ public record FirstDifference(int index, String left, String right) {
         index,
         index < left.size() ? first.at(index) : END,
         index < right.size() ? second.at(index) : END);
-  }
-
-  /**
-   * The events of a run that tell what no event of the other does: all that is different in it.
-   *
-   * @return their indexes; all from this difference on if the runs are too long to compare
-   */
-  public BitSet only(Timeline run, Timeline other) {
-    BitSet only = new BitSet();
-    if (run.size() + other.size() - 2 * index > MOST) {
-      only.set(Math.min(index, run.size()), run.size());
-      return only;
-    }
-    Map<String, Integer> told = new HashMap<>();
-    Captions others = new Captions(other);
-    for (int i = index; i < other.size(); i++) {
-      told.merge(others.at(i), 1, Integer::sum);
-    }
-    Captions captions = new Captions(run);
-    for (int i = index; i < run.size(); i++) {
-      only.set(i, told.merge(captions.at(i), -1, Integer::sum) < 0);
-    }
-    return only;
   }
 
   /**

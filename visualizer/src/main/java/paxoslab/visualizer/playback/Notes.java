@@ -5,7 +5,6 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.intake.DecodedText;
 import paxoslab.junit.JsonFile;
@@ -93,11 +91,31 @@ public final class Notes {
       return ask.isEmpty() && !choices.isEmpty();
     }
 
-    /** The names of its marks, each with its number; empty if it doesn't say so. */
-    public List<Evidence.Part> points() {
-      return IntStream.range(0, names() ? choices.size() : 0)
-          .mapToObj(i -> new Evidence.Part((i == 0 ? "" : "   ") + choices.get(i), i + 1))
-          .toList();
+    /** The words of a note in a file, which points to these events. */
+    public static Note of(Fields note, List<Integer> marks) {
+      note.only(FIELDS);
+      List<String> choices = note.values("choices", TEXT, Optional::of);
+      int right = Objects.requireNonNullElse(note.whole("right", 0), 0);
+      if (right > choices.size()) {
+        note.wrong(
+            "right",
+            "right is %d, and there is no such choice; count them from 1".formatted(right));
+      }
+      return new Note(
+          words(note, "text"), words(note, "ask"), choices, right, words(note, "answer"), marks);
+    }
+
+    /** As a file has it: without what is empty. */
+    public JsonObject json(Object event) {
+      JsonObject note = new JsonObject();
+      note.add("event", GSON.toJsonTree(event));
+      GSON.toJsonTree(this).getAsJsonObject().asMap().forEach(note::add);
+      note.entrySet()
+          .removeIf(
+              one ->
+                  EMPTY.contains(one.getValue().toString())
+                      && !(one.getKey().equals("event") && event instanceof Integer));
+      return note;
     }
 
     /** A note without a question. */
@@ -170,21 +188,7 @@ public final class Notes {
   }
 
   private void add(Fields note) {
-    note.with("event").only(FIELDS);
-    List<String> choices = note.values("choices", TEXT, Optional::of);
-    int right = Objects.requireNonNullElse(note.whole("right", 0), 0);
-    if (right > choices.size()) {
-      note.wrong(
-          "right", "right is %d, and there is no such choice; count them from 1".formatted(right));
-    }
-    Note read =
-        new Note(
-            text(note, "text"),
-            text(note, "ask"),
-            choices,
-            right,
-            text(note, "answer"),
-            note.values("marks", EVENT, Notes::event));
+    Note read = Note.of(note.with("event"), note.values("marks", EVENT, Notes::event));
     Integer event = note.value("event", EVENT, Notes::event);
     if (event != null && notes.put(event, read) != null) {
       note.wrong("event", "event %d has two notes; make them one".formatted(event));
@@ -195,7 +199,7 @@ public final class Notes {
     }
   }
 
-  private static String text(Fields note, String field) {
+  private static String words(Fields note, String field) {
     return Objects.requireNonNullElse(note.value(field, TEXT, Optional::of), "");
   }
 
@@ -269,24 +273,25 @@ public final class Notes {
       Files.deleteIfExists(file);
       return;
     }
-    WholeFile.write(file, out -> out.write(json().getBytes(StandardCharsets.UTF_8)));
+    write(file, notes, false);
   }
 
-  private String json() {
+  /**
+   * Writes notes by the ids of their events.
+   *
+   * @param lecture true if they come with the lab: then a lecturer's own go to another file
+   */
+  public static void write(Path file, Map<Integer, Note> notes, boolean lecture)
+      throws IOException {
     JsonArray list = new JsonArray();
-    notes.forEach(
-        (event, kept) -> {
-          JsonObject note = new JsonObject();
-          note.addProperty("event", event);
-          JsonObject all = GSON.toJsonTree(kept).getAsJsonObject();
-          all.entrySet().removeIf(one -> EMPTY.contains(one.getValue().toString()));
-          all.entrySet().forEach(one -> note.add(one.getKey(), one.getValue()));
-          list.add(note);
-        });
+    notes.forEach((event, note) -> list.add(note.json(event)));
     JsonObject all = new JsonObject();
     all.addProperty("format", FORMAT);
     all.addProperty("version", VERSION);
+    if (lecture) {
+      all.addProperty("lecture", true);
+    }
     all.add("notes", list);
-    return GSON.toJson(all) + "\n";
+    WholeFile.write(file, GSON.toJson(all) + "\n");
   }
 }

@@ -6,10 +6,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import paxoslab.api.AcceptReply;
-import paxoslab.api.PrepareReply;
 import paxoslab.api.Request;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Messages;
 
 /**
  * What led to some events: the handling that each came of, and the message that began it; back to a
@@ -54,8 +53,7 @@ public final class Origins {
   private static Optional<Request<?>> votedFor(Timeline timeline, int heard) {
     return timeline.event(heard) instanceof TraceEvent.DeliverReply arrival
             && timeline.message(arrival.send()).orElse(null) instanceof TraceEvent.Reply vote
-            && (vote.msg() instanceof PrepareReply || vote.msg() instanceof AcceptReply)
-            && Wording.ok(vote.msg())
+            && Messages.isYes(vote.msg())
         ? timeline.requestOf(vote)
         : Optional.empty();
   }

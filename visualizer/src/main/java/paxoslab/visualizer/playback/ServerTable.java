@@ -305,24 +305,16 @@ public final class ServerTable {
    * to its request to be the one that a column names; "" where no column does.
    */
   public String votes(int index, int lane) {
-    int number = timeline.roles().at(index, lane).number();
     Set<Integer> voters = new HashSet<>(Set.of(lane));
-    for (int i = 0; i <= index; i++) {
-      if (timeline.event(i) instanceof TraceEvent.DeliverReply heard && heard.to() == lane) {
-        TraceEvent.Reply reply = timeline.run().reply(heard).orElse(null);
-        Record asked = timeline.run().request(heard).map(send -> (Record) send.msg()).orElse(null);
-        Column column = column(asked);
-        if (column != null
-            && reply != null
-            && Wording.ok(reply.msg())
-            && Roles.body(asked) instanceof Value.Struct record
-            && Charge.part(record, column.part()) instanceof Value.Text name
-            && name.text().equals(timeline.laneName(lane))
-            && Charge.number(record, column.with()).filter(its -> its == number).isPresent()) {
-          voters.add(reply.from());
-        }
-      }
-    }
+    timeline
+        .last(
+            index,
+            lane,
+            event -> event instanceof TraceEvent.Send && asksForVote(timeline.indexOf(event.id())))
+        .ifPresent(
+            asked ->
+                Round.yes((TraceEvent.Send) asked, index, timeline, List.of())
+                    .forEach(vote -> voters.add(vote.from())));
     return hasVotes() ? "%d of %d votes".formatted(voters.size(), timeline.peerLanes().size()) : "";
   }
 

@@ -5,6 +5,8 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Notes.Note;
 
@@ -43,10 +45,13 @@ public record Stops(NavigableMap<Integer, Note> noted, NavigableMap<Integer, Not
   }
 
   /**
-   * With the answer at an event comes what the peer did then, and what the answer points at. A
-   * refusal is seen to arrive.
+   * The last event that a stop shows. With an answer comes what the peer did then, and what the
+   * answer points at; a refusal is seen to arrive.
    */
-  public static int answered(Note note, int index, Timeline run) {
+  public static int shown(@Nullable Note note, int index, Timeline run) {
+    if (note == null || note.ask().isEmpty()) {
+      return index;
+    }
     int replied = run.answer(index).map(reply -> run.indexOf(reply.id())).orElse(-1);
     int refused =
         run.arrows().stream()
@@ -67,6 +72,16 @@ public record Stops(NavigableMap<Integer, Note> noted, NavigableMap<Integer, Not
       }
     }
     return topic;
+  }
+
+  /** All that a class reads at the stops, before and after each answer. */
+  public List<Slide> slides(Timeline run) {
+    return notes.entrySet().stream()
+        .flatMap(
+            stop ->
+                Stream.of(true, false)
+                    .map(waits -> Slide.at(run, stop.getKey(), stop.getValue(), waits)))
+        .toList();
   }
 
   /** True if a rule breaks where a note stands. */

@@ -43,6 +43,8 @@ public final class Timeline {
   private @Nullable ServerTable table;
   private @Nullable ServerStores stores;
   private @Nullable Optional<PartHistory> parts;
+  private @Nullable Acceptors acceptors;
+  private @Nullable Selection selection;
   private @Nullable Boolean folded;
   private final @Nullable Notes notes;
 
@@ -100,7 +102,7 @@ public final class Timeline {
     return event(index) instanceof TraceEvent.DeliverReply
         && phase(index) != Phase.STORE
         && lastOfStep(index) == index
-        && (index == 0 || column(index - 1) != column(index));
+        && firstOfStep(index) == index;
   }
 
   /** The message of a Send or Reply; null for all else, and for -1: a trace may lack an event. */
@@ -182,6 +184,18 @@ public final class Timeline {
     return stores;
   }
 
+  /** What each peer of Paxos has promised and accepted. */
+  public Acceptors acceptors() {
+    acceptors = acceptors == null ? new Acceptors(this) : acceptors;
+    return acceptors;
+  }
+
+  /** Decides what is drawn in every picture of this run. */
+  public Selection selection() {
+    selection = selection == null ? new Selection(this, acceptors()) : selection;
+    return selection;
+  }
+
   /** The lanes from the top to the bottom. */
   public LaneOrder order() {
     order = order == null ? LaneOrder.of(this) : order;
@@ -231,10 +245,11 @@ public final class Timeline {
         .anyMatch(phase -> phase != null && phase != Phase.STORE);
   }
 
-  /** The same run with those messages. */
+  /** The same run with those messages, and with a lane for each server of a group. */
   public Timeline unfolded() {
     Timeline unfolded = new Timeline(trace, notes);
     unfolded.folded = false;
+    unfolded.parts = Optional.empty();
     return unfolded;
   }
 
@@ -296,6 +311,15 @@ public final class Timeline {
       last++;
     }
     return last;
+  }
+
+  /** The first event of the step that an event belongs to. */
+  public int firstOfStep(int index) {
+    int first = index;
+    while (first > 0 && column(first - 1) == column(index)) {
+      first--;
+    }
+    return first;
   }
 
   public int columnCount() {

@@ -1,17 +1,17 @@
 package paxoslab.visualizer.view;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
-import javafx.scene.control.OverrunStyle;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
-import paxoslab.explore.LiveStep;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
@@ -20,24 +20,34 @@ import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.Moment;
+import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.drawing.Strip.End;
-import paxoslab.visualizer.drawing.Strip.Ends;
-import paxoslab.visualizer.drawing.Strip.Key;
+import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.Slide;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.CompareView.Words;
 
-/**
- * Asks what becomes of one message under way, and offers its ends, the other messages and peers.
- */
+/** Asks what becomes of one message under way, and says what came of that. */
 final class Asking {
+  private static final List<String> ENDS =
+      List.of("arrives", "is lost", "comes later", "comes twice");
+
   private final Branches branches;
   private final CompareView view;
+
+  /** What the digits do. */
+  private final Map<Integer, Runnable> offered = new HashMap<>();
+
   private Moment moment = Moment.NOTHING;
 
   /** The id of the message that is asked about. */
   private int asked = TraceEvent.NONE;
 
   private @Nullable Branch of;
+
+  /** True if somebody wants to choose, although a next step is prepared. */
+  private boolean decides;
 
   Asking(Branches branches, CompareView view) {
     this.branches = branches;
@@ -50,50 +60,54 @@ final class Asking {
 
   /** Shows what can be chosen at an event. */
   void at(Session now, RunScreen run) {
-    boolean past = now.isByHand() && run.index() < now.shown().lastStep();
-    moment = past ? Moment.NOTHING : now.shown().at(run.index());
-    List<InFlight> waiting = moment.waiting();
-    if (!waiting.isEmpty() && (of != now.shown() || asked().isEmpty())) {
-      asked = now.first(waiting).message();
+    Branch shown = now.shown();
+    boolean end = run.index() >= shown.lastStep();
+    moment = now.isByHand() && !end ? Moment.NOTHING : shown.at(run.index());
+    if (!moment.waiting().isEmpty() && (of != shown || asked().isEmpty())) {
+      asked = now.first(moment.waiting()).message();
     }
-    of = now.shown();
-    List<Ends> ends = new ArrayList<>();
-    List<Node> buttons = new ArrayList<>();
-    List<Node> choices = new ArrayList<>();
-    for (InFlight message : waiting) {
-      List<Key> keys = new ArrayList<>();
-      if (message.message() == asked) {
-        for (Change end : message.ends()) {
-          // Both have the same order.
-          Key key = new Key(End.values()[end.kind().ordinal()], end.asItRan());
-          keys.add(key);
-          buttons.add(button("", end.text(), () -> branches.play(end), "other"));
-          String words = "It " + key.words();
-          choices.add(Boxes.choice(choices.size() + 1, words, () -> branches.play(end), "open"));
-        }
-      } else {
-        String name = "Ask about " + message.text() + " (Tab)";
-        buttons.add(button("", name, () -> ask(message), "other"));
+    decides &= of == shown;
+    of = shown;
+
+    Finding broken = end ? shown.trace().failure().orElse(null) : null;
+    String next = decides || broken != null ? "" : now.upcoming();
+    InFlight message = next.isEmpty() ? asked().orElse(null) : null;
+    Map<End, String> ends = new LinkedHashMap<>();
+    List<Node> boxes = new ArrayList<>();
+    offered.clear();
+    if (message != null) {
+      for (Change change : message.ends()) {
+        // Both have the same order.
+        int kind = change.kind().ordinal();
+        ends.put(End.values()[kind], ENDS.get(kind) + (change.asItRan() ? ", as it ran" : ""));
+        boxes.add(
+            offer(kind + 1, "It " + ends.get(End.values()[kind]), () -> branches.play(change)));
       }
-      ends.add(new Ends(run.timeline().indexOf(message.message()), keys));
+    } else if (!next.isEmpty()) {
+      boxes.add(
+          Boxes.choice(
+              "▸", "Next: " + plain(next) + " (Page Down)", () -> branches.walk(true), "open"));
+    } else if (broken != null && now.isByHand()) {
+      boxes.addAll(
+          Boxes.of(
+              Slide.of(run.timeline(), run.index(), Optional.of(broken)), branches.window, false));
+    } else if (end && now.isByHand()) {
+      HandTools.proposals(shown)
+          .forEach(
+              step ->
+                  boxes.add(
+                      offer(boxes.size() + 1, plain(step.text()), () -> branches.play(step))));
     }
-    if (now.isByHand() && !past && now.shown().trace().failure().isEmpty()) {
-      buttons.addAll(lanes(now.shown()));
-    }
-    boolean end = run.index() >= now.shown().lastStep();
-    Finding broken = end ? now.shown().trace().failure().orElse(null) : null;
-    if (now.two() != null && broken == null) {
-      choices.clear();
-      now.two()
-          .upcoming(now.shown())
-          .map(step -> Boxes.box(new Region(), "Next: " + step, () -> branches.walk(true), "open"))
-          .ifPresent(choices::add);
-    } else if (broken != null) {
-      choices.addAll(Boxes.proof(broken, run, false, branches.window.player));
-    }
-    view.tell(words(now, run, broken), broken != null, choices);
-    int marked = waiting.isEmpty() ? decided(now) : asked;
-    view.moved(ends, buttons, run.timeline().indexOf(marked));
+    Words words = words(now, run, message, broken);
+    view.tell(words, now.isByHand() || words.detail().isEmpty() ? broken : null, boxes);
+    branches.tools.show(shown, moment, message != null);
+    boolean open = message != null || now.isByHand();
+    view.draw(run.timeline().indexOf(message == null ? decided(now) : asked), open, ends);
+  }
+
+  private Node offer(int digit, String words, Runnable action) {
+    offered.put(digit, action);
+    return Boxes.choice(String.valueOf(digit), words, action, "open");
   }
 
   /** The message that is asked about. */
@@ -101,85 +115,99 @@ final class Asking {
     return moment.waiting().stream().filter(message -> message.message() == asked).findFirst();
   }
 
-  /** The message whose fate led to the run that is shown. */
+  /** The message whose fate led to the run that is shown; of two clusters the captions tell. */
   private static int decided(Session now) {
     Change change = now.shown().change();
-    return change == null ? TraceEvent.NONE : change.message();
-  }
-
-  // ---- buttons ----
-
-  private static Button button(String text, String name, Runnable action, String style) {
-    Button button = Styles.button(null, text, name, action, style);
-    button.setFocusTraversable(false);
-    // Where there is little room its number is enough.
-    button.setTextOverrun(OverrunStyle.CLIP);
-    return button;
-  }
-
-  /** At the end of each lane what can be done to its peer; nothing if it has stopped. */
-  private List<Node> lanes(Branch run) {
-    List<Node> lanes = new ArrayList<>();
-    for (int lane = 0; lane < run.timeline().laneNames().size(); lane++) {
-      int peer = lane;
-      String name = run.timeline().laneName(lane);
-      HBox end = new HBox();
-      end.getStyleClass().add("lane-end");
-      if (run.timeline().killedAt(lane) == run.timeline().size()) {
-        Runnable stop = () -> branches.play(LiveStep.kill(peer));
-        end.getChildren()
-            .addAll(
-                button("start…", "Start a value at " + name, () -> branches.call(peer), "lane"),
-                button("stop", "Stop " + name, stop, "lane"));
-      }
-      lanes.add(end);
-    }
-    return lanes;
+    return change == null || (now.two() != null && now.two().part(now.shown()))
+        ? TraceEvent.NONE
+        : change.message();
   }
 
   // ---- words ----
 
-  private Words words(Session now, RunScreen run, @Nullable Finding broken) {
-    String broke = broken == null ? "" : Evidence.of(broken, run.timeline()).verdict();
-    if (now.two() != null) {
-      return new Words(
-          broken == null ? now.two().tell(now.shown()) : broke,
-          now.two().detail(now.shown()),
-          "With the rule",
-          "Without the rule");
-    }
-    String upper = "As it ran" + after(view.fate(true, decided(now)));
-    String lower = now.isByHand() ? "By hand" : "What if" + after(view.fate(false, decided(now)));
-    boolean end = run.index() >= now.shown().lastStep();
-    if (asked().isPresent()) {
-      String question = "What becomes of " + asked().get().text() + "?";
-      return new Words(question, "", upper, lower);
-    } else if (end && now.shown().number() > 0 && !now.isByHand()) {
-      Consequence came = now.tree().consequence(now.shown());
-      return new Words(came.heading(), broken == null ? came.detail() : "", upper, lower);
-    }
-    String fixed = String.join(" ", moment.fixed());
-    if (broken != null) {
-      String back = now.isByHand() ? "So the run ends. Undo goes back." : fixed;
-      return new Words(broke, back, upper, lower);
-    } else if (end && now.isByHand()) {
-      String idle = " Start a value at a peer, or let time pass until something is due (J).";
+  private Words words(
+      Session now, RunScreen run, @Nullable InFlight message, @Nullable Finding broken) {
+    Branch shown = now.shown();
+    TwoClusters two = now.two();
+    boolean end = run.index() >= shown.lastStep();
+    String question = message == null ? "" : "What becomes of " + message.text() + "?";
+    String verdict = broken == null ? "" : Evidence.of(broken, run.timeline()).verdict();
+    if (two != null) {
       String heading =
-          now.shown().number() == 0
+          broken != null
+              ? "Without the rule, " + verdict.toLowerCase(Locale.ROOT)
+              : message != null
+                  ? question
+                  : two.part(shown) || shown.number() == 0
+                      ? two.tell(shown)
+                      : "In both clusters, " + effect(shown);
+      String kept = broken == null ? "" : ". No second value is chosen";
+      return new Words(
+          plain(heading),
+          two.rule(),
+          "With the rule" + two.deed(shown, true) + kept,
+          "Without the rule" + two.deed(shown, false));
+    } else if (now.isByHand()) {
+      String chosen =
+          Consequence.chosen(run.timeline()).map(value -> value + " is chosen").orElse("");
+      String idle =
+          shown.number() == 0
               ? "Propose a value: then you decide what becomes of each message"
-              : "No message is under way";
-      return new Words(heading, (fixed + idle).strip(), upper, lower);
+              : chosen.isEmpty() ? "No message is under way" : chosen;
+      String heading =
+          broken != null
+              ? verdict
+              : !end
+                  ? run.caption()
+                  : message == null ? idle : chosen.isEmpty() ? question : chosen + ". " + question;
+      return new Words(
+          heading, (effect(shown) + " " + String.join(" ", moment.fixed())).strip(), "", "");
     }
-    String none = "No message is under way here: go to another event.";
-    return new Words(run.caption(), fixed.isEmpty() ? none : fixed, upper, lower);
+    String upper =
+        now.tree()
+            .original()
+            .trace()
+            .failure()
+            .map(f -> "As it ran: " + Evidence.of(f, now.tree().original().timeline()).verdict())
+            .orElse("As it ran");
+    Change change = shown.change();
+    String lower =
+        "What if"
+            + (change == null || change.kind().ordinal() >= ENDS.size()
+                ? ""
+                : " it " + ENDS.get(change.kind().ordinal()));
+    if (message == null && end && change != null) {
+      Consequence came = now.tree().consequence(shown);
+      return new Words(
+          came.heading(),
+          came.detail(),
+          upper,
+          came.detail().isEmpty() && broken != null ? lower + ": " + verdict : lower);
+    }
+    String others = "The keys ← and → lead to earlier and later messages.";
+    return new Words(message == null ? run.caption() : question, others, upper, lower);
   }
 
-  private static String after(String happens) {
-    return happens.isEmpty()
-        ? ""
-        : ": "
-            + happens.substring(0, 1).toLowerCase(Locale.ROOT)
-            + happens.substring(1).replaceFirst("\\.$", "");
+  /** What came of the last step by hand, in a sentence; empty before the first. */
+  private static String effect(Branch run) {
+    Timeline timeline = run.timeline();
+    int first = run.parent().map(before -> before.timeline().size()).orElse(timeline.size());
+    return IntStream.range(first, timeline.size())
+        .filter(
+            i -> timeline.carries(i) != null && !(timeline.event(first) instanceof TraceEvent.Call))
+        .mapToObj(i -> new Captions(timeline).at(i).replaceFirst("( sends .*) to \\w+\\.$", "$1."))
+        .findFirst()
+        .orElse(
+            run.number() == 0
+                ? ""
+                : run.title().contains(" start(")
+                    ? plain(run.title()) + "."
+                    : "Last step: " + run.title() + ".");
+  }
+
+  /** A step in a lecturer's words, rather than as a call. */
+  private static String plain(String step) {
+    return step.replaceFirst(" start\\(0, (.*)\\)", " proposes $1").replace(" for instance 0", "");
   }
 
   // ---- keys ----
@@ -195,33 +223,30 @@ final class Asking {
       };
     }
     int digit = Keys.digit(key);
-    if (digit > 0 && digit <= End.values().length) {
-      return () -> choose(Kind.values()[digit - 1]);
+    if (digit > 0) {
+      return () -> offered.getOrDefault(digit, () -> {}).run();
     }
     return switch (key.getCode()) {
-      case DELETE, BACK_SPACE -> () -> choose(Kind.DROP);
+      case DELETE, BACK_SPACE ->
+          () -> asked().flatMap(message -> message.end(Kind.DROP)).ifPresent(branches::play);
       case TAB -> () -> next(key.isShiftDown() ? -1 : 1);
-      case ENTER, A -> branches::deliverAll;
+      case ENTER, A -> key.getTarget() instanceof ButtonBase ? null : branches::deliverAll;
       case J -> branches.isByHand() ? branches::passToNextTimeout : null;
-      case S -> branches.isByHand() ? branches::call : null;
+      case S -> branches.isByHand() ? branches.tools::ask : null;
       default -> null;
     };
   }
 
-  private void choose(Kind kind) {
-    asked().flatMap(message -> message.end(kind)).ifPresent(branches::play);
-  }
-
   /** Asks about the next message under way, or about the one before. */
-  private void next(int by) {
+  void next(int by) {
+    // The first press leaves the prepared steps.
+    int step = branches.isPrepared() && !decides ? 0 : by;
+    decides = true;
     asked()
-        .map(message -> moment.waiting().indexOf(message) + by)
-        .ifPresent(
-            place -> ask(moment.waiting().get(Math.floorMod(place, moment.waiting().size()))));
-  }
-
-  private void ask(InFlight message) {
-    asked = message.message();
+        .map(
+            message ->
+                Math.floorMod(moment.waiting().indexOf(message) + step, moment.waiting().size()))
+        .ifPresent(place -> asked = moment.waiting().get(place).message());
     branches.moved();
   }
 }

@@ -10,9 +10,11 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.ProofPoint;
+import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Boxes beside each other, all as wide: the steps of a proof, or what one can choose from. */
@@ -22,6 +24,7 @@ final class Boxes extends VBox {
 
   Boxes() {
     getStyleClass().add("boxes");
+    setAlignment(Pos.BOTTOM_LEFT);
     setMinHeight(USE_PREF_SIZE);
     Styles.shown(this, false);
   }
@@ -40,7 +43,7 @@ final class Boxes extends VBox {
   }
 
   /** One of them. Not a button, whose text would not know how wide it may be. */
-  static HBox box(Region sign, String text, Runnable action, String... styles) {
+  private static HBox box(Region sign, String text, Runnable action, String... styles) {
     sign.setMinWidth(Region.USE_PREF_SIZE);
     VBox words = new VBox(Styles.text(text));
     words.setAlignment(Pos.CENTER_LEFT);
@@ -65,41 +68,67 @@ final class Boxes extends VBox {
     return box;
   }
 
-  /** One that can be chosen, also by its number. */
-  static HBox choice(int number, String text, Runnable action, String state) {
-    return box(Styles.label(String.valueOf(number), "digit"), text, action, state);
+  /** One that can be chosen, also by a key . */
+  static HBox choice(String key, String text, Runnable action, String state) {
+    return box(Styles.label(key, "digit"), text, action, state);
   }
 
   /**
-   * The steps that prove a mistake; each leads to its event.
+   * The boxes of a slide: an answer can be chosen, and a step leads to its event.
    *
    * @param withLine true to show the student's line that is to blame, at the step that it caused
    */
-  static List<Node> proof(Finding finding, RunScreen run, boolean withLine, Transport player) {
-    Timeline timeline = run.timeline();
-    List<ProofPoint> points = ProofPoint.of(finding, timeline);
-    Line line = Line.of(finding.where()).orElse(null);
-    String code =
-        line == null || !withLine || run.code().staffs()
-            ? ""
-            : run.code().text(line).map(text -> line.number() + "  " + text.strip()).orElse("");
-    int ran = run.places().of(finding);
+  static List<Node> of(Slide slide, LabPane window, boolean withLine) {
+    RunScreen run = window.run();
+    Finding broken = slide.broken();
     ProofPoint cause =
-        points.stream()
-            .filter(point -> ran >= 0 && timeline.column(point.index()) == timeline.column(ran))
-            .findFirst()
-            .or(() -> points.stream().filter(ProofPoint::reason).findFirst())
-            .orElse(points.isEmpty() ? null : points.get(points.size() - 1));
+        broken == null || !withLine || run.code().staffs()
+            ? null
+            : cause(slide.boxes(), run.places().of(broken), run.timeline());
     List<Node> boxes = new ArrayList<>();
-    for (ProofPoint point : points) {
-      Region sign = point.number() > 0 ? Styles.disc(point.number()) : new Region();
-      HBox box = box(sign, point.words(), () -> player.goTo(point.index()), "mark");
+    for (ProofPoint point : slide.boxes()) {
+      int number = point.number();
+      if (slide.kind() != Slide.Kind.TELLS) {
+        String state =
+            slide.kind() == Slide.Kind.ASKS ? "open" : slide.right() == number ? "right" : "other";
+        boxes.add(
+            choice(
+                state.equals("right") ? "✓" : String.valueOf(number),
+                point.words(),
+                () -> window.lecture().choose(number),
+                state));
+        continue;
+      }
+      Region sign = number > 0 ? Styles.disc(number) : new Region();
+      HBox box =
+          box(
+              sign,
+              point.words(),
+              () -> window.player.goTo(point.index()),
+              "mark",
+              broken == null ? "kept" : "wrong");
       box.setUserData(point);
-      if (point == cause && !code.isEmpty()) {
-        ((VBox) box.getChildren().get(1)).getChildren().add(Styles.label(code, "source"));
+      if (point == cause && broken != null) {
+        box.getStyleClass().add("cause");
+        Line.of(broken.where())
+            .flatMap(line -> run.code().text(line).map(text -> line.number() + "  " + text.strip()))
+            .ifPresent(
+                code ->
+                    ((VBox) box.getChildren().get(1))
+                        .getChildren()
+                        .add(Styles.label(code, "source")));
       }
       boxes.add(box);
     }
     return boxes;
+  }
+
+  /** The step in which the line ran, else the one that says why, else the last. */
+  private static @Nullable ProofPoint cause(List<ProofPoint> points, int ran, Timeline timeline) {
+    return points.stream()
+        .filter(point -> ran >= 0 && timeline.column(point.index()) == timeline.column(ran))
+        .findFirst()
+        .or(() -> points.stream().filter(ProofPoint::reason).findFirst())
+        .orElse(points.isEmpty() ? null : points.get(points.size() - 1));
   }
 }

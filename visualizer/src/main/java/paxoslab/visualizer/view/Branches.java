@@ -33,7 +33,7 @@ import paxoslab.visualizer.playback.Timeline;
 
 /**
  * Somebody chooses how a run goes on: "what if" with a run that was recorded, by hand with peers
- * that were just created. The ends of each message under way stand where it would have them.
+ * that were just created.
  */
 final class Branches {
   /** The solution that is played by hand unless somebody names another. */
@@ -44,8 +44,8 @@ final class Branches {
 
   private final Opener opener;
   final LabPane window;
-  private final HandTools tools = new HandTools(this);
-  final CompareView view = new CompareView(tools.buttons, tools.row);
+  final HandTools tools = new HandTools(this);
+  final CompareView view = new CompareView(tools);
   private final Asking asking = new Asking(this, view);
   private final Playing playing;
   private @Nullable Trace trace;
@@ -55,6 +55,9 @@ final class Branches {
 
   /** The last one by hand: it is kept while something else is looked at. */
   private @Nullable Session byHand;
+
+  /** The index of the event at which somebody left the recorded run, and comes back to it. */
+  private int left;
 
   /** The run by hand that was saved last. */
   private @Nullable Branch saved;
@@ -96,15 +99,25 @@ final class Branches {
     return session != null && session.isByHand();
   }
 
+  /** True once a run has left what was recorded. */
+  boolean hasChosen() {
+    return session != null && isOn() && (session.isByHand() || session.shown().number() > 0);
+  }
+
+  /** True while a prepared schedule has a next step. */
+  boolean isPrepared() {
+    return session != null && !session.upcoming().isEmpty();
+  }
+
   // ---- to begin, to leave, to come back ----
 
   /** The solutions that can be played, the most useful first, by what the window calls them. */
   static Map<String, String> solutions() {
     Map<String, String> solutions = new LinkedHashMap<>();
     if (Files.isDirectory(ProjectRoot.ofProcess().resolve(SolutionFinder.REFERENCE_SOURCES))) {
-      solutions.put("the reference", "reference");
+      solutions.put("the staff's code", "reference");
     }
-    solutions.put("lab-skeleton (yours)", USUAL);
+    solutions.put("your code", USUAL);
     return solutions;
   }
 
@@ -122,12 +135,14 @@ final class Branches {
 
   /** Asks what could happen otherwise at the present event; or leaves that. */
   void toggle() {
-    if (isOn()) {
+    if (session != null && isOn() && !session.isByHand()) {
+      session = session.showing(session.tree().original());
+      window.show(session.shown(), left, false);
+    } else if (isOn()) {
       window.screens().back();
     } else if (session != null) {
-      int at = window.index();
-      boolean played = session.shown().number() > 0 || session.isByHand();
-      show(session, session.shown(), played ? at : session.lastChoice(at));
+      left = window.index();
+      show(session, session.shown(), session.isByHand() ? left : session.lastChoice(left));
     } else if (trace != null && !canPlay(trace.header())) {
       window.say(NO_CODE + ".");
     } else if (trace != null && work().isDone()) {
@@ -136,8 +151,9 @@ final class Branches {
   }
 
   private void open(Trace recorded) {
+    left = window.index();
     playing.play(
-        "What if: the run is played again, to see whether it is the same …",
+        "What if: the run is played again …",
         () -> opener.open(recorded),
         ready -> {
           Session begun = new Session(ready, null);
@@ -165,9 +181,6 @@ final class Branches {
   private void begun(Session begun, int at) {
     show(begun, begun.tree().original(), at);
     window.say("");
-    if (begun.isByHand() && begun.two() == null && begun.shown().timeline().arrows().isEmpty()) {
-      call();
-    }
   }
 
   /** Goes on by hand where that is possible; false if nothing was begun yet. */
@@ -198,8 +211,7 @@ final class Branches {
     byHand = now.isByHand() ? now : byHand;
     window.show(run, at, now.isByHand());
     session = now;
-    view.branch(now.above(), window.run());
-    tools.show(run);
+    view.show(window.run(), now.above(), false);
     window.screens().put(view);
   }
 
@@ -219,22 +231,8 @@ final class Branches {
     return action != null;
   }
 
-  /** Asks what the application of a peer calls. */
-  void call(int lane) {
-    if (session != null) {
-      tools.ask(session.shown(), lane);
-    }
-  }
-
-  /** The same for the first living peer. */
-  void call() {
-    if (session != null) {
-      Timeline run = session.shown().timeline();
-      run.peerLanes().stream()
-          .filter(lane -> run.killedAt(lane) == run.size())
-          .findFirst()
-          .ifPresent(this::call);
-    }
+  void askAboutAnother() {
+    asking.next(1);
   }
 
   // ---- steps ----
@@ -265,13 +263,6 @@ final class Branches {
 
   void play(LiveStep step) {
     play(from -> Optional.of(from.tree().play(from.shown(), step)));
-  }
-
-  /** What the large button does here; "" if it plays and pauses. */
-  String next() {
-    return !isOn() || asking.moment().waiting().isEmpty()
-        ? ""
-        : asking.moment().all() == null ? "Play on" : "Deliver all";
   }
 
   /** Delivers all that waits; where messages arrive by themselves, goes to the end of the run. */
@@ -342,6 +333,9 @@ final class Branches {
     }
     if (next(now) != null) {
       items.add(Styles.item("Redo (Ctrl+Y)", this::redo));
+    }
+    if (now.shown().number() > 0) {
+      items.add(Styles.item("Save this run (Ctrl+S)", this::save));
     }
     items.add(new SeparatorMenuItem());
     for (Branch run : now.tree().tree()) {

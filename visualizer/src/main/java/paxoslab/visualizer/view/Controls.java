@@ -7,13 +7,16 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.HBox;
 
 /** Does what keys, buttons and clicks in the picture ask for. */
 record Controls(LabPane window, RunFiles files) {
   void onKey(KeyEvent key) {
     // A presenter's remote sends these two, wherever somebody has typed.
     boolean remote = key.getCode() == KeyCode.PAGE_DOWN || key.getCode() == KeyCode.PAGE_UP;
-    if (!remote && key.getTarget() instanceof TextInputControl) {
+    // A box that has the keyboard takes Enter itself.
+    boolean presses = key.getCode() == KeyCode.ENTER && key.getTarget() instanceof HBox;
+    if (presses || (!remote && key.getTarget() instanceof TextInputControl)) {
       return;
     }
     if (window.branches().press(key) || Keys.press(key, window)) {
@@ -46,9 +49,7 @@ record Controls(LabPane window, RunFiles files) {
     window.screens().spotlight.off();
     if (event.isPresent()) {
       window.player.goTo(event.getAsInt());
-      if (!window.screens().compares()) {
-        window.screens().spotlight.toggleCauses();
-      }
+      window.screens().spotlight.toggleCauses();
     }
     window.focus();
   }

@@ -2,67 +2,85 @@ package paxoslab.visualizer.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.application.Platform;
-import javafx.geometry.Pos;
+import javafx.geometry.Side;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
 import paxoslab.explore.LiveStep;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.InFlight;
+import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * The tools for a run by hand, besides the ends of messages: take back, save, let time pass, cut
- * links; and the application's calls, in a row that opens when somebody asks for it.
+ * The tools below a run in which somebody chooses, besides the ends of a message; and the
+ * application's calls, in a row that opens when somebody asks for it.
  */
-final class HandTools {
+final class HandTools extends VBox {
   private static final String VALUES = "xyzuvwabc";
 
-  private final Branches branches;
-  private final MenuButton more = new MenuButton();
-  private final Button undo;
-  private final Button save;
-  final HBox buttons;
+  /** So many peers have a box with which they propose a value. */
+  private static final int PROPOSERS = 3;
 
-  private final Label peer = Styles.label("", "strong");
+  private final Branches branches;
+  private final Button back;
+  private final Button undo;
+  private final Button another;
+  private final Button all;
+  private final Button propose;
+  private final Button pass;
+
+  private final ChoiceBox<String> peer = new ChoiceBox<>();
   private final ChoiceBox<String> call = new ChoiceBox<>();
   private final TextField instance = new TextField("0");
   private final TextField value = new TextField();
-  final HBox row;
-  private int lane;
+  private final HBox row;
 
   HandTools(Branches branches) {
     this.branches = branches;
-    undo = Styles.button(null, "Undo", "Back to before the last step (Ctrl+Z)", branches::undo);
-    save = Styles.button(null, "Save…", "Save the run as a trace (Ctrl+S)", branches::save);
-    more.setGraphic(Icon.MORE.node());
-    more.setAccessibleText("More that can be done");
+    back = button("Back to the run", "Esc", branches::toggle);
+    undo = button("Undo", "Ctrl+Z", branches::undo);
+    another = button("Another message", "Tab", branches::askAboutAnother);
+    all = button("Deliver all", "Enter", branches::deliverAll);
+    propose = button("Propose…", "S", this::ask);
+    pass = button("Let time pass", "J", branches::passToNextTimeout);
+    MenuButton more = new MenuButton("More");
     more.setId("more-by-hand");
+    more.setPopupSide(Side.TOP);
     more.setOnShowing(e -> more.getItems().setAll(branches.offered()));
     more.getItems().add(new MenuItem());
-    buttons = new HBox(8, undo, save, more);
-    buttons.setMinWidth(HBox.USE_PREF_SIZE);
+
+    peer.setAccessibleText("Peer");
     call.getItems().setAll("start", "done");
     call.setAccessibleText("What its application calls");
     call.setValue("start");
     call.setOnAction(e -> value.setDisable(!call.getValue().equals("start")));
     instance.setAccessibleText("Instance");
     instance.setPrefColumnCount(3);
+    instance.setOnAction(e -> step());
     value.setAccessibleText("Value");
     value.setId("value");
     value.setPrefColumnCount(8);
-    Button go = Styles.button(null, "Do it", "Let it call that (Enter)", this::step, "framed");
-    instance.setOnAction(e -> step());
     value.setOnAction(e -> step());
-    row = new HBox(8, peer, call, new Label("instance"), instance, new Label("value"), value, go);
+    row =
+        new HBox(
+            peer,
+            call,
+            new Label("instance"),
+            instance,
+            new Label("value"),
+            value,
+            button("Do it", "Enter", this::step));
     row.setOnKeyPressed(
         key -> {
           if (key.getCode() == KeyCode.ESCAPE) {
@@ -70,33 +88,66 @@ final class HandTools {
             key.consume();
           }
         });
-    row.setAlignment(Pos.CENTER_LEFT);
     Styles.shown(row, false);
+    getChildren().addAll(row, new HBox(back, undo, another, all, propose, pass, more));
+    getStyleClass().addAll("tools", "above");
   }
 
-  void show(Branch run) {
-    undo.setDisable(run.parent().isEmpty());
-    save.setDisable(run.number() == 0);
+  private static Button button(String text, String key, Runnable action) {
+    Button button = Styles.button(null, text, text + " (" + key + ")", action, "framed");
+    button.setFocusTraversable(false);
+    return button;
   }
 
-  /** Asks what a peer's application calls. */
-  void ask(Branch run, int newLane) {
+  /**
+   * Offers what can be done at a moment.
+   *
+   * @param asks true if a message is asked about
+   */
+  void show(Branch run, Moment moment, boolean asks) {
+    int waiting = moment.waiting().size();
+    boolean goesOn = run.isByHand() && run.trace().failure().isEmpty();
+    Styles.shown(back, !run.isByHand());
+    undo.setText(run.isByHand() ? "Undo" : "Choose again");
+    Styles.shown(undo, run.parent().isPresent());
+    another.setText(asks ? "Another message (" + waiting + " under way)" : "Choose yourself");
+    Styles.shown(another, waiting > (asks ? 1 : 0));
+
+    Styles.shown(all, moment.all() != null);
+    Styles.shown(propose, goesOn);
+    Styles.shown(pass, goesOn && run.number() > 0);
+  }
+
+  /** For each of the first living peers, the step with which it proposes the next value. */
+  static List<LiveStep> proposals(Branch run) {
+    return living(run)
+        .limit(PROPOSERS)
+        .map(lane -> LiveStep.start(lane, 0, nextValue(run)))
+        .toList();
+  }
+
+  private static Stream<Integer> living(Branch run) {
     Timeline timeline = run.timeline();
-    lane = newLane;
-    peer.setText(timeline.laneName(lane));
-    long started =
-        timeline.trace().choices().stream().filter(c -> c.key().contains("/start/")).count();
-    value.setText(String.valueOf(VALUES.charAt((int) (started % VALUES.length()))));
-    Styles.shown(row, true);
-    // Not at once, or the key that asked would be typed there.
-    Platform.runLater(
-        () -> {
-          value.requestFocus();
-          value.selectAll();
-        });
+    return timeline.peerLanes().stream().filter(lane -> timeline.killedAt(lane) == timeline.size());
   }
 
-  void close() {
+  private static String nextValue(Branch run) {
+    long started = run.trace().choices().stream().filter(c -> c.key().contains("/start/")).count();
+    return String.valueOf(VALUES.charAt((int) (started % VALUES.length())));
+  }
+
+  /** Asks what the application of a peer calls. */
+  void ask() {
+    Branch run = Objects.requireNonNull(branches.run());
+    peer.getItems().setAll(living(run).map(run.timeline()::laneName).toList());
+    peer.getSelectionModel().selectFirst();
+    value.setText(nextValue(run));
+    Styles.shown(row, peer.getValue() != null);
+    // Not at once, or the key that asked would be typed there.
+    Platform.runLater(value::requestFocus);
+  }
+
+  private void close() {
     Styles.shown(row, false);
     branches.window.focus();
   }
@@ -108,26 +159,22 @@ final class HandTools {
           "The instance is a whole number from 0 to 999999999, not \"" + number + "\".");
       return;
     }
+    int lane = branches.window.run().timeline().laneNames().indexOf(peer.getValue());
     int seq = Integer.parseInt(number);
     boolean done = call.getValue().equals("done");
     close();
     branches.play(done ? LiveStep.done(lane, seq) : LiveStep.start(lane, seq, value.getText()));
   }
 
-  /** The changes of the network that a run by hand offers, besides a message's ends. */
+  /** The changes of peers and network that a run by hand offers, besides a message's ends. */
   List<MenuItem> network(Branch run, Optional<InFlight> asked) {
-    List<MenuItem> items = new ArrayList<>();
-    items.add(Styles.item("On to the next timeout (J)", branches::passToNextTimeout));
-    items.add(new SeparatorMenuItem());
-    asked.ifPresent(message -> items.add(item(LiveStep.cut(message.from(), message.to()))));
-    run.timeline().peerLanes().forEach(peer -> items.add(item(LiveStep.cutOff(peer))));
+    List<LiveStep> steps = new ArrayList<>();
+    asked.ifPresent(message -> steps.add(LiveStep.cut(message.from(), message.to())));
+    living(run).map(LiveStep::cutOff).forEach(steps::add);
     if (run.isCut()) {
-      items.add(item(LiveStep.heal()));
+      steps.add(LiveStep.heal());
     }
-    return items;
-  }
-
-  private MenuItem item(LiveStep step) {
-    return Styles.item(step.text(), () -> branches.play(step));
+    living(run).map(LiveStep::kill).forEach(steps::add);
+    return steps.stream().map(step -> Styles.item(step.text(), () -> branches.play(step))).toList();
   }
 }

@@ -19,9 +19,7 @@ enum Icon {
   NEXT("M8 6l8 6-8 6z"),
   LAST("M18 6v12M6 6l8 6-8 6z"),
   CLOSE("M6 6l12 12M18 6 6 18"),
-  FILE("M6 3h8l4 4v14H6zM14 3v4h4"),
-  HAND("M6 4l12 7-5 1.5L10.500 18z"),
-  RIGHT("M5 12.500l5 5L19 7"),
+
   WRONG("M12 4 22 20H2zM12 10v5M12 17.500v.01");
 
   private final String path;

@@ -50,25 +50,25 @@ final class LabPane extends BorderPane implements Opener.Window {
     opener = Opener.inBackground(this, settings);
     branches = new Branches(solutions, this);
     screens = new Screens(this, settings);
-    bar = new PlayerBar(player, this::playOrGoOn, screens::requestFocus);
+    bar = new PlayerBar(player, screens::requestFocus);
     Styles.dress(this);
     setTop(top);
     setCenter(new StackPane(screens, notice));
-    StackPane.setMargin(notice, new Insets(16, 24, 16, 24));
+    StackPane.setMargin(notice, new Insets(16, 24, 60, 24));
     setBottom(new VBox(notes, bar));
     addEventFilter(KeyEvent.KEY_PRESSED, controls::onKey);
     controls.listenTo(screens.desk.lanes);
-    controls.listenTo(screens.compare.lower);
+
     controls.files().openWhatIsDropped();
     widthProperty().addListener((o, was, is) -> small());
     heightProperty().addListener((o, was, is) -> small());
     theme(settings.flag("light", false) ? Theme.LIGHT : Theme.DARK);
   }
 
-  /** In a small window texts are smaller, and the code keeps some lines. */
+  /** In a small window texts are smaller, in a large one larger. */
   private void small() {
     styled("small", getWidth() < SMALL_WIDTH || getHeight() < SMALL_HEIGHT);
-    notice.fit(getWidth());
+    styled("large", getWidth() > 1.6 * SMALL_WIDTH && getHeight() > 1.4 * SMALL_HEIGHT);
   }
 
   private void styled(String style, boolean on) {
@@ -168,7 +168,7 @@ final class LabPane extends BorderPane implements Opener.Window {
     boolean toClass = screens.wantsAll();
     Styles.shown(top, !toClass);
     top.show(watches() ? run.timeline().trace().header() : null);
-    Styles.shown(bar, !toClass && watches());
+    Styles.shown(bar, !toClass && watches() && !branches.hasChosen());
     styled("present", toClass);
     moved();
     focus();
@@ -183,17 +183,9 @@ final class LabPane extends BorderPane implements Opener.Window {
     if (lecture.waits() && player.playing()) {
       player.pause();
     }
-    screens.moved(lecture.note(), run);
+    screens.moved(run);
     branches.moved();
-    bar.follow(run, lecture.noted(), player.playing(), branches.next());
-  }
-
-  private void playOrGoOn() {
-    if (branches.next().isEmpty()) {
-      player.playOrPause();
-    } else {
-      branches.deliverAll();
-    }
+    bar.follow(run, lecture.noted(), player.playing());
   }
 
   /** Leaves what is over the run, or before it: the last of it first. */
@@ -206,6 +198,8 @@ final class LabPane extends BorderPane implements Opener.Window {
       toggleStart();
     } else if (screens.wantsAll()) {
       screens.togglePresent();
+    } else if (branches.isOn()) {
+      branches.toggle();
     } else if (screens.compares()) {
       screens.back();
     } else {

@@ -129,11 +129,6 @@ final class Lecture {
     return stops;
   }
 
-  /** The words of the stops, in order. */
-  List<Note> notes() {
-    return List.copyOf(stops.notes().values());
-  }
-
   /** The places of the stops, in order. */
   List<Integer> stops() {
     return List.copyOf(stops.notes().keySet());

@@ -21,18 +21,14 @@ final class Notice extends HBox {
   Notice() {
     super(8);
     label.setWrapText(true);
+    label.setMaxWidth(520);
     getChildren().addAll(label, Styles.button(Icon.CLOSE, "", "Close this notice", () -> say("")));
     getStyleClass().add("notice");
     setAlignment(Pos.CENTER_LEFT);
     setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
-    StackPane.setAlignment(this, Pos.BOTTOM_LEFT);
+    StackPane.setAlignment(this, Pos.BOTTOM_RIGHT);
     time.setOnFinished(e -> say(""));
     say("");
-  }
-
-  /** Leaves the what-if list beside it free. */
-  void fit(double width) {
-    label.setMaxWidth(Math.min(560, width * 0.45 - 100));
   }
 
   /** Shows a text, or nothing if it is empty; what is still going on stays until it is over. */

@@ -2,7 +2,6 @@ package paxoslab.visualizer.view;
 
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
@@ -22,14 +21,14 @@ final class PlayerBar extends HBox {
   private final Runnable giveKeyboardBack;
   private RunScreen run = RunScreen.NONE;
 
-  PlayerBar(Transport player, Runnable press, Runnable giveKeyboardBack) {
+  PlayerBar(Transport player, Runnable giveKeyboardBack) {
     super(8);
     this.giveKeyboardBack = giveKeyboardBack;
     setAlignment(Pos.CENTER_LEFT);
     getStyleClass().addAll("above", "player-bar");
     setStyle("-fx-padding: 8 16 8 16;");
     setMinWidth(0);
-    play = button(Icon.PLAY, "Play", "Play or pause (Space)", press);
+    play = button(Icon.PLAY, "Play", "Play or pause (Space)", player::playOrPause);
     play.getStyleClass().add("now");
     play.setMinWidth(92);
     track.setPrefHeight(32);
@@ -73,26 +72,16 @@ final class PlayerBar extends HBox {
     player.goTo(run.overview().indexAt(track.frame(), x));
   }
 
-  /**
-   * Shows where the run is.
-   *
-   * @param next what the large button does if it doesn't play and pause; else ""
-   */
-  void follow(RunScreen now, Set<Integer> notes, boolean playing, String next) {
+  /** Shows where the run is. */
+  void follow(RunScreen now, Set<Integer> notes, boolean playing) {
     run = now;
     int size = now.timeline().size();
     track.paint(frame -> now.overview().draw(frame, now.index(), notes));
     boolean atEnd = now.playhead().atEnd();
-    String plays = playing ? "Pause" : atEnd && size > 1 ? "Again" : "Play";
-    play.setText(next.isEmpty() ? plays : next);
-    String name = next.isEmpty() ? "Play or pause (Space)" : next + " (Enter)";
-    play.setAccessibleText(name);
-    play.getTooltip().setText(name);
+    play.setText(playing ? "Pause" : atEnd && size > 1 ? "Again" : "Play");
     play.setGraphic((playing ? Icon.PAUSE : Icon.PLAY).node());
-    // Peers that were just created have answered min() and max(), which is nothing to watch.
-    boolean begun = IntStream.range(0, size).anyMatch(now.timeline()::isStep);
-    play.setDisable(!begun && next.isEmpty());
+
     String id = now.playhead().event().map(e -> "event " + e.id()).orElse("");
-    place.setText(begun ? id + " of " + now.timeline().event(size - 1).id() : "");
+    place.setText(size > 0 ? id + " of " + now.timeline().event(size - 1).id() : "");
   }
 }

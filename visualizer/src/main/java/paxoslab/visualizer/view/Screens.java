@@ -1,12 +1,11 @@
 package paxoslab.visualizer.view;
 
 import java.util.OptionalInt;
+import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.StackPane;
-import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.DrawingOptions.Spacing;
-import paxoslab.visualizer.playback.Notes.Note;
 import paxoslab.visualizer.playback.Quiz;
 
 /** The screens, one of which is shown: desk, class, two runs, or what there is to open. */
@@ -40,6 +39,8 @@ final class Screens extends StackPane {
             controls.stir();
           }
         });
+    // Letters for a class follow the screen's size.
+    layoutBoundsProperty().addListener((o, was, is) -> Platform.runLater(window::moved));
     desk.lanes.spacing(settings.flag("time", false) ? Spacing.TIME : Spacing.ORDER);
   }
 
@@ -174,8 +175,9 @@ final class Screens extends StackPane {
     settings.set("time", other == Spacing.TIME);
   }
 
-  void moved(@Nullable Note note, RunScreen run) {
+  void moved(RunScreen run) {
     if (compares()) {
+      compare.headline.forClass(presents ? SlideView.share(this) : 0);
       compare.moved();
     } else if (presents) {
       if (!controls.isHover()) {
@@ -183,7 +185,7 @@ final class Screens extends StackPane {
       }
       slide.repaint();
     } else {
-      desk.moved(note, run);
+      desk.moved(run);
     }
   }
 }

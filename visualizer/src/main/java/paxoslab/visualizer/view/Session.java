@@ -1,8 +1,8 @@
 package paxoslab.visualizer.view;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
@@ -38,28 +38,37 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
         : isByHand() ? null : RunScreen.of(tree.original().timeline());
   }
 
-  /** The message that a prepared schedule decides about, or the one that left last. */
+  /** The next step of a prepared schedule, in words; empty for none. */
+  String upcoming() {
+    return two == null ? "" : two.upcoming(shown).orElse("");
+  }
+
+  /** The message that a prepared schedule decides about, or else the most telling one. */
   InFlight first(List<InFlight> waiting) {
-    String next = two == null ? "" : two.upcoming(shown).orElse("");
+    String next = upcoming();
+    // By hand the oldest comes first, unless it was put off.
+    Comparator<InFlight> order =
+        isByHand()
+            ? Comparator.comparing(message -> -delayed(message))
+            : Comparator.<InFlight, Boolean>comparing(message -> matters(shown.timeline(), message))
+                .thenComparing(message -> message.ends().get(0).asItRan())
+                .thenComparingInt(
+                    message ->
+                        shown.timeline().column(shown.timeline().indexOf(message.message())));
     return waiting.stream()
         .filter(message -> message.ends().stream().anyMatch(end -> end.text().equals(next)))
         .findFirst()
-        // By hand the oldest comes first; else what somebody was looking at.
-        .orElseGet(() -> isByHand() ? waiting.get(0) : latest(shown.timeline(), waiting));
+        .orElseGet(() -> Collections.max(waiting, order));
   }
 
-  /** The message whose arrival breaks a rule; or of what left last one that mattered. */
-  private static InFlight latest(Timeline run, List<InFlight> waiting) {
-    int breaks = breaks(run);
-    int broke = breaks < run.size() ? run.event(breaks).send() : TraceEvent.NONE;
-    ToIntFunction<InFlight> left = message -> run.column(run.indexOf(message.message()));
-    return waiting.stream()
-        .max(
-            Comparator.<InFlight, Boolean>comparing(message -> message.message() == broke)
-                .thenComparing(message -> matters(run, message))
-                .thenComparingInt(left)
-                .thenComparingInt(message -> -message.message()))
-        .orElseThrow();
+  /** The number of the step at which somebody put a message off last; 0 if nobody did. */
+  private int delayed(InFlight message) {
+    for (Branch run = shown; run.change() != null; run = run.parent().orElseThrow()) {
+      if (run.change().kind() == Change.Kind.DELAY && run.change().message() == message.message()) {
+        return run.depth();
+      }
+    }
+    return 0;
   }
 
   /** True for what was heard, and was more than a polite answer. */
@@ -70,23 +79,20 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
             .anyMatch(arrow -> arrow.start() == start && arrow.isHeard());
   }
 
-  /** The index of the first event of the step in which a rule breaks; the length for none. */
-  private static int breaks(Timeline run) {
-    int index = run.trace().failure().map(run::indexOf).orElse(run.size());
-    while (index > 0 && index < run.size() && run.column(index - 1) == run.column(index)) {
-      index--;
-    }
-    return index;
-  }
-
   /** The last event before a rule breaks, and up to a given one, at which one can choose. */
   int lastChoice(int index) {
     Timeline run = shown.timeline();
-    int last = Math.max(0, Math.min(index, breaks(run) - 1));
+    // Where a request has just arrived, that is the one to ask about.
+    boolean arrives =
+        index < run.size()
+            && run.event(index) instanceof TraceEvent.Deliver got
+            && got.from() != got.to();
+    int breaks = run.trace().failure().map(run::indexOf).map(run::firstOfStep).orElse(run.size());
+    int last = Math.max(0, Math.min(arrives ? index - 1 : index, breaks - 1));
     while (last > 0 && shown.at(last).waiting().stream().noneMatch(m -> matters(run, m))) {
       last--;
     }
-    return last == 0 ? index : last;
+    return last == 0 ? index : run.lastOfStep(last);
   }
 
   /** Where one stood when the last choice was made. */

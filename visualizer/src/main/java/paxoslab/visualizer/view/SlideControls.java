@@ -25,6 +25,11 @@ final class SlideControls extends HBox {
             Styles.button(Icon.BACK, "", "One event back (Left)", () -> player.step(-1)),
             Styles.button(Icon.PLAY, "", "Play or pause (Space)", player::playOrPause),
             Styles.button(Icon.NEXT, "", "One event on (Right)", () -> player.step(1)),
+            Styles.button(
+                Icon.BRANCH,
+                "What if…",
+                "What if a message fared otherwise? (W)",
+                window.controls::toggleWhatIf),
             Styles.button(Icon.HOME, "Gallery", "The gallery (G)", window::toggleStart),
             Styles.button(
                 Icon.CLOSE,

@@ -107,16 +107,6 @@ final class Styles {
     return button;
   }
 
-  /** A button as wide as its list, which leads to what its content tells of. */
-  static Button row(Node content, String text, String name, Runnable action) {
-    Button button = button(null, text, name, action, "row");
-    button.setGraphic(content);
-    button.setGraphicTextGap(8);
-    button.setMaxWidth(Double.MAX_VALUE);
-    button.setMinWidth(0);
-    return button;
-  }
-
   /** A line of a menu, with a capital letter. */
   static MenuItem item(String text, Runnable action) {
     return plainItem(capital(text), action);

@@ -41,7 +41,7 @@ class TwoClustersTest {
   void thePreparedScheduleLeadsToTwoValuesWithoutTheRuleOnly(WithoutRule rule) throws Exception {
     TwoClusters two = TwoClusters.begin(rule, ROOT);
     Branch run = two.live().original();
-    assertThat(two.tell(run)).isEqualTo("What you do to the lower cluster happens in both");
+    assertThat(two.tell(run)).isEqualTo("Two clusters get the same messages, but one lacks a rule");
     Set<String> told = new LinkedHashSet<>();
     for (Optional<Branch> next = two.next(run); next.isPresent(); next = two.next(run)) {
       assertThat(run.trace().failure()).as("only the last step breaks it").isEmpty();
@@ -53,9 +53,9 @@ class TwoClustersTest {
         .as(told.toString())
         .hasValueSatisfying(broken -> assertThat(broken).isIn("one-choice", "agreement"));
     assertThat(two.right(run).trace().findings()).isEmpty();
-    // First that they do the same, then why they part, then what came of it.
-    assertThat(told).hasSize(rule.rule().equals("quorum-before-accept") ? 2 : 3);
-    assertThat(two.detail(run)).startsWith(told.stream().toList().get(told.size() - 2));
+    // First that they do the same, then why they part.
+    assertThat(told).hasSize(rule.rule().equals("quorum-before-accept") ? 1 : 2);
+    assertThat(two.deed(run, true)).isNotEqualTo(two.deed(run, false));
   }
 
   @Test

@@ -3,6 +3,9 @@ package paxoslab.visualizer.drawing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.branch.Runs;
@@ -35,8 +38,14 @@ class CrowdedDrawingTest {
     Diagram run = new Diagram(timeline, MEASURE);
     DrawingOptions frame = new DrawingOptions(900, 500, Theme.DARK, 1);
     for (int instance : List.of(0, 1)) {
-      Strip strip = new Strip(Columns.of(timeline), 600, -1, instance, -1, false, null, null, 0);
-      assertThat(texts(run.drawStrip(frame, 600, Look.ALL.in(strip), keys -> {})))
+      int asked =
+          IntStream.range(0, timeline.size())
+              .filter(i -> timeline.acceptors().instance(i) == instance)
+              .findFirst()
+              .orElseThrow();
+      Axis axis = new Axis(timeline, timeline.selection().all(), Set.of());
+      Strip strip = new Strip(axis, axis.at(600), asked, false, Map.of());
+      assertThat(texts(run.drawLanes(frame, 600, Look.ALL.in(strip))))
           .contains("#" + instance)
           .doesNotContain("#" + (1 - instance));
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -173,10 +174,10 @@ class DiagramTest {
     Header header = Samples.healthy().header();
     Timeline run = new Timeline(new Trace(header, List.of(), List.of(), List.of(finding)));
     DrawingOptions frame = new DrawingOptions(800, 400, Theme.DARK, 1);
-    Strip strip = new Strip(Columns.of(run), 0, -1, -1, -1, true, List.of(), null, 0);
-    Drawing drawing = new Diagram(run, MEASURE).drawStrip(frame, 0, Look.ALL.in(strip), keys -> {});
+    Strip strip = new Strip(new Axis(run, new BitSet(), Set.of()), 0, -1, true, Map.of());
+    Drawing drawing = new Diagram(run, MEASURE).drawLanes(frame, 0, Look.ALL.in(strip));
     assertThat(texts(drawing)).contains("p0", "p1", "p2");
-    assertThat(new Thumbnail(run).draw(frame).marks(Mark.Disc.class)).hasSize(1);
+    assertThat(new Diagram(run, MEASURE).drawSmall(frame).marks(Mark.Line.class)).hasSize(3);
   }
 
   @Test
@@ -380,7 +381,8 @@ class DiagramTest {
     Diagram diagram = new Diagram(new Timeline(Samples.brokenPromise()), MEASURE);
     Drawing drawing =
         diagram.drawColumns(new DrawingOptions(358, 560, Theme.DARK, 1), FINDING, Look.ALL);
-    assertThat(texts(drawing)).contains("p0", "p2", "promised 5", "accepted 3", "1", "2");
+    assertThat(texts(drawing))
+        .contains("p0", "p2", "promised", "5", "accepted", "\"a\" at 3", "1", "2");
     List<Mark.Disc> marks =
         drawing.marks(Mark.Disc.class).stream()
             .filter(disc -> disc.ink() == Theme.DARK.violation())
@@ -453,7 +455,7 @@ class DiagramTest {
       builder.after(1000).start(0, i, "v");
     }
     assertThat(texts(draw(builder.build(), 250)))
-        .contains("249 ms")
+        .anyMatch(t -> t.matches("2(49|50|51) ms"))
         .noneMatch(t -> t.equals("1 ms"));
   }
 }

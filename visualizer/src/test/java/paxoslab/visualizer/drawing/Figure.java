@@ -6,7 +6,6 @@ import java.util.stream.IntStream;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Mark.Font;
-import paxoslab.visualizer.playback.Acceptors;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -82,18 +81,9 @@ public final class Figure {
     int steps = timeline.columnCount();
     double[] middles = IntStream.range(0, steps).mapToDouble(step -> step + 0.5).toArray();
     Axis axis = new Axis(timeline, middles, steps);
-    Viewport view = Viewport.of(timeline, axis, area, 1, end, 1);
+    Viewport view = Viewport.of(timeline, axis, area, 1, axis.at(end), 1);
     Box room = new Box(area.x(), 4, picture.right() - area.x() - 4, area.bottom() - 4);
-    return new Plan(
-        sketch,
-        view,
-        new Labels(sketch, room),
-        timeline,
-        new Acceptors(timeline),
-        end,
-        Look.ALL,
-        null,
-        new Acceptors(timeline).manyInstances());
+    return new Plan(sketch, view, new Labels(sketch, room), end, Look.ALL, null);
   }
 
   private void names(Plan plan) {

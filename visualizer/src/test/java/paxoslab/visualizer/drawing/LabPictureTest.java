@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.junit.ProjectRoot;
@@ -20,7 +19,6 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.ObjectHistory;
-import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ServerLog;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.TraceFile;
@@ -213,22 +211,11 @@ class LabPictureTest {
   }
 
   @Test
-  void anOpenGroupShowsWhatItsServersHear() throws IOException {
-    Timeline run = run("shards", "append-twice");
+  void unfoldedTheServersOfGroupsHaveLanesAndTheirMessages() throws IOException {
+    Timeline run = run("shards", "append-twice").unfolded();
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
-    DrawingOptions closed = DrawingOptions.of(1920, 1080, THEME);
-    List<Integer> servers = run.trace().header().groups().get(2).nodes();
-    Drawing open = diagram.draw(closed.hiding(Set.copyOf(servers)), run.size() - 1);
-    assertThat(texts(open)).contains("g2a", "g2b", "g2c").doesNotContain("g1a", "m0");
-    assertThat(ticks(open, Phase.PREPARE)).isGreaterThan(servers.size());
-    assertThat(ticks(open, Phase.DECIDE)).isGreaterThan(servers.size());
-    assertThat(ticks(diagram.draw(closed, run.size() - 1), Phase.PREPARE)).isZero();
-  }
-
-  private static long ticks(Drawing drawing, Phase phase) {
-    return drawing.marks(Mark.Line.class).stream()
-        .filter(line -> line.ink() == THEME.phase(phase) && line.from().x() == line.to().x())
-        .count();
+    Drawing open = diagram.draw(DrawingOptions.of(1920, 1080, THEME), run.size() / 2);
+    assertThat(texts(open)).contains("g2a", "g2b", "g2c", "phase 2, accept");
   }
 
   @Test

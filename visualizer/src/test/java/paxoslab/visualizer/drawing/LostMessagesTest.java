@@ -16,6 +16,8 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.TraceFile;
 
 class LostMessagesTest {
+  private static final Look FOR_CLASS = new Look(null, false, null, null, Set.of(), true, null);
+
   private static final double LEGEND = 680;
 
   @ParameterizedTest
@@ -49,7 +51,7 @@ class LostMessagesTest {
     DrawingOptions frame = new DrawingOptions(1280, 500, Theme.LIGHT, 1.5);
     Drawing drawing =
         new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
-            .drawSlide(frame, 30, Look.ALL.forClass(null, Set.of()), false);
+            .drawSlide(frame, 30, FOR_CLASS, false);
     Mark.Words between =
         drawing.marks(Mark.Words.class).stream()
             .filter(words -> words.text().equals("p1"))
@@ -70,7 +72,7 @@ class LostMessagesTest {
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.55);
     DrawingOptions frame = new DrawingOptions(1280, 500, Theme.LIGHT, 1.5);
     for (int present : new int[] {14, 18, 30, 62}) {
-      Drawing drawing = diagram.drawSlide(frame, present, Look.ALL.forClass(null, Set.of()), false);
+      Drawing drawing = diagram.drawSlide(frame, present, FOR_CLASS, false);
       List<Mark.Box> boxes =
           drawing.marks(Mark.Box.class).stream()
               .filter(box -> box.ink() == Theme.LIGHT.now())

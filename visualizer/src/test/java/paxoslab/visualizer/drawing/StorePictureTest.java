@@ -70,7 +70,7 @@ class StorePictureTest {
     Timeline run = new Timeline(b.build());
     Diagram diagram = new Diagram(run, MEASURE);
     int last = run.size() - 1;
-    Look near = Look.ALL.keeping(diagram.selection().only(List.of(last)));
+    Look near = Look.ALL.keeping(run.selection().only(List.of(last)));
     DrawingOptions frame = new DrawingOptions(1400, 700, THEME, 1);
     assertThat(texts(diagram.drawLanes(frame, last, near)))
         .contains("3 requests lost")
@@ -82,7 +82,7 @@ class StorePictureTest {
   void aPictureWithoutEventsStillShowsTheKey() {
     Timeline run = new Timeline(StoreSample.healthy());
     DrawingOptions frame = new DrawingOptions(1280, 500, THEME, 1.5);
-    Look none = Look.ALL.forClass(new BitSet(), Set.of());
+    Look none = new Look(null, false, new BitSet(), null, Set.of(), true, null);
     assertThat(texts(new Diagram(run, MEASURE).drawSlide(frame, 0, none, true))).contains("k");
   }
 

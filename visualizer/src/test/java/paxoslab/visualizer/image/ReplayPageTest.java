@@ -26,6 +26,7 @@ import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Notes;
 import paxoslab.visualizer.playback.Notes.Note;
+import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.TraceFile;
 import paxoslab.visualizer.playback.Wording;
@@ -201,11 +202,10 @@ class ReplayPageTest {
     int broken = timeline.indexOf(run.findings().get(0));
     Note question = new Note("", "Who errs?", List.of(), 0, "");
     lecture.put(timeline.event(broken).id(), question);
-    Captions captions = new Captions(timeline);
-    String answer = PageWords.head(timeline, captions, broken);
+    String answer = PageWords.head(Slide.at(timeline, broken, null, false));
 
-    assertThat(PageWords.stop(timeline, captions, question, broken, true)).isEqualTo("Who errs?");
-    assertThat(PageWords.stop(timeline, captions, question, broken, false)).isEqualTo(answer);
+    assertThat(PageWords.head(Slide.at(timeline, broken, question, true))).isEqualTo("Who errs?");
+    assertThat(answer).startsWith(PageWords.head(Slide.at(timeline, broken, question, false)));
     SnapshotOptions end = new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT);
     assertThat(RunExporter.svg(run, end.with(lecture)))
         .contains(answer.substring(0, answer.indexOf("<")));

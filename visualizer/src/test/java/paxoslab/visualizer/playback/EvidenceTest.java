@@ -1,12 +1,12 @@
 package paxoslab.visualizer.playback;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.AppendArgs;
@@ -72,12 +72,9 @@ class EvidenceTest {
                 PROMISE,
                 LOST,
                 ANSWER));
-    assertThat(all.parts())
-        .extracting(Evidence.Part::words, Evidence.Part::number)
-        .contains(
-            tuple("p1 promised ballot 7", 3),
-            tuple(", but it had promised ballot 3", 1),
-            tuple(". It lost that", 2));
+    assertThat(parts(all))
+        .containsExactly(
+            "p1 promised ballot 7 [3]", ", but it had promised ballot 3 [1]", ". It lost that [2]");
     assertThat(all.numbers()).containsAllEntriesOf(Map.of(PROMISE, 1, LOST, 2, ANSWER, 3));
     Evidence one = evidence(run("p1 promised ballot 7", "PaxosPeer.java:9", PROMISE, ANSWER));
     assertThat(one.numbers()).as("nobody speaks of the other").containsEntry(PROMISE, 0);
@@ -109,8 +106,7 @@ class EvidenceTest {
     TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
     int known = b.knows(0, 0, new Value.Scalar(0), TraceEvent.NONE);
     b.finding("kv-linearizable", known, 0, "s0's add(0) gave 0, not 1.", List.of(known));
-    assertThat(evidence(new Timeline(b.build())).parts().get(0))
-        .isEqualTo(new Evidence.Part("s0's add(0) gave 0", 1));
+    assertThat(parts(evidence(new Timeline(b.build())))).containsExactly("s0's add(0) gave 0 [1]");
   }
 
   @Test
@@ -119,7 +115,7 @@ class EvidenceTest {
     Finding found = run.trace().findings().get(0);
     Evidence marked = Evidence.of(found.marking(List.of(PROMISE, ANSWER)), run);
     assertThat(marked.numbers()).containsAllEntriesOf(Map.of(PROMISE, 0, ANSWER, 1));
-    assertThat(marked.parts()).containsExactly(new Evidence.Part("p1 promised ballot 7", 1));
+    assertThat(parts(marked)).containsExactly("p1 promised ballot 7 [1]");
   }
 
   @Test
@@ -168,10 +164,7 @@ class EvidenceTest {
     List<Integer> both = List.of(asked, answered);
     Finding finding = new Finding("progress", Severity.BOUND, answered, 9, text, both, null);
     Evidence proof = Evidence.of(finding, new Timeline(trace));
-    assertThat(proof.parts())
-        .extracting(Evidence.Part::words, Evidence.Part::number)
-        .first()
-        .isEqualTo(tuple("c0's swap(a, b)", 1));
+    assertThat(parts(proof)).containsExactly("c0's swap(a, b) [1]");
     assertThat(proof.numbers().values()).containsExactlyInAnyOrder(0, 1);
   }
 
@@ -192,15 +185,11 @@ class EvidenceTest {
     Path file = ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     Evidence proof = Evidence.of(run.trace().findings().get(0), run);
-    assertThat(proof.headline())
+    assertThat(proof.verdict()).isEqualTo("c0's swap came between two requests of c1's swap(b, a)");
+    assertThat(ProofPoint.of(run.trace().findings().get(0), run))
+        .extracting(ProofPoint::words)
         .containsExactly(
-            new Evidence.Part("c0's swap came between two requests of c1's swap(b, a)", 0));
-    assertThat(proof.reason())
-        .containsExactly(
-            new Evidence.Part("c1 read a = \"1\"", 1),
-            new Evidence.Part(", c1 read b = \"2\"", 2),
-            new Evidence.Part(", c0 made a \"2\"", 3),
-            new Evidence.Part(", and c1 swapped old values", 4));
+            "c1 read a = \"1\"", "c1 read b = \"2\"", "c0 made a \"2\"", "c1 swapped old values");
   }
 
   @Test
@@ -289,6 +278,22 @@ class EvidenceTest {
     Path file = ProjectRoot.ofProcess().resolve("labs/backup/gallery/split-brain.jsonl");
     Trace trace = TraceFile.open(file).trace();
     Evidence proof = Evidence.of(trace.findings().get(0), new Timeline(trace));
-    assertThat(proof.parts()).extracting(Evidence.Part::words).noneMatch(w -> w.endsWith("at 6"));
+    assertThat(parts(proof)).isNotEmpty().noneMatch(part -> part.contains("at 6 ["));
+  }
+
+  /** The sentence up to each number, with that number. */
+  private static List<String> parts(Evidence proof) {
+    return proof.ends().entrySet().stream()
+        .map(
+            end ->
+                proof
+                        .sentence()
+                        .substring(
+                            Objects.requireNonNullElse(proof.ends().lowerKey(end.getKey()), 0),
+                            end.getKey())
+                    + " ["
+                    + end.getValue()
+                    + "]")
+        .toList();
   }
 }

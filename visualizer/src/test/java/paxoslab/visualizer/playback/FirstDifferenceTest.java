@@ -2,7 +2,6 @@ package paxoslab.visualizer.playback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.BitSet;
 import org.junit.jupiter.api.Test;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.sample.Samples;
@@ -33,17 +32,6 @@ class FirstDifferenceTest {
     assertThat(parting.index()).isEqualTo(2);
     assertThat(parting.left()).contains("\"y\"");
     assertThat(parting.right()).contains("\"z\"");
-  }
-
-  @Test
-  void allThatOnlyOneRunTellsIsFound() {
-    Timeline left = new Timeline(run(1, "y"));
-    Timeline right = new Timeline(Samples.healthy());
-    BitSet only = FirstDifference.of(left, right).only(left, right);
-    Captions captions = new Captions(left);
-    assertThat(only.stream().mapToObj(captions::at))
-        .containsExactly("begin", "The application calls start(0, \"y\") at p1.");
-    assertThat(FirstDifference.of(left, left).only(left, left).isEmpty()).isTrue();
   }
 
   @Test

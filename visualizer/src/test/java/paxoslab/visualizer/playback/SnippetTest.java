@@ -2,7 +2,6 @@ package paxoslab.visualizer.playback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -34,13 +33,5 @@ class SnippetTest {
     Code code = new Code(Map.of("P.java", lines), false, false);
     assertThat(code.method("start")).contains(new Code.Line("P.java", 2));
     assertThat(code.method("sums")).contains(new Code.Line("P.java", 3));
-  }
-
-  @Test
-  void markedLinesAreSeenHoweverLittleRoomThereIs() {
-    List<String> lines = Collections.nCopies(50, "i++;");
-    for (int room : new int[] {-8, 0, 1, 20}) {
-      assertThat(Code.excerpt(lines, List.of(3, 40), room)).as("%d", room).contains(3, 40);
-    }
   }
 }

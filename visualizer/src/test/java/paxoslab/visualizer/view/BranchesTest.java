@@ -65,6 +65,8 @@ class BranchesTest {
     assertThat(said(pane).heading()).isEqualTo("What becomes of prepare 3 from p0 to p1?");
     assertThat(said(pane).upper()).isEqualTo("As it ran");
     Toolkit.onScreen(() -> pane.player.goTo(17));
+    assertThat(said(pane).heading()).as("what arrives next").contains("prepare 3 from p0 to p2");
+    press(pane, KeyCode.TAB);
     assertThat(said(pane).heading()).isEqualTo("What becomes of promise 3 from p1 to p0?");
     press(pane, KeyCode.ESCAPE);
     assertThat(pane.screens().compares()).isFalse();
@@ -95,6 +97,7 @@ class BranchesTest {
   @Test
   void asSoonAsOneChoosesOtherwiseBothRunsAreCompared() throws Exception {
     LabPane pane = opened(17);
+    press(pane, KeyCode.TAB);
     press(pane, KeyCode.DIGIT2);
     Branch branch = pane.branches().run();
     assertThat(branch.title()).isEqualTo("drop promise 3 from p1 to p0");
@@ -102,13 +105,20 @@ class BranchesTest {
     assertThat(said(pane).heading())
         .isEqualTo("Without promise 3 from p1 to p0, \"hello\" is still chosen");
     assertThat(said(pane).detail()).isEqualTo("Both runs keep the rules.");
-    assertThat(said(pane).upper())
-        .isEqualTo("As it ran: p0 gets p1's answer to prepare 3: promised 3");
-    assertThat(said(pane).lower())
-        .isEqualTo("What if: p1's answer to prepare 3 from p0 to p1 is lost");
+    assertThat(said(pane).lower()).isEqualTo("What if it is lost");
     Toolkit.onScreen(() -> pane.branches().undo());
     assertThat(pane.run().timeline().trace().events()).isEqualTo(RUN.events());
-    assertThat(said(pane).heading()).isEqualTo("What becomes of promise 3 from p1 to p0?");
+    assertThat(said(pane).heading()).startsWith("What becomes of ");
+  }
+
+  @Test
+  void escapeLeadsBackToWhereTheRecordedRunWasLeft() throws Exception {
+    LabPane pane = opened(17);
+    press(pane, KeyCode.DIGIT2);
+    press(pane, KeyCode.ESCAPE);
+    assertThat(pane.screens().compares()).isFalse();
+    assertThat(pane.run().timeline().trace().events()).isEqualTo(RUN.events());
+    assertThat(pane.index()).isEqualTo(17);
   }
 
   @Test

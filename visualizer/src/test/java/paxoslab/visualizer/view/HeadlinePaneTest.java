@@ -2,6 +2,7 @@ package paxoslab.visualizer.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import javafx.scene.text.TextFlow;
 import org.junit.jupiter.api.Test;
 
 /** The sentence above a run. */
@@ -10,9 +11,9 @@ class HeadlinePaneTest {
   void warnsOfNothingBeforeThereIsARun() throws Exception {
     Toolkit.onScreen(
         () -> {
-          HeadlinePane empty = new HeadlinePane(new Transport(() -> {}));
+          HeadlinePane empty = new HeadlinePane();
           assertThat(empty.lookupAll(".broken > *"))
-              .filteredOn(part -> !(part instanceof Sentence))
+              .filteredOn(part -> !(part instanceof TextFlow))
               .hasSize(1)
               .noneMatch(sign -> sign.isVisible());
         });

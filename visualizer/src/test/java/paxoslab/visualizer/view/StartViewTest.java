@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuButton;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +68,7 @@ class StartViewTest {
   }
 
   @Test
-  void oneLinkShowsTheRunsOfALabThatHasMany() throws Exception {
+  void aMenuHasTheRunsOfALabThatHasMany() throws Exception {
     Path gallery = root.resolve("labs/raft/gallery");
     for (int i = 0; i < 4; i++) {
       Files.copy(gallery.resolve("forgotten-vote.jsonl"), gallery.resolve(i + ".jsonl"));
@@ -79,11 +79,10 @@ class StartViewTest {
           LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
           pane.toggleStart();
           Toolkit.layout(pane);
-          assertThat(pane.lookupAll(".card")).hasSize(3);
-          Hyperlink all = (Hyperlink) pane.lookup(".hyperlink");
-          assertThat(all.getText()).isEqualTo("All 5");
-          all.fire();
-          assertThat(pane.lookupAll(".card")).hasSize(5);
+          MenuButton all = (MenuButton) pane.lookup(".chapter .menu-button");
+          assertThat(all.getText()).startsWith("All 5");
+          all.getItems().get(4).fire();
+          assertThat(pane.starts()).isFalse();
         });
   }
 }

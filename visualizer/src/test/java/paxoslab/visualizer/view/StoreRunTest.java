@@ -3,12 +3,10 @@ package paxoslab.visualizer.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.junit.ProjectRoot;
-import paxoslab.trace.Header.Group;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.TraceFile;
 import paxoslab.visualizer.sample.Samples;
@@ -37,21 +35,18 @@ class StoreRunTest {
   }
 
   @Test
-  void aMenuOpensAGroupAndClosesItAgain() throws Exception {
+  void theSameButtonOpensTheGroupsOfAShardedStore() throws Exception {
     Path run = ProjectRoot.ofProcess().resolve("labs/shards/gallery/append-twice.jsonl");
     Trace trace = TraceFile.open(run).trace();
-    Group group = trace.header().groups().get(2);
     Toolkit.inWindow(
         shared,
         pane -> {
           Toolkit.show(pane, trace);
           LanesView lanes = pane.screens().desk.lanes;
-          MenuItem item = lanes.hiding(group.nodes().get(0)).get(0);
-          assertThat(item.getText()).isEqualTo("Open or close g2");
-          item.fire();
-          assertThat(lanes.frame().hidden()).containsExactlyInAnyOrderElementsOf(group.nodes());
-          item.fire();
-          assertThat(lanes.frame().hidden()).isEmpty();
+          ToggleButton servers = (ToggleButton) lanes.lookup("#messages");
+          assertThat(servers.isVisible()).isTrue();
+          servers.fire();
+          assertThat(lanes.diagram()).isNotSameAs(pane.run().diagram());
         });
   }
 }

@@ -1,13 +1,10 @@
-package paxoslab.visualizer.image;
+package paxoslab.visualizer.playback;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.Timeline;
 
 /**
  * The answers that a server has when it hears the last of them: on these it acts.
@@ -15,20 +12,19 @@ import paxoslab.visualizer.playback.Timeline;
  * @param asked the request that they answer
  * @param yes those that agree, one from each server; or if the finding marks what was heard, that
  */
-record Round(TraceEvent.Send asked, List<Arrow> yes) {
+public record Round(TraceEvent.Send asked, List<Arrow> yes) {
   /** The one whose answer arrives at an event; empty if none does. */
-  static Optional<Round> heard(int index, Timeline timeline, Finding finding) {
+  public static Optional<Round> heard(int index, Timeline timeline, List<Integer> marks) {
     return index < 0 || !(timeline.event(index) instanceof TraceEvent.DeliverReply)
         ? Optional.empty()
         : timeline
             .run()
             .request(timeline.event(index))
-            .map(asked -> new Round(asked, yes(asked, index, timeline, finding)));
+            .map(asked -> new Round(asked, yes(asked, index, timeline, marks)));
   }
 
-  private static List<Arrow> yes(
-      TraceEvent.Send asked, int last, Timeline timeline, Finding finding) {
-    boolean marked = finding.marks().contains(timeline.event(last).id()) && !timeline.isPaxos();
+  static List<Arrow> yes(TraceEvent.Send asked, int last, Timeline timeline, List<Integer> marks) {
+    boolean marked = marks.contains(timeline.event(last).id()) && !timeline.isPaxos();
     Map<Integer, Arrow> yes = new LinkedHashMap<>();
     for (Arrow answer : timeline.arrows()) {
       if (answer.kind() == Arrow.Kind.REPLY
@@ -36,7 +32,7 @@ record Round(TraceEvent.Send asked, List<Arrow> yes) {
           && answer.isHeard()
           && answer.end() <= last
           && (marked
-              ? finding.marks().contains(timeline.event(answer.end()).id())
+              ? marks.contains(timeline.event(answer.end()).id())
               : !answer.rejected()
                   && timeline
                       .requestOf((TraceEvent.Reply) timeline.event(answer.start()))
