@@ -1,6 +1,7 @@
 package raft;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
@@ -83,25 +84,26 @@ final class Heartbeats {
 
   private void stands(Moment now, int term) {
     learns(now, term);
-    for (Leader its : leaders.values()) {
-      Moment last = its.sent.get(now.node());
-      if (last == null || last.isDown() || its.term + 1 != term || its.waitsFor(now.node())) {
-        continue;
-      }
-      long followers =
-          its.answered.values().stream().filter(at -> now.millisSince(at) < AT_WORK).count();
-      if (now.millisSince(last) >= TIMEOUT && followers + 1 >= now.majority()) {
-        String waits =
-            its.sent.keySet().stream()
-                .filter(its::waitsFor)
-                .findFirst()
-                .map(", while it waited for the answer of %s"::formatted)
-                .orElse("");
-        String text =
-            "%s sent %s no heartbeat for %d ms%s: so %2$s stood for election, although %1$s led term %d."
-                .formatted(last.node(), now.node(), now.millisSince(last), waits, its.term);
-        latest = new Pause(text, last, now);
-      }
+    leaders.values().stream().filter(its -> its.term + 1 == term).forEach(its -> misses(now, its));
+  }
+
+  /** A follower stands for election: has its leader left it alone for no good reason? */
+  private void misses(Moment now, Leader its) {
+    Optional<String> awaited = its.sent.keySet().stream().filter(its::waitsFor).findFirst();
+    Moment last = its.sent.get(now.node());
+    long followers =
+        its.answered.values().stream().filter(at -> now.millisSince(at) < AT_WORK).count();
+    if (last == null) {
+      last = awaited.map(its.sent::get).orElse(null);
+    } else if (its.waitsFor(now.node()) || followers + 1 < now.majority()) {
+      return;
+    }
+    if (last != null && !last.isDown() && now.millisSince(last) >= TIMEOUT) {
+      String waits = awaited.map(", while it waited for the answer of %s"::formatted).orElse("");
+      String text =
+          "%s sent %s no heartbeat for %d ms%s: so %2$s stood for election, although %1$s led term %d."
+              .formatted(last.node(), now.node(), now.millisSince(last), waits, its.term);
+      latest = new Pause(text, last, now);
     }
   }
 

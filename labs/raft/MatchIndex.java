@@ -105,7 +105,7 @@ final class MatchIndex {
 
   private void hears(Moment now, EntriesArgs args, EntriesReply reply) {
     VoteArgs vote = stood.get(now.node());
-    if (vote == null || now.other().equals(now.node())) {
+    if (vote == null || now.isPlayed() || now.other().equals(now.node())) {
       return;
     }
     Answer answer = new Answer(args, reply, vote.term(), now);

@@ -134,7 +134,7 @@ final class OverdueElection {
     if (timer.breach != null) {
       timer.breach.run();
     }
-    standsAgain |= timer.deed == Deed.STOOD;
+    standsAgain |= timer.deed == Deed.STOOD && !now.isPlayed();
     timer.led = 0;
     timer.stood = term;
     resets(now, term, Deed.STOOD);

@@ -72,6 +72,7 @@ final class RefusedVotes {
     Given old = latest.put(now.node(), new Given(vote.term(), vote.candidateId(), now));
     changesCandidate |=
         old != null
+            && !now.isPlayed()
             && !old.candidate().equals(vote.candidateId())
             && !vote.candidateId().equals(now.node());
   }

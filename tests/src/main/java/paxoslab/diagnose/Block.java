@@ -47,7 +47,8 @@ record Block(Explanation told) {
     List<Step> steps = told.story();
     boolean whole = steps.stream().anyMatch(Step::proves);
     String stars = isMarked() ? "; stars mark the proof" : "";
-    return (told.run.isEmpty() ? "" : paragraph("Shortest run", told.run + stars))
+    return paragraph("Not your code", told.played())
+        + (told.run.isEmpty() ? "" : paragraph("Shortest run", told.run + stars))
         + (whole || steps.isEmpty() ? "" : MARGIN + "What led there\n")
         + story()
         + paragraph("In detail", told.numbers())

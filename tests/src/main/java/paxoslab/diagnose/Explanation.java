@@ -197,6 +197,11 @@ public final class Explanation {
         : "event %d has %s".formatted(finding.at(), String.join(", ", numbers));
   }
 
+  /** The servers that run none of the student's code, or empty. */
+  String played() {
+    return trace.played().map(note -> note + '.').orElse("");
+  }
+
   /** The voters for each value, where that is the point; or empty. */
   public List<String> quorums() {
     return quorums;

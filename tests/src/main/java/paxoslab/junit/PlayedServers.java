@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 import paxoslab.lab.InstalledLab;
 import paxoslab.sim.World;
+import paxoslab.trace.Trace;
 import paxoslab.wire.Decoder;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.LabReply;
@@ -86,7 +87,7 @@ final class PlayedServers {
   }
 
   private String note() {
-    return "The lesson plays "
+    return Trace.PLAYS
         + all.stream().map(names::apply).reduce((one, other) -> one + ", " + other).orElseThrow();
   }
 

@@ -9,6 +9,9 @@ import paxoslab.rules.Severity;
 /** A recorded run. */
 public record Trace(
     Header header, List<Choice> choices, List<TraceEvent> events, List<Finding> findings) {
+  /** Begins the note that names the servers that a lesson plays itself. */
+  public static final String PLAYS = "The lesson plays ";
+
   /** Raises the version of the header to one that knows the events. */
   public Trace {
     header = header.fitting(events);
@@ -20,6 +23,14 @@ public record Trace(
   /** The first finding that is not advice: it made the run fail. Empty if the run passed. */
   public Optional<Finding> failure() {
     return findings.stream().filter(each -> each.severity() != Severity.ADVICE).findFirst();
+  }
+
+  /** Such as {@code The lesson plays s1, s2}; empty if all servers run the student's code. */
+  public Optional<String> played() {
+    return RunIndex.all(events, TraceEvent.Note.class)
+        .map(TraceEvent.Note::text)
+        .filter(text -> text.startsWith(PLAYS))
+        .findFirst();
   }
 
   /** The choices by their keys, in their order; the caller's own to change. */

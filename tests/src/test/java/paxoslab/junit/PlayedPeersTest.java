@@ -12,12 +12,13 @@ import paxoslab.api.PrepareReply;
 import paxoslab.child.ChildHosts;
 import paxoslab.child.ChildLimits;
 import paxoslab.child.Jail;
+import paxoslab.diagnose.Explanation;
+import paxoslab.diagnose.Heading;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceHash;
 
 /** One peer runs the student's code, and a lesson of Paxos plays the others. */
@@ -71,10 +72,9 @@ class PlayedPeersTest {
     Trace shortest = runner.shrink(storm(), failing).trace();
 
     assertThat(shortest.events().size()).isLessThan(failing.events());
-    assertThat(shortest.events())
-        .filteredOn(TraceEvent.Note.class::isInstance)
-        .extracting(note -> ((TraceEvent.Note) note).text())
-        .containsExactly("The lesson plays p1, p2, p3, p4");
+    Heading heading = new Heading("B19", "", "", 0);
+    assertThat(Explanation.of(shortest.failure().orElseThrow(), shortest, heading).text())
+        .contains("Not your code   The lesson plays p1, p2, p3, p4.");
   }
 
   @Nightly

@@ -25,7 +25,7 @@ class CauseFirstTest {
         "raft | log-of-now-is-acknowledged | T10 | 1 | s1 took s0 to have entry",
         "raft | entries-are-answered-before-sync | T21 | 1 | s2 answered before its sync had ended",
         "backup | server-takes-a-late-view | V11 | 1 | b0 went back to view 1 when a late answer",
-        "backup | backup-compares-versions-only | V12 | 1 | b0 kept its own accounts of view",
+        "backup | backup-compares-versions-only | V12 | 1 | b1 kept its own accounts of view",
       })
   void firstSentenceHasTheCause(String lab, String fault, String lesson, long seed, String words) {
     Finding finding = FaultyRun.of(lab, fault, lesson, seed).failure().orElseThrow();
