@@ -128,9 +128,18 @@ final class Branches {
     playing.forget();
   }
 
-  /** True unless the run is one of another lab's gallery, which tells of a mistake in some code. */
+  /** The runs of a lab's gallery name no code, so only the staff's solution can play them on. */
   static boolean canPlay(Header header) {
-    return header.lab().isEmpty() || header.solution() != null;
+    return !isOfALabsGallery(header) || SolutionFinder.hasDurable(ProjectRoot.ofProcess());
+  }
+
+  private static boolean isOfALabsGallery(Header header) {
+    return !header.lab().isEmpty() && header.solution() == null;
+  }
+
+  /** The staff's solution doesn't make the mistake that such a run may show. */
+  private static boolean canPlay(Trace run) {
+    return canPlay(run.header()) && !(isOfALabsGallery(run.header()) && run.failure().isPresent());
   }
 
   /** Asks what could happen otherwise at the present event; or leaves that. */
@@ -143,7 +152,7 @@ final class Branches {
     } else if (session != null) {
       left = window.index();
       show(session, session.shown(), session.isByHand() ? left : session.lastChoice(left));
-    } else if (trace != null && !canPlay(trace.header())) {
+    } else if (trace != null && !canPlay(trace)) {
       window.say(NO_CODE + ".");
     } else if (trace != null && work().isDone()) {
       open(trace);
