@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
       "  ./lab gallery --add T05 --title \"A split vote\" \\",
       "      --show \"s1's answer to vote in term 2?: refused\" \\",
       "      --show \"s2's answer to vote in term 2?: refused\" \\",
-      "      --ask \"Who leads term 2?\" \\",
+      "      --ask \"Who leads term 2?\" --answer \"Nobody.\" \\",
       "      --show \"s1's answer to vote in term 3?: yes\" --text \"Timeouts are random.\"",
       "  ./lab gallery --add target/lab/B05-1.jsonl --title \"A forgotten promise\" \\",
       "      --text \"p1 has promised 5. Now 4 asks.\" --ask \"What should p1 answer?\"",
@@ -89,6 +89,9 @@ public final class GalleryCommand implements Callable<Integer> {
 
     @Option(names = "--ask", paramLabel = "TEXT", description = "A question for the class.")
     private String ask = "";
+
+    @Option(names = "--answer", paramLabel = "TEXT", description = "What to tell the class then.")
+    private String answer = "";
   }
 
   public GalleryCommand(Path root) {
@@ -152,21 +155,28 @@ public final class GalleryCommand implements Callable<Integer> {
     return tell(written.file(), script + " ", out);
   }
 
-  /** The lecture, which always ends with a stop. */
+  /** The lecture, which always ends with a stop: with a fault, where that breaks a rule. */
   private List<Stop> stops() {
     List<Stop> stops = new ArrayList<>();
     List<String> event = new ArrayList<>();
     for (Said one : said) {
+      if (one.ask.isBlank() && !one.answer.isBlank()) {
+        throw new UserError("--answer \"%s\" has no question; add --ask".formatted(one.answer));
+      }
       if (!one.show.isBlank()) {
         event.add(one.show);
       }
       if (!(one.text + one.ask).isBlank()) {
-        stops.add(new Stop(event, new Note(one.text, one.ask, List.of(), 0, ""), List.of()));
+        stops.add(
+            new Stop(event, new Note(one.text, one.ask, List.of(), 0, one.answer), List.of()));
         event.clear();
       }
     }
     if (stops.isEmpty() || !event.isEmpty()) {
       stops.add(new Stop(event, new Note(""), List.of()));
+    }
+    if (!fault.isEmpty() && !stops.get(stops.size() - 1).event().isEmpty()) {
+      stops.add(new Stop(List.of(), new Note(""), List.of()));
     }
     return stops;
   }
@@ -174,9 +184,9 @@ public final class GalleryCommand implements Callable<Integer> {
   /** Adds a recorded run. */
   private int add(Path trace, PrintWriter out) throws IOException {
     Said all = said.isEmpty() ? new Said() : said.get(0);
-    if (said.size() > 1 || !(fault + all.show).isEmpty()) {
+    if (said.size() > 1 || !(fault + all.show + all.answer).isEmpty()) {
       throw new UserError(
-          "--show and --fault are for lessons; write notes on this run in the window, with M");
+          "--show, --answer and --fault are for lessons; write notes on this run in the window, with M");
     }
     PrintWriter err = spec.commandLine().getErr();
     Path added =

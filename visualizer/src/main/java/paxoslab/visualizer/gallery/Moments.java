@@ -1,10 +1,13 @@
 package paxoslab.visualizer.gallery;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.gallery.Script.Stop;
@@ -61,6 +64,21 @@ final class Moments {
 
   @Nullable String missing() {
     return missing;
+  }
+
+  /** The sentences of the run that have most of the missing words. */
+  List<String> nearest(int most) {
+    List<String> wanted = List.of(plain(Objects.requireNonNullElse(missing, "")).split("\\W+"));
+    Comparator<String> byWords =
+        Comparator.comparingLong(
+            sentence ->
+                Stream.of(sentence.split("\\W+")).distinct().filter(wanted::contains).count());
+    return sentences.stream()
+        .distinct()
+        .sorted(byWords.reversed().thenComparingInt(String::length))
+        .limit(most)
+        .map(sentence -> sentence.replaceFirst("\\.$", ""))
+        .toList();
   }
 
   /** The sentence of an event, as the window shows it. */

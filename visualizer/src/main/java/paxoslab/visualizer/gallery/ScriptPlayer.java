@@ -36,6 +36,9 @@ record ScriptPlayer(Path root, Consumer<String> progress) {
 
   private static final long MOST_EVENTS = 200_000;
 
+  /** So many sentences are suggested for words that no run has. */
+  private static final int NEAREST = 5;
+
   /**
    * Plays a script.
    *
@@ -86,12 +89,13 @@ record ScriptPlayer(Path root, Consumer<String> progress) {
     Path file = OutputFolder.of(root).resolve(lesson.id() + "-nearest.jsonl");
     TraceWriter.write(file, nearest.trace());
     return new UserError(
-        "no run of %s under %d seeds shows \"%s\"%s; see what it has instead: ./lab view %s"
+        "no run of %s under %d seeds shows \"%s\"%s. The nearest sentences are\n  %s\nSee all of them: ./lab view %s"
             .formatted(
                 lesson.id(),
                 seeds,
                 nearest.missing(),
                 nearest.notes().isEmpty() ? "" : " after the moments before it",
+                String.join("\n  ", nearest.nearest(NEAREST)),
                 file.startsWith(root) ? root.relativize(file) : file));
   }
 

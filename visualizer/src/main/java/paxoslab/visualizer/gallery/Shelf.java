@@ -30,6 +30,7 @@ import paxoslab.visualizer.playback.TraceFile;
 record Shelf(Path runs, Path scripts) {
   private static final String TRACE = ".jsonl";
   private static final String SCRIPT = ".json";
+  private static final String LAST = "yours-";
 
   /** More of them need a larger picture. */
   private static final int MANY_LANES = 5;
@@ -88,12 +89,15 @@ record Shelf(Path runs, Path scripts) {
       }
     }
     int number = 1 + runFiles().stream().mapToInt(Shelf::number).max().orElse(0);
-    return "%02d-%s".formatted(number, inFileNames(title));
+    // Lectures follow the names, and those without a number come after all with one.
+    boolean unnumbered = runFiles().stream().anyMatch(run -> number(run) == 0);
+    return (unnumbered ? LAST : "") + "%02d-%s".formatted(number, inFileNames(title));
   }
 
   /** That in a file's name; 0 if it has none. */
   static int number(Path file) {
-    String digits = file.getFileName().toString().replaceFirst("^(\\d{0,6}).*", "$1");
+    String digits =
+        file.getFileName().toString().replaceFirst("^(?:" + LAST + ")?(\\d{0,6}).*", "$1");
     return digits.isEmpty() ? 0 : Integer.parseInt(digits);
   }
 

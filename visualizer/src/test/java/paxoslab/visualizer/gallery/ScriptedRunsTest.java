@@ -111,6 +111,16 @@ class ScriptedRunsTest {
     assertThat(moments.notes().values()).last().extracting(n -> n.marks().size()).isEqualTo(1);
   }
 
+  @Test
+  void wordsThatARunLacksAreAnsweredWithItsNearestSentences() throws IOException {
+    Labs.use("raft", ROOT);
+    Trace election = TraceFile.open(ROOT.resolve("labs/raft/gallery/01-election.jsonl")).trace();
+    Stop wanted = new Stop(List.of("s1 asks s2 for a vote"), new Note(""), List.of());
+
+    assertThat(new Moments(new Script("election", "", "", List.of(wanted)), election).nearest(1))
+        .containsExactly("s1 asks s2: vote in term 1?");
+  }
+
   private static LessonMethod scene(String id) {
     return LessonMethod.withScenes(Labs.find("raft", ROOT)).stream()
         .filter(lesson -> lesson.id().equals(id))
