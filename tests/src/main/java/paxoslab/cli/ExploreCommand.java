@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -180,7 +181,7 @@ final class ExploreCommand extends LabCommand {
     } else if (assignment.part() != Part.A) {
       throw new UserError(
           "only part A of Paxos can be searched, with --crashes as in part D; leave out --lab "
-              + assignment.name());
+              + Objects.requireNonNullElse(lab, assignment.name()));
     }
     Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard);
     if (exhaustive && shard != null) {

@@ -20,6 +20,7 @@ import paxoslab.explore.LiveStep;
 import paxoslab.grade.QuietPeer;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
+import paxoslab.junit.ProjectRoot;
 import paxoslab.rules.Severity;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
@@ -150,7 +151,7 @@ class TraceCommandsTest {
 
   @Test
   void theDebuggerStopsAtTheClassOfTheLab() {
-    Path place = Path.of("");
+    Path place = ProjectRoot.ofProcess();
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     Surroundings surroundings =
         new Surroundings(place, place, nowhere, nowhere, false, false, Map.of());
