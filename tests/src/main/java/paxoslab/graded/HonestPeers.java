@@ -76,6 +76,9 @@ public final class HonestPeers {
     private Object value;
     private boolean proposed;
 
+    /** Its proposer asks either itself or others to accept: the checks know these two habits. */
+    private boolean alone;
+
     Round(PrepareArgs prepare, Object value) {
       this.prepare = prepare;
       this.value = value;
@@ -151,7 +154,7 @@ public final class HonestPeers {
       if (step > 0 && !round.accepts.contains(me)) {
         return;
       }
-      for (int to : listeners(step, random)) {
+      for (int to : listeners(round, step, random)) {
         cluster.say(me, to, request(round, step), reply -> hears(round, to, reply));
       }
     }
@@ -159,8 +162,8 @@ public final class HonestPeers {
     /**
      * A bare majority hears a prepare, and often nobody else an accept: so votes come to differ.
      */
-    private List<Integer> listeners(int step, Random random) {
-      if (step == 1 && random.nextInt(3) > 0) {
+    private List<Integer> listeners(Round round, int step, Random random) {
+      if (step == 1 && round.alone) {
         return List.of(me);
       }
       List<Integer> others = new ArrayList<>(IntStream.range(0, cluster.size()).boxed().toList());
@@ -180,6 +183,7 @@ public final class HonestPeers {
       }
       Round round = new Round(new PrepareArgs(seq, ballot), "p%d's %d".formatted(me, ballot));
       cluster.peer(me).start(seq, round.value);
+      round.alone = random.nextBoolean();
       said.add(round.prepare);
       rounds.add(round);
       hears(round, me, answer(round.prepare));
