@@ -35,9 +35,15 @@ public record Consequence(String heading, String detail) {
     }
     Finding before = original.trace().failure().orElse(null);
     Finding after = branch.trace().failure().orElse(null);
-    if (after != null && (before == null || before.rule().equals(after.rule()))) {
-      return new Consequence(
-          change.condition() + (before == null ? "a" : "the same") + " rule breaks", "");
+    String verdict = after == null ? "" : Evidence.of(after, branch.timeline()).verdict();
+    // Two values are chosen whether or not peers have learned them: two rules tell that.
+    boolean same =
+        before != null
+            && after != null
+            && (before.rule().equals(after.rule())
+                || Evidence.of(before, original.timeline()).verdict().equals(verdict));
+    if (same || (before == null && after != null)) {
+      return new Consequence(change.condition() + (same ? "the same" : "a") + " rule breaks", "");
     } else if (before != null && after == null) {
       return new Consequence(
           change.condition() + "the mistake doesn't show",
@@ -48,9 +54,7 @@ public record Consequence(String heading, String detail) {
         change.condition() + result(original.timeline(), branch.timeline()),
         after == null
             ? "Both runs keep the rules."
-            : "The mistake is still in the code: "
-                + Evidence.of(after, branch.timeline()).verdict()
-                + ".");
+            : "The mistake is still in the code: " + verdict + ".");
   }
 
   /** The first step of a mistake's proof that doesn't happen in a branch. */
@@ -63,7 +67,9 @@ public record Consequence(String heading, String detail) {
         .filter(
             step -> step.number() > 0 && !happens.contains(new Captions(original).at(step.index())))
         .findFirst()
-        .map(step -> " But step %d doesn't happen now (%s).".formatted(step.number(), step.words()))
+        .map(
+            step ->
+                " Step %d no longer happens, in which %s.".formatted(step.number(), step.words()))
         .orElse("");
   }
 

@@ -55,15 +55,9 @@ final class Offers {
 
   private String words(Arrow arrow) {
     TraceEvent event = timeline.event(arrow.start());
-    Losses.Loss loss = losses.get(event.id());
-    String[] key = loss == null ? new String[0] : loss.key().split("/", -1);
-    String instance =
-        key.length > 3 && !key[3].matches("0|-.*") && !key[2].startsWith("Seq")
-            ? " of instance " + key[3]
-            : "";
-    Record message =
-        event instanceof TraceEvent.Send s ? (Record) s.msg() : ((TraceEvent.Reply) event).msg();
-    String label = timeline.label(message);
+    int seq = timeline.acceptors().instance(arrow.start());
+    String instance = seq > 0 ? " of instance " + seq : "";
+    String label = timeline.label(Objects.requireNonNull(timeline.carries(arrow.start())));
     boolean plain = event instanceof TraceEvent.Send || label.startsWith("promise");
     String quoted = label.contains("\"") ? label : '"' + label + '"';
     return "%s%s from %s to %s"

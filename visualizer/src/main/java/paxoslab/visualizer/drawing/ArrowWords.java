@@ -129,7 +129,7 @@ final class ArrowWords extends Marks {
    */
   boolean explains(Arrow arrow) {
     return timeline.bringsValue(arrow.start())
-        || (plan.look().strip() != null && (arrow.rejected() || arrow.kind() == Kind.REQUEST))
+        || plan.look().strip() != null
         || (isMissed(arrow) && (timeline.hasClients() || plan.look().isForClass()));
   }
 

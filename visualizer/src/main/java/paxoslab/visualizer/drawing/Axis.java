@@ -75,7 +75,7 @@ public final class Axis {
         last >= 0
             && marked.contains(last)
             && EventWords.inShort(timeline.event(last), timeline).contains(", ");
-    after += tells ? MARKED / 2 : 0;
+    after += tells ? MARKED : 0;
     this.end = last < 0 ? 0 : middles[timeline.column(last)] + after;
     this.pauses = Pause.among(kept, timeline);
   }

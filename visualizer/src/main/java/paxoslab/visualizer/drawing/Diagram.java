@@ -40,7 +40,7 @@ public final class Diagram {
   private static final double STEP = 28;
 
   /** The scale of a stamp. */
-  private static final double SMALL = 0.5;
+  private static final double SMALL = 0.4;
 
   private static final int CROWDED = 7;
   private static final int FEW = 5;
@@ -141,7 +141,7 @@ public final class Diagram {
   public Drawing drawSmall(DrawingOptions size) {
     DrawingOptions frame = size.scaled(SMALL);
     Sketch sketch = new Sketch(frame, measure);
-    Box lanes = new Box(0, 0, frame.width(), frame.height());
+    Box lanes = new Box(0, 0, frame.width(), frame.height()).grown(-BEFORE / 2);
     int last = Math.max(0, timeline.size() - 1);
     BitSet kept = Objects.requireNonNull(Look.ALL.forClass(timeline).kept());
     Viewport view =

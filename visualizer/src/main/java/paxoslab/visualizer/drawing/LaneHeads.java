@@ -177,16 +177,6 @@ final class LaneHeads extends Marks {
     }
   }
 
-  /** The group whose box stands in place of its servers' lanes; null for a lane of its own. */
-  private @Nullable Group group(int lane) {
-    return view.rows() == null
-        ? null
-        : timeline.trace().header().groups().stream()
-            .filter(group -> group.nodes().contains(lane))
-            .findFirst()
-            .orElse(null);
-  }
-
   private double promised() {
     return sketch.px(INSET + NAME);
   }
@@ -194,7 +184,8 @@ final class LaneHeads extends Marks {
   private void head(int lane, double baseline, double size, boolean cells) {
     double left = sketch.px(INSET);
     double room = (cells ? promised() : width) - left - sketch.px(4);
-    Group group = group(lane);
+    // A group's box may stand in place of its servers' lanes.
+    Group group = view.rows() == null ? null : timeline.group(lane).orElse(null);
     String name = group == null ? timeline.laneName(lane) : group.name();
     sketch.fitted(left, baseline, room, name, new Font(size, true), theme.text());
     boolean stopped = timeline.size() > 0 && timeline.killedAt(lane) <= plan.present();

@@ -70,10 +70,7 @@ public record Look(
 
   /** A run without notes for a class: all of it, or of a long one what leads to its mistake. */
   public Look forClass(Timeline run) {
-    Set<Integer> topic =
-        Evidence.main(run.trace())
-            .map(broken -> Evidence.of(broken, run).numbers().keySet())
-            .orElse(Set.of());
+    Set<Integer> topic = Evidence.of(run).numbers().keySet();
     BitSet few = run.selection().lecture(topic, run.size() - 1, STEPS);
     return new Look(
         lit, quiz, few.isEmpty() ? run.selection().all() : few, marks, topic, named, strip);

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import paxoslab.cli.UserError;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
-import paxoslab.visualizer.image.RunExporter;
+import paxoslab.trace.WholeFile;
 import paxoslab.visualizer.playback.Notes;
 import paxoslab.visualizer.playback.Notes.Note;
 import paxoslab.visualizer.playback.TraceFile;
@@ -108,6 +108,6 @@ final class OwnExhibits {
       page.append(text.isEmpty() ? "" : text + "\n\n");
       page.append("```sh\n./lab view %s/%s.jsonl\n```\n".formatted(FOLDER, name));
     }
-    RunExporter.text(shelf.runs().resolve("README.md"), page.toString());
+    WholeFile.write(shelf.runs().resolve("README.md"), page.toString());
   }
 }

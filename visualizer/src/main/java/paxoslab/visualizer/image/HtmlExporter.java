@@ -245,9 +245,8 @@ final class HtmlExporter {
   /** By step: the numbers of what proves the finding that the run is about. */
   private Map<Integer, Integer> proof() {
     Map<Integer, Integer> proof = new LinkedHashMap<>();
-    Evidence.main(timeline.trace())
-        .map(finding -> Evidence.of(finding, timeline).numbers())
-        .orElse(Map.of())
+    Evidence.of(timeline)
+        .numbers()
         .forEach((index, number) -> proof.put(indexes.indexOf(index), number));
     proof.remove(-1);
     proof.values().removeIf(number -> number == 0);

@@ -3,7 +3,6 @@ package paxoslab.visualizer.image;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
@@ -78,7 +77,7 @@ public final class RunExporter {
         BufferedImage image = image(trace, options);
         WholeFile.write(file, out -> ImageIO.write(image, "png", out));
       }
-      case SVG -> text(file, svg(trace, options));
+      case SVG -> WholeFile.write(file, svg(trace, options));
       case GIF -> {
         return gif(timeline, file, options, percent);
       }
@@ -91,7 +90,7 @@ public final class RunExporter {
       case SHIVIZ -> {
         StringBuilder log = new StringBuilder();
         ShivizLog.write(trace, log);
-        text(file, log.toString());
+        WholeFile.write(file, log.toString());
       }
     }
     return Optional.empty();
@@ -109,12 +108,7 @@ public final class RunExporter {
   public static void story(
       Trace run, @Nullable Notes notes, Code code, @Nullable String trace, Path file)
       throws IOException {
-    text(file, StoryPage.text(new Timeline(run, notes), code, trace));
-  }
-
-  /** Writes a text, as {@link #write} does. */
-  public static void text(Path file, String text) throws IOException {
-    WholeFile.write(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+    WholeFile.write(file, StoryPage.text(new Timeline(run, notes), code, trace));
   }
 
   public static BufferedImage image(Trace trace, SnapshotOptions options) {
@@ -183,7 +177,7 @@ public final class RunExporter {
       Excerpt shown = options.range().excerpt(timeline, most, options.at(), "Mermaid");
       String diagram = MermaidExporter.text(timeline, shown);
       if (diagram.length() <= MERMAID_TEXT || most == 1) {
-        text(file, diagram);
+        WholeFile.write(file, diagram);
         return shown.leftOut();
       }
       int events = shown.end() - shown.first();
@@ -205,7 +199,7 @@ public final class RunExporter {
             .orElse(shown.focus());
     int at = options.at() == TraceEvent.NONE ? timeline.event(first).id() : options.at();
     HtmlExporter page = new HtmlExporter(timeline, code, shown, options);
-    text(file, page.page(at, options.theme(), percent));
+    WholeFile.write(file, page.page(at, options.theme(), percent));
     return shown.leftOut();
   }
 

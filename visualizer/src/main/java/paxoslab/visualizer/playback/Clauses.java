@@ -1,7 +1,6 @@
 package paxoslab.visualizer.playback;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,7 +52,11 @@ final class Clauses {
   private static boolean names(String words, int index, Timeline timeline) {
     return lanes(timeline.event(index))
         .boxed()
-        .flatMap(lane -> Stream.concat(Stream.of(timeline.laneName(lane)), group(lane, timeline)))
+        .flatMap(
+            lane ->
+                Stream.concat(
+                    Stream.of(timeline.laneName(lane)),
+                    timeline.group(lane).map(Group::name).stream()))
         .anyMatch(name -> Pattern.compile("^(only )?" + name + "\\b").matcher(words).find());
   }
 
@@ -63,13 +66,5 @@ final class Clauses {
         : event instanceof TraceEvent.Reply reply
             ? IntStream.of(reply.from(), reply.to())
             : IntStream.of(event.peer()).filter(lane -> lane >= 0);
-  }
-
-  private static Stream<String> group(int lane, Timeline timeline) {
-    Optional<Group> group =
-        timeline.trace().header().groups().stream()
-            .filter(its -> its.nodes().contains(lane))
-            .findFirst();
-    return group.map(Group::name).stream();
   }
 }

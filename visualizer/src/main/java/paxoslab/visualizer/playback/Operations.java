@@ -270,11 +270,7 @@ public final class Operations {
 
   /** In a run with groups, their lanes have the groups' names. */
   private String groupOrServer(int lane) {
-    return timeline.trace().header().groups().stream()
-        .filter(group -> group.nodes().contains(lane))
-        .map(Header.Group::name)
-        .findFirst()
-        .orElse(timeline.laneName(lane));
+    return timeline.group(lane).map(Header.Group::name).orElse(timeline.laneName(lane));
   }
 
   /** That a client's request comes to a server when it is done already; "" for all else. */

@@ -144,10 +144,7 @@ public final class PartHistory {
 
   /** The number of the group of a server; -1 for a client. */
   public int groupOf(int lane) {
-    return IntStream.range(0, groups.size())
-        .filter(group -> groups.get(group).nodes().contains(lane))
-        .findFirst()
-        .orElse(-1);
+    return timeline.group(lane).map(groups::indexOf).orElse(-1);
   }
 
   /** The numbers of the parts that a request moves, and their next owner. */

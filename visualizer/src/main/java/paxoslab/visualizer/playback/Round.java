@@ -4,7 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import paxoslab.api.Request;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Messages;
 
 /**
  * The answers that a server has when it hears the last of them: on these it acts.
@@ -21,6 +24,20 @@ public record Round(TraceEvent.Send asked, List<Arrow> yes) {
             .run()
             .request(timeline.event(index))
             .map(asked -> new Round(asked, yes(asked, index, timeline, marks)));
+  }
+
+  /** The peers of Paxos that have said yes to a request, by the step in which one answers it. */
+  public static List<String> agreed(int index, Timeline timeline) {
+    Optional<Request<?>> asked =
+        timeline.run().request(timeline.event(index)).map(TraceEvent.Send::msg);
+    return RunIndex.all(
+            timeline.trace().events().subList(0, timeline.lastOfStep(index) + 1),
+            TraceEvent.Reply.class)
+        .filter(reply -> Messages.isYes(reply.msg()) && timeline.requestOf(reply).equals(asked))
+        .map(reply -> timeline.laneName(reply.from()))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   static List<Arrow> yes(TraceEvent.Send asked, int last, Timeline timeline, List<Integer> marks) {

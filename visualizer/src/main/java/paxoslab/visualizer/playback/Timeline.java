@@ -253,6 +253,13 @@ public final class Timeline {
     return unfolded;
   }
 
+  /** The group of a server; empty for a client, and in a run without groups. */
+  public Optional<Header.Group> group(int lane) {
+    return trace.header().groups().stream()
+        .filter(group -> group.nodes().contains(lane))
+        .findFirst();
+  }
+
   public List<Integer> peerLanes() {
     return IntStream.range(0, laneNames.size()).filter(l -> !isClient(l)).boxed().toList();
   }

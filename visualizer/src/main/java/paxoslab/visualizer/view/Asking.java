@@ -24,9 +24,11 @@ import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.drawing.Strip.End;
 import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.CompareView.Words;
+import paxoslab.wire.Messages;
 
 /** Asks what becomes of one message under way, and says what came of that. */
 final class Asking {
@@ -138,38 +140,41 @@ final class Asking {
               ? "Without the rule, " + verdict.toLowerCase(Locale.ROOT)
               : message != null
                   ? question
-                  : two.part(shown) || shown.number() == 0
-                      ? two.tell(shown)
-                      : "In both clusters, " + effect(shown);
+                  : two.part(shown)
+                      ? "Without the rule, " + two.tell(shown)
+                      : shown.number() == 0 ? two.tell(shown) : effect(shown);
       String kept = broken == null ? "" : ". No second value is chosen";
       return new Words(
           plain(heading),
-          two.rule(),
+          two.rule() + (two.part(shown) ? "" : " So far it makes no difference."),
           "With the rule" + two.deed(shown, true) + kept,
           "Without the rule" + two.deed(shown, false));
     } else if (now.isByHand()) {
       String chosen =
-          Consequence.chosen(run.timeline()).map(value -> value + " is chosen").orElse("");
+          Consequence.chosen(run.timeline())
+              .map(value -> "A peer knows that " + value + " is chosen")
+              .orElse("");
       String idle =
           shown.number() == 0
               ? "Propose a value: then you decide what becomes of each message"
               : chosen.isEmpty() ? "No message is under way" : chosen;
       String heading =
-          broken != null
-              ? verdict
-              : !end
-                  ? run.caption()
-                  : message == null ? idle : chosen.isEmpty() ? question : chosen + ". " + question;
+          broken != null ? verdict : !end ? run.caption() : message == null ? idle : question;
       return new Words(
-          heading, (effect(shown) + " " + String.join(" ", moment.fixed())).strip(), "", "");
+          heading,
+          (effect(shown)
+                  + (chosen.isEmpty() || message == null ? " " : " " + chosen + ". ")
+                  + String.join(" ", moment.fixed()))
+              .strip(),
+          "",
+          "");
     }
+    Branch original = now.tree().original();
     String upper =
-        now.tree()
-            .original()
-            .trace()
-            .failure()
-            .map(f -> "As it ran: " + Evidence.of(f, now.tree().original().timeline()).verdict())
-            .orElse("As it ran");
+        "As it ran"
+            + (original.trace().failure().isEmpty()
+                ? ""
+                : ": " + Evidence.of(original.timeline()).verdict());
     Change change = shown.change();
     String lower =
         "What if"
@@ -182,7 +187,9 @@ final class Asking {
           came.heading(),
           came.detail(),
           upper,
-          came.detail().isEmpty() && broken != null ? lower + ": " + verdict : lower);
+          broken == null
+              ? lower + ": no rule breaks"
+              : came.detail().isEmpty() ? lower + ": " + verdict : lower);
     }
     String others = "The keys ← and → lead to earlier and later messages.";
     return new Words(message == null ? run.caption() : question, others, upper, lower);
@@ -195,7 +202,10 @@ final class Asking {
     return IntStream.range(first, timeline.size())
         .filter(
             i -> timeline.carries(i) != null && !(timeline.event(first) instanceof TraceEvent.Call))
-        .mapToObj(i -> new Captions(timeline).at(i).replaceFirst("( sends .*) to \\w+\\.$", "$1."))
+        .mapToObj(
+            i ->
+                new Captions(timeline).at(i).replaceFirst("( sends .*) to \\w+\\.$", "$1.")
+                    + count(timeline, i))
         .findFirst()
         .orElse(
             run.number() == 0
@@ -203,6 +213,15 @@ final class Asking {
                 : run.title().contains(" start(")
                     ? plain(run.title()) + "."
                     : "Last step: " + run.title() + ".");
+  }
+
+  /** How many have said yes, if a peer does so at an event. */
+  private static String count(Timeline run, int index) {
+    int yes = Messages.isYes(run.carries(index)) ? Round.agreed(index, run).size() : 0;
+    int all = run.peerLanes().size();
+    return yes == 0
+        ? ""
+        : " That makes %d of %d%s.".formatted(yes, all, 2 * yes > all ? ": a majority" : "");
   }
 
   /** A step in a lecturer's words, rather than as a call. */

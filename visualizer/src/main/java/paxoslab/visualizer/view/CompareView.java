@@ -74,6 +74,8 @@ final class CompareView extends BorderPane {
   private static BorderPane titled(Label caption, Node lanes) {
     BorderPane pane = new BorderPane(lanes);
     pane.setTop(caption);
+    caption.setMaxWidth(Double.MAX_VALUE);
+    caption.getStyleClass().add("above");
     pane.setMinHeight(0);
     pane.setPrefHeight(0);
     VBox.setVgrow(pane, Priority.ALWAYS);
@@ -143,8 +145,8 @@ final class CompareView extends BorderPane {
     // Until they part, both have the same columns.
     kept.or(others.get(0, parting.index()));
     others.or(kept.get(0, other == null ? 0 : parting.index()));
-    Set<Integer> marked = new HashSet<>(proof(run.timeline()));
-    marked.addAll(other == null ? Set.of() : proof(other.timeline()));
+    Set<Integer> marked = new HashSet<>(Evidence.of(run.timeline()).steps().values());
+    marked.addAll(other == null ? Set.of() : Evidence.of(other.timeline()).steps().values());
     Axis axis = new Axis(run.timeline(), kept, marked);
     Axis theirs = other == null ? axis : new Axis(other.timeline(), others, marked);
 
@@ -161,7 +163,14 @@ final class CompareView extends BorderPane {
     lower.strip(
         run,
         present,
-        look.keeping(kept).in(new Strip(axis.until(length), place, message, open, ends)));
+        look.keeping(kept)
+            .in(
+                new Strip(
+                    axis.until(length),
+                    place,
+                    message < 0 && other != null && !proves ? parting.index() : message,
+                    open,
+                    ends)));
     if (other != null) {
       int shown =
           together && !run.playhead().atEnd()
@@ -181,18 +190,12 @@ final class CompareView extends BorderPane {
     }
   }
 
-  private static Set<Integer> proof(Timeline run) {
-    return Evidence.main(run.trace())
-        .map(broken -> Set.copyOf(Evidence.of(broken, run).steps().values()))
-        .orElse(Set.of());
-  }
-
   /** The events to draw: all that matter, or of a long run those that show what came of it. */
   private BitSet kept(RunScreen screen, int message, boolean open) {
     Timeline timeline = screen.timeline();
     BitSet kept = timeline.selection().all();
     if (!together && !open && kept.stream().map(timeline::column).distinct().count() > Look.STEPS) {
-      Set<Integer> topic = new HashSet<>(proof(timeline));
+      Set<Integer> topic = new HashSet<>(Evidence.of(timeline).steps().values());
       if (topic.isEmpty()) {
         kept.stream()
             .filter(i -> i >= parting.index())
@@ -214,7 +217,7 @@ final class CompareView extends BorderPane {
       // By hand every step is somebody's choice.
       boolean chosen =
           timeline.trace().header().scenario().equals(LiveRun.SCENARIO) && !arrow.loopback();
-      boolean idle = (arrow.end() < 0 || arrow.isLost()) && arrow.start() < parting.index();
+      boolean idle = arrow.end() < 0 && arrow.start() < parting.index();
       if (other != null && idle && arrow.start() != message) {
         kept.clear(arrow.start()); // It has no part in what differs.
       } else if (arrow.start() == message || (underway && !arrow.loopback()) || chosen) {

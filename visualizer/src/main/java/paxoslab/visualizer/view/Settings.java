@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,11 +77,7 @@ final class Settings {
   void save() throws IOException {
     StringWriter text = new StringWriter();
     values.store(text, null);
-    write("visualizer.properties", text.toString());
-  }
-
-  private void write(String name, String text) throws IOException {
-    WholeFile.write(file(name), out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+    WholeFile.write(file("visualizer.properties"), text.toString());
   }
 
   /** The runs opened last that still exist, the latest first. */
@@ -100,8 +95,8 @@ final class Settings {
     List<Path> all = new ArrayList<>(recent());
     all.remove(opened);
     all.add(0, opened);
-    write(
-        "recent.txt",
+    WholeFile.write(
+        file("recent.txt"),
         all.stream().limit(MOST_RUNS).map(run -> run + "\n").collect(Collectors.joining()));
   }
 }

@@ -105,7 +105,7 @@ class BranchesTest {
     assertThat(said(pane).heading())
         .isEqualTo("Without promise 3 from p1 to p0, \"hello\" is still chosen");
     assertThat(said(pane).detail()).isEqualTo("Both runs keep the rules.");
-    assertThat(said(pane).lower()).isEqualTo("What if it is lost");
+    assertThat(said(pane).lower()).isEqualTo("What if it is lost: no rule breaks");
     Toolkit.onScreen(() -> pane.branches().undo());
     assertThat(pane.run().timeline().trace().events()).isEqualTo(RUN.events());
     assertThat(said(pane).heading()).startsWith("What becomes of ");
