@@ -235,13 +235,13 @@ public final class Diagram {
     return framing.view(frame, lanes, present, framing.near(frame, lanes, present, look));
   }
 
-  private boolean hasObject() {
-    return timeline.parts().isEmpty() && timeline.object().values().size() > 1;
+  static boolean hasObject(Timeline run) {
+    return run.parts().isEmpty() && run.object().values().size() > 1;
   }
 
   /** Leaves room below the lanes for the object that clients ask about, if there is one. */
   private Box aboveObject(Sketch sketch, Box lanes) {
-    double high = hasObject() ? sketch.px(OperationMarks.OBJECT) : 0;
+    double high = hasObject(timeline) ? sketch.px(OperationMarks.OBJECT) : 0;
     return new Box(lanes.x(), lanes.y(), lanes.width(), Math.max(1, lanes.height() - high));
   }
 
@@ -281,7 +281,7 @@ public final class Diagram {
   private void drawRun(Plan plan, DrawingOptions frame) {
     drawMarks(plan, false);
     new LaneHeads(plan, LaneHeads.width(plan.sketch(), frame, timeline)).draw(frame);
-    if (plan.look().strip() == null && hasObject()) {
+    if (plan.look().strip() == null && hasObject(timeline)) {
       new OperationMarks(plan).drawObject(plan.view().area().bottom() + plan.sketch().px(14));
     }
     plan.labels().write();

@@ -14,6 +14,7 @@ import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.AcceptorState;
 import paxoslab.visualizer.playback.Disks;
 import paxoslab.visualizer.playback.Holdings;
+import paxoslab.visualizer.playback.Roles;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.wire.Brief;
@@ -162,18 +163,19 @@ final class LaneHeads extends Marks {
     for (int i = 0; i < holdings.heads().size(); i++) {
       boolean changed = holdings.changes(plan.present(), lane, i);
       Font font = sketch.font(16, changed);
-      String text =
-          sketch.fit(
-              holdings.at(plan.present(), lane, i), font, left(i + 1) - left(i) - sketch.px(12));
+      boolean counts = holdings.heads().get(i).equals(timeline.roles().time());
+      Roles.Role role = timeline.roles().at(plan.present(), lane);
+      // Between low lanes there may be no room to say who leads.
+      String held = holdings.at(plan.present(), lane, i) + (counts && role.leads() ? " leads" : "");
+      String text = sketch.fit(held, font, left(i + 1) - left(i) - sketch.px(4));
       if (changed) {
         double pad = sketch.px(6);
         double wide = sketch.width(text, font) + 2 * pad;
         sketch.box(
             new Box(left(i) - pad, baseline - sketch.px(20), wide, sketch.px(28)), 4, theme.now());
       }
-      boolean counts = holdings.heads().get(i).equals(timeline.roles().time());
-      int term = timeline.roles().at(plan.present(), lane).number();
-      sketch.words(left(i), baseline, text, font, counts ? theme.term(term) : theme.text());
+      sketch.words(
+          left(i), baseline, text, font, counts ? theme.term(role.number()) : theme.text());
     }
   }
 

@@ -93,14 +93,4 @@ public record Look(
   boolean endsNow() {
     return isForClass() || quiz || (strip != null && strip.open());
   }
-
-  /** True unless the event is to be dimmed, because somebody looks at others. */
-  boolean isLit(int index) {
-    return lit == null || lit.get(index);
-  }
-
-  /** False where all events that are shown are alike. */
-  boolean hasPresent() {
-    return marks == null || !marks.isEmpty() || isForClass();
-  }
 }

@@ -65,8 +65,9 @@ record Plan(
     return timeline.acceptors();
   }
 
+  /** True unless the event is to be dimmed, because somebody looks at others. */
   boolean isLit(int index) {
-    return look.isLit(index);
+    return look.lit() == null || look.lit().get(index);
   }
 
   boolean isKept(int index) {
@@ -113,11 +114,7 @@ record Plan(
 
   /** True where the picture shows the values of an object below the lanes. */
   boolean hasObject() {
-    return shown != null
-        && look.strip() == null
-        && hasBars()
-        && view.rows() == null
-        && timeline.object().values().size() > 1;
+    return shown != null && look.strip() == null && hasBars() && Diagram.hasObject(timeline);
   }
 
   /** True if a lecture stops at the step of an event. */
@@ -195,15 +192,15 @@ record Plan(
 
   /** False for a part of a story, and where somebody chooses how a run goes on. */
   boolean hasPresent() {
-    return look.hasPresent()
-        && (look.strip() == null || look.strip().message() < 0 && !look.strip().open());
+    boolean alike = look.marks() != null && look.marks().isEmpty() && !look.isForClass();
+    return !alike && (look.strip() == null || (look.strip().message() < 0 && !look.strip().open()));
   }
 
   /** A message's label: with its instance, where a run has several. */
   String label(Arrow arrow) {
     int instance = acceptors().instance(arrow.start());
     String prefix = instance >= 0 && manyInstances ? "#" + instance + " " : "";
-    return prefix + timeline.label(arrow);
+    return prefix + Wording.label(arrow, timeline);
   }
 
   /** The instance that the present event or the last one before it speaks of; -1 for none. */

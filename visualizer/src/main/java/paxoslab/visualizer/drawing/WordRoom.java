@@ -16,6 +16,7 @@ import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.ObjectHistory.Held;
 import paxoslab.visualizer.playback.PartHistory;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 
 /** Gives steps the room of the words that explain a run. */
 record WordRoom(Timeline timeline, TextMeasure measure) {
@@ -84,7 +85,7 @@ record WordRoom(Timeline timeline, TextMeasure measure) {
     }
     for (Arrow arrow : view.arrows()) {
       if (arrow.end() >= 0 && shown.get(arrow.end()) && timeline.bringsValue(arrow.start())) {
-        List<String> words = Labels.halves(timeline.label(arrow));
+        List<String> words = Labels.halves(Wording.label(arrow, timeline));
         double needed = SHARE * width(words.get(words.size() - 1), view);
         wide = wide.wider(arrow.start(), arrow.end(), needed);
       }

@@ -136,16 +136,9 @@ record Recorder(Path root) {
   /** A run of a lesson for class: nothing in it tells of the code that played it. */
   static Trace shown(Trace run, String title) {
     Header played = run.header();
+    String named = title.isEmpty() ? played.title() : title;
     return new Trace(
-        new Header(
-            played.scenario(),
-            title.isEmpty() ? played.title() : title,
-            played.seed(),
-            played.params(),
-            played.nodes(),
-            null,
-            null,
-            played.rpcTimeoutMicros()),
+        header(played, played.scenario(), named, played.params()),
         run.choices(),
         run.events().stream().map(Recorder::bare).toList(),
         run.findings().stream().map(f -> f.shownBy(f.evidence(), null)).toList());
@@ -155,8 +148,20 @@ record Recorder(Path root) {
   private static Header header(Trace trace, String scenario, String title) {
     Header played = trace.header();
     Map<String, String> lab = played.lab().isEmpty() ? Map.of() : Map.of(Header.LAB, played.lab());
+    return header(played, scenario, title, lab);
+  }
+
+  private static Header header(
+      Header played, String scenario, String title, Map<String, String> params) {
     return new Header(
-        scenario, title, played.seed(), lab, played.nodes(), null, null, played.rpcTimeoutMicros());
+        scenario,
+        title,
+        played.seed(),
+        params,
+        played.nodes(),
+        null,
+        null,
+        played.rpcTimeoutMicros());
   }
 
   /** The event without the line of the code. */

@@ -111,13 +111,7 @@ public final class ImagePainter {
       ink(w.ink());
       graphics.setFont(font(w.font(), w.text()));
       graphics.drawString(w.text(), (float) w.left().x(), (float) w.left().y());
-    } else {
-      paintSign(mark);
-    }
-  }
-
-  private void paintSign(Mark mark) {
-    if (mark instanceof Mark.Disc d) {
+    } else if (mark instanceof Mark.Disc d) {
       ink(d.ink());
       graphics.fill(circle(d.centre(), d.radius()));
     } else if (mark instanceof Mark.Ring r) {

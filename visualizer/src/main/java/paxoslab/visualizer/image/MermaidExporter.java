@@ -12,6 +12,7 @@ import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 
 /**
  * Tells a run as a sequence diagram in Mermaid's language, which many wikis draw. Such a diagram
@@ -70,7 +71,9 @@ final class MermaidExporter {
 
   private void message(Arrow arrow) {
     String sign = (arrow.kind() == Arrow.Kind.REPLY ? "--" : "-") + (arrow.isHeard() ? ">>" : "x");
-    line("n%d%sn%d: %s".formatted(arrow.from(), sign, arrow.to(), safe(timeline.label(arrow))));
+    line(
+        "n%d%sn%d: %s"
+            .formatted(arrow.from(), sign, arrow.to(), safe(Wording.label(arrow, timeline))));
   }
 
   private void finding(Finding finding) {

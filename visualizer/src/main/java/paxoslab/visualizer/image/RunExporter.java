@@ -147,7 +147,7 @@ public final class RunExporter {
     List<Integer> steps = steps(timeline, indexes, timeline.selection().all());
     Finding broken = Evidence.main(timeline.trace()).orElse(null);
     if (steps.size() > FEW && broken != null && indexes.contains(timeline.indexOf(broken))) {
-      Set<Integer> proof = Evidence.of(broken, timeline).numbers().keySet();
+      Set<Integer> proof = Evidence.of(timeline).numbers().keySet();
       steps = steps(timeline, indexes, timeline.selection().only(proof));
     }
     BufferedImage begin = ImagePainter.paint(diagram.draw(size, steps.get(0)));

@@ -1,5 +1,7 @@
 package paxoslab.visualizer.playback;
 
+import java.util.BitSet;
+
 /**
  * The way of one copy of one message.
  *
@@ -41,6 +43,12 @@ public record Arrow(
   public Arrow underway() {
     Outcome known = outcome == Outcome.LOST ? outcome : Outcome.IN_FLIGHT;
     return new Arrow(kind, phase, rejected, from, to, start, -1, known, copy);
+  }
+
+  /** Adds the events at which it leaves and ends to those of a picture. */
+  public void addTo(BitSet events) {
+    events.set(start);
+    events.set(Math.max(start, end));
   }
 
   public boolean isHeard() {

@@ -41,8 +41,7 @@ final class ClientRequests {
       boolean answers = arrow.kind() == Arrow.Kind.REPLY && asked >= 0 && asking.get(asked);
       boolean asks = sent.get(arrow.start()) && arrow.outcome() != Arrow.Outcome.LOST;
       if (arrow.end() >= 0 && (asks || answers)) {
-        asking.set(arrow.start());
-        asking.set(arrow.end());
+        arrow.addTo(asking);
       }
     }
     return asking;
@@ -67,8 +66,7 @@ final class ClientRequests {
       } else if (waiting.add(asked)
           && (!asked.isPending()
               || timeline.indexOf(timeline.event(arrow.start()).cause()) == asked.call())) {
-        lost.set(arrow.start());
-        lost.set(arrow.end());
+        arrow.addTo(lost);
       }
     }
     return lost;

@@ -85,11 +85,11 @@ public record Cut(int start, int end, String text) {
   /** Who is cut off: {@code s1 and c1 are cut off}, or {@code s2 can't reach s0}. */
   public String words(Timeline timeline) {
     if (isOneWay()) {
-      return timeline.names(text).replace(" > ", " can't reach ");
+      return timeline.run().groups(text).replace(" > ", " can't reach ");
     }
     List<String> names = cutOff(timeline).stream().map(timeline::laneName).toList();
     return names.isEmpty()
-        ? "network is cut: " + timeline.names(text)
+        ? "network is cut: " + timeline.run().groups(text)
         : Names.listed(names) + (names.size() == 1 ? " is" : " are") + " cut off";
   }
 

@@ -87,8 +87,7 @@ final class Effects {
                   && asksForVote(arrow)
                   && !reached.get(timeline.column(arrow.start()));
       if (missed) {
-        losses.set(arrow.start());
-        losses.set(Math.max(arrow.start(), arrow.end()));
+        arrow.addTo(losses);
       }
     }
     return losses;

@@ -20,7 +20,7 @@ final class LabMessages {
     if (!timeline.isPaxos()
         && timeline.trace().findings().isEmpty()
         && timeline.arrows().size() <= READABLE) {
-      timeline.arrows().forEach(arrow -> set(arrow, all));
+      timeline.arrows().forEach(arrow -> arrow.addTo(all));
     }
     return all;
   }
@@ -43,7 +43,7 @@ final class LabMessages {
           && !timeline.table().asksForVote(arrow.start())
           && (arrow.kind() == Arrow.Kind.REQUEST || handled < 0 || !copies.get(handled))
           && (proof.get(arrow.start()) || (arrow.isLost() && asked >= 0 && proof.get(asked)))) {
-        set(arrow, shown);
+        arrow.addTo(shown);
       }
     }
     timeline.trace().findings().forEach(finding -> shown.or(missed(finding, timeline)));
@@ -65,13 +65,8 @@ final class LabMessages {
             .filter(arrow -> !timeline.isClient(arrow.from()) && !timeline.isClient(arrow.to()))
             .toList();
     if (lost.size() <= FEW) {
-      lost.forEach(arrow -> set(arrow, shown));
+      lost.forEach(arrow -> arrow.addTo(shown));
     }
     return shown;
-  }
-
-  private static void set(Arrow arrow, BitSet shown) {
-    shown.set(arrow.start());
-    shown.set(Math.max(arrow.start(), arrow.end()));
   }
 }

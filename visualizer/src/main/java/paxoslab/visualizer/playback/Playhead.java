@@ -1,11 +1,9 @@
 package paxoslab.visualizer.playback;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /** The place in a run that is being watched. Not thread-safe. */
@@ -83,10 +81,6 @@ public final class Playhead {
   /** Goes to where the run fails, or else to its first finding; false if there is none. */
   public boolean mainFinding() {
     return goTo(Evidence.main(timeline.trace()).map(timeline::indexOf).orElse(null));
-  }
-
-  public List<Finding> findings() {
-    return timeline.trace().findings().stream().filter(f -> timeline.indexOf(f) == index).toList();
   }
 
   private boolean goTo(@Nullable Integer place) {

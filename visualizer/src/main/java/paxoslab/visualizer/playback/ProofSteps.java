@@ -3,6 +3,7 @@ package paxoslab.visualizer.playback;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -61,6 +62,16 @@ final class ProofSteps {
   /** A client that waits in vain is seen by its operation, not by what happens last. */
   static boolean isOfProgress(Finding finding) {
     return finding.rule().endsWith("progress") && !finding.evidence().isEmpty();
+  }
+
+  /** True if messages between peers prove a finding. */
+  static boolean areOfPeers(Finding finding, Timeline timeline) {
+    List<Integer> proof = finding.marks().isEmpty() ? finding.evidence() : finding.marks();
+    return Stream.concat(proof.stream(), Stream.of(finding.at()))
+        .map(timeline::indexOf)
+        .filter(index -> index >= 0)
+        .map(timeline::phase)
+        .anyMatch(phase -> phase != null && phase != Phase.STORE);
   }
 
   private static boolean isBlamed(Finding finding, TraceEvent event) {

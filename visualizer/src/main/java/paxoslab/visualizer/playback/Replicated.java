@@ -162,16 +162,14 @@ final class Replicated {
       if (asks && !timeline.isClient(arrow.from()) && !timeline.isClient(arrow.to())) {
         boolean changes = arrow.isHeard() && !table.log().told(arrow.end(), arrow.to()).isEmpty();
         if (!changes) {
-          idle.set(arrow.start());
-          idle.set(arrow.end());
+          arrow.addTo(idle);
         }
       }
     }
     for (Arrow arrow : timeline.arrows()) {
       int asked = arrow.kind() == Arrow.Kind.REPLY ? cause(arrow) : -1;
       if (asked >= 0 && idle.get(asked)) {
-        idle.set(arrow.start());
-        idle.set(Math.max(arrow.start(), arrow.end()));
+        arrow.addTo(idle);
       }
     }
     for (int index : topic) {
@@ -197,8 +195,7 @@ final class Replicated {
         .forEach(
             arrow -> {
               int heard = cause(arrow);
-              asked.set(arrow.start());
-              asked.set(arrow.end());
+              arrow.addTo(asked);
               asked.set(heard);
               asked.set(Math.max(0, timeline.indexOf(timeline.event(heard).send())));
             });

@@ -3,11 +3,9 @@ package paxoslab.visualizer.playback;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.PrepareReply;
@@ -230,19 +228,9 @@ public final class Timeline {
       folded =
           isPaxos()
               && !operations().all().isEmpty()
-              && Evidence.main(trace).stream().noneMatch(this::isOfPeers);
+              && Evidence.main(trace).stream().noneMatch(f -> ProofSteps.areOfPeers(f, this));
     }
     return folded;
-  }
-
-  /** True if messages between peers prove a finding. */
-  private boolean isOfPeers(Finding finding) {
-    List<Integer> proof = finding.marks().isEmpty() ? finding.evidence() : finding.marks();
-    return Stream.concat(proof.stream(), Stream.of(finding.at()))
-        .map(this::indexOf)
-        .filter(index -> index >= 0)
-        .map(this::phase)
-        .anyMatch(phase -> phase != null && phase != Phase.STORE);
   }
 
   /** The same run with those messages, and with a lane for each server of a group. */
@@ -264,11 +252,6 @@ public final class Timeline {
     return IntStream.range(0, laneNames.size()).filter(l -> !isClient(l)).boxed().toList();
   }
 
-  /** The groups of a partition, with names instead of numbers. */
-  public String names(String groups) {
-    return lookUp.groups(groups);
-  }
-
   /** A value in a few words: if it stands for a client's operation, that; {@code –} for none. */
   public String words(@Nullable Object value, int limit) {
     return hasClients() ? operations().words(value, limit) : Wording.value(value, limit);
@@ -277,18 +260,6 @@ public final class Timeline {
   /** A label for a request or reply, with its value in such words. */
   public String label(Record message) {
     return Wording.label(message, this::words);
-  }
-
-  /** A label for a message on its way; a refusal names the promise that is the reason. */
-  public String label(Arrow arrow) {
-    String label = label(Objects.requireNonNull(carries(arrow.start())));
-    if (arrow.rejected()
-        && event(arrow.start()) instanceof TraceEvent.Reply reply
-        && (reply.msg() instanceof PrepareReply || reply.msg() instanceof AcceptReply)
-        && ballot(reply) > requestOf(reply).map(Messages::ballot).orElse(Integer.MAX_VALUE)) {
-      return label + ", promised " + ballot(reply);
-    }
-    return label;
   }
 
   /** The names of peers and clients, in lane order. */

@@ -74,6 +74,8 @@ final class Asking {
     Finding broken = end ? shown.trace().failure().orElse(null) : null;
     String next = decides || broken != null ? "" : now.upcoming();
     InFlight message = next.isEmpty() ? asked().orElse(null) : null;
+    Words words = words(now, run, message, broken);
+    boolean proves = broken != null && (now.isByHand() || words.detail().isEmpty());
     Map<End, String> ends = new LinkedHashMap<>();
     List<Node> boxes = new ArrayList<>();
     offered.clear();
@@ -89,7 +91,7 @@ final class Asking {
       boxes.add(
           Boxes.choice(
               "▸", "Next: " + plain(next) + " (Page Down)", () -> branches.walk(true), "open"));
-    } else if (broken != null && now.isByHand()) {
+    } else if (proves && broken != null) {
       boxes.addAll(
           Boxes.of(
               Slide.of(run.timeline(), run.index(), Optional.of(broken)), branches.window, false));
@@ -100,8 +102,7 @@ final class Asking {
                   boxes.add(
                       offer(boxes.size() + 1, plain(step.text()), () -> branches.play(step))));
     }
-    Words words = words(now, run, message, broken);
-    view.tell(words, now.isByHand() || words.detail().isEmpty() ? broken : null, boxes);
+    view.tell(words, proves ? broken : null, boxes);
     branches.tools.show(shown, moment, message != null);
     boolean open = message != null || now.isByHand();
     view.draw(run.timeline().indexOf(message == null ? decided(now) : asked), open, ends);

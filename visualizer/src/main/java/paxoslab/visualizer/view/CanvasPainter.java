@@ -61,13 +61,7 @@ record CanvasPainter(GraphicsContext graphics) {
       graphics.setFill(color(w.ink()));
       graphics.setFont(font(w.font()));
       graphics.fillText(w.text(), w.left().x(), w.left().y());
-    } else {
-      paintSign(mark);
-    }
-  }
-
-  private void paintSign(Mark mark) {
-    if (mark instanceof Mark.Disc d) {
+    } else if (mark instanceof Mark.Disc d) {
       double r = d.radius();
       graphics.setFill(color(d.ink()));
       graphics.fillOval(d.centre().x() - r, d.centre().y() - r, 2 * r, 2 * r);

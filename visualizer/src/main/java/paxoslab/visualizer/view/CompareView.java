@@ -221,8 +221,7 @@ final class CompareView extends BorderPane {
       if (other != null && idle && arrow.start() != message) {
         kept.clear(arrow.start()); // It has no part in what differs.
       } else if (arrow.start() == message || (underway && !arrow.loopback()) || chosen) {
-        kept.set(arrow.start());
-        kept.set(Math.max(arrow.start(), arrow.end()));
+        arrow.addTo(kept);
       }
     }
     return kept;

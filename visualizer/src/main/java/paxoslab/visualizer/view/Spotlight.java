@@ -3,16 +3,14 @@ package paxoslab.visualizer.view;
 import java.util.BitSet;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.playback.Followed;
 import paxoslab.visualizer.playback.HappenedBefore;
 
 /** Dims all but some events, in the picture for a desk and in that for a class. */
 record Spotlight(LabPane window, LanesView lanes, SlideView slide) {
   private void on(@Nullable BitSet events) {
-    Look look = lanes.look().dimming(events);
-    lanes.look(look);
-    slide.look(look);
+    lanes.look(lanes.look().dimming(events));
+    slide.repaint();
   }
 
   void off() {

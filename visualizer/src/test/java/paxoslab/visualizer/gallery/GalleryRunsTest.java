@@ -59,6 +59,6 @@ class GalleryRunsTest {
             .orElseThrow();
     Branch branch = whatIf.play(original, lost);
     assertThat(branch.trace().failure().orElseThrow().rule()).isEqualTo("one-choice");
-    assertThat(whatIf.consequence(branch).heading()).endsWith("another rule breaks");
+    assertThat(whatIf.consequence(branch).heading()).endsWith("the same rule breaks");
   }
 }

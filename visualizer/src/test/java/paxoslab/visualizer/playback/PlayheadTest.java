@@ -47,7 +47,8 @@ class PlayheadTest {
 
     assertThat(playhead.previousFinding()).isFalse();
     assertThat(playhead.nextFinding()).isTrue();
-    assertThat(playhead.findings()).extracting(f -> f.rule()).containsExactly("one");
+    assertThat(Evidence.focus(playhead.timeline(), playhead.index()).map(f -> f.rule()))
+        .contains("one");
     assertThat(playhead.nextFinding()).isTrue();
     assertThat(playhead.index()).isEqualTo(4);
     assertThat(playhead.nextFinding()).isFalse();
