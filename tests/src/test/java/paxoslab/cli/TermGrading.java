@@ -91,9 +91,8 @@ final class TermGrading implements WorkerCommands.Maker {
     String number = "c" + ++commands;
     Path download = Files.createDirectories(root.resolve(number));
     for (Delivered one : command.works()) {
-      if (one.work().lab() < 3 || !one.work().earlier().isEmpty()) {
-        write(download, one, "paxoslab.student", "PaxosPeer", "");
-      }
+      // Parts B and D and the lab shards need a peer, if only a stub.
+      write(download, one, "paxoslab.student", "PaxosPeer", "");
       for (Work work : one.work().earlier()) {
         // Some have improved their earlier labs, too late.
         write(download, one, work.lab(), work.points() + (one.work().points() % 3 == 0 ? 500 : 0));
