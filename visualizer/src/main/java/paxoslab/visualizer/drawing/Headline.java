@@ -50,7 +50,8 @@ final class Headline extends Marks {
     double right = width - left - sketch.width(place, small);
     sketch.words(right, sketch.px(TITLE), place, small, theme.muted());
     Header header = timeline.trace().header();
-    String title = (header.scenario() + "  " + header.title()).strip();
+    String played = timeline.trace().played().map(" · "::concat).orElse("");
+    String title = (header.scenario() + "  " + header.title()).strip() + played;
     sketch.fitted(
         left, sketch.px(TITLE), right - left - small.size(), title, small, theme.second());
 
