@@ -5,8 +5,8 @@ import backup.api.DepositArgs;
 import backup.api.PingArgs;
 import backup.api.View;
 import backup.api.ViewArgs;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import paxoslab.lab.Law;
@@ -206,7 +206,8 @@ final class PrimaryLaws {
   /** It matters when the backup takes over, and only if it lacks something then. */
   static Law copyBeforeReady() {
     Map<List<Object>, Moment> arrived = new HashMap<>();
-    Map<String, List<Moment>> deposits = new HashMap<>();
+    Map<String, Map<DepositArgs, Moment>> deposits = new HashMap<>();
+    Map<List<Object>, Integer> known = new HashMap<>();
     Map<List<Object>, Moment> copies = new HashMap<>();
     Map<List<Object>, Moment> ready = new HashMap<>();
     Law law =
@@ -221,14 +222,17 @@ final class PrimaryLaws {
                 (now, deposit, answer) -> {
                   if (answer.ok() && deposit.amount() != 0) {
                     deposits
-                        .computeIfAbsent(now.node(), any -> new ArrayList<>())
-                        .add(arrived.get(operation(now.node(), deposit)));
+                        .computeIfAbsent(now.node(), any -> new LinkedHashMap<>())
+                        .put(deposit, arrived.get(operation(now.node(), deposit)));
                   }
                 })
             .answers(
                 CopyArgs.class,
                 (now, copy, answer) -> {
                   if (answer.ok()) {
+                    for (CopyArgs.Done one : copy.done()) {
+                      known.merge(List.of(now.node(), one.clientId()), one.opId(), Math::max);
+                    }
                     copies.merge(
                         List.of(now.other(), now.node()),
                         now.sent(),
@@ -246,7 +250,10 @@ final class PrimaryLaws {
           Moment ping = ready.get(List.of(old, last.view().number()));
           Moment copy = copies.get(List.of(old, next));
           if (ping != null && !next.equals(old) && next.equals(last.view().backup())) {
-            deposits.getOrDefault(old, List.of()).stream()
+            // A primary may repeat an answer that its backup has from an earlier copy.
+            deposits.getOrDefault(old, Map.of()).entrySet().stream()
+                .filter(its -> its.getKey().opId() > known.getOrDefault(List.of(next, its.getKey().clientId()), Integer.MIN_VALUE))
+                .map(Map.Entry::getValue)
                 .filter(deposit -> ping.follows(deposit))
                 .filter(deposit -> copy == null || !copy.follows(deposit))
                 .findFirst()
