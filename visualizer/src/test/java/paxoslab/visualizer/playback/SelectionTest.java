@@ -153,7 +153,7 @@ class SelectionTest {
     BitSet shown = selection(run).only(List.of(answer));
     assertThat(run.arrows())
         .filteredOn(arrow -> arrow.to() == backup && shown.get(arrow.end()))
-        .extracting(arrow -> run.label(arrow))
+        .extracting(arrow -> Wording.label(arrow, run))
         .contains("balance 5, done: 1");
   }
 
