@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
@@ -72,12 +73,19 @@ public record Autograder(SortedMap<String, byte[]> files) {
   /** The same with labs, which the container compiles as this lab does; without their solutions. */
   public Autograder with(List<InstalledLab> labs) throws IOException {
     Autograder all = new Autograder(new TreeMap<>(files));
-    for (InstalledLab lab : labs) {
-      for (String path : ProjectFiles.found(lab.folder())) {
+    // A lab needs the one that it continues, and the one on which it stands.
+    List<Path> folders =
+        labs.stream()
+            .flatMap(lab -> Stream.concat(Stream.of(lab), Stream.ofNullable(lab.below())))
+            .flatMap(lab -> Stream.of(lab.folder(), lab.origin()))
+            .distinct()
+            .toList();
+    for (Path folder : folders) {
+      for (String path : ProjectFiles.found(folder)) {
         if (SOLUTIONS.stream().noneMatch(path::startsWith)) {
           all.files.put(
-              Labs.FOLDER + "/" + lab.name() + "/" + path,
-              Files.readAllBytes(lab.folder().resolve(path)));
+              Labs.FOLDER + "/" + folder.getFileName() + "/" + path,
+              Files.readAllBytes(folder.resolve(path)));
         }
       }
     }
