@@ -8,8 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import paxoslab.junit.HonestServer;
 import paxoslab.junit.OwnLessons;
+import paxoslab.lab.Continuation;
 import paxoslab.lab.HarnessCompiler;
 import paxoslab.lab.HarnessCompiler.Loader;
 import paxoslab.lab.InstalledLab;
@@ -26,6 +29,10 @@ public final class StudentLabs {
 
   private static final String SOURCES = "lab-skeleton/src/main/java/";
 
+  /** With the empty line and the comment before it, as google-java-format writes them. */
+  private static final Pattern DEFAULT_METHOD =
+      Pattern.compile("(?s)\\R(?:  /\\*\\*(?:(?!\\*/).)*\\*/\\R)?  default .*?\\R  }\\R");
+
   private StudentLabs() {}
 
   /** The contents by path, in a student's tree. */
@@ -34,17 +41,27 @@ public final class StudentLabs {
     for (InstalledLab lab : labs) {
       String folder = Labs.FOLDER + "/" + lab.name() + "/";
       files.put(folder + RulesPage.NAME, RulesPage.of(lab).getBytes(StandardCharsets.UTF_8));
-      SortedMap<String, byte[]> honest = honest(lab);
-      if (!honest.isEmpty()) {
-        files.put(folder + HarnessCompiler.COMPILED, ZipFile.compress(honest));
+      List<String> untaught = untaught(lab, labs);
+      SortedMap<String, byte[]> hidden =
+          compiled(
+              lab,
+              type ->
+                  HonestServer.class.isAssignableFrom(type) || untaught.contains(type.getName()));
+      // The staff's servers and the laws need the whole interfaces.
+      SortedMap<String, byte[]> jar =
+          compiled(lab, type -> !untaught.isEmpty() && isServers(type, lab));
+      jar.putAll(hidden);
+      if (!jar.isEmpty()) {
+        files.put(folder + HarnessCompiler.COMPILED, ZipFile.compress(jar));
       }
       for (String path : ProjectFiles.found(lab.folder())) {
         String part = path.substring(0, Math.max(0, path.indexOf('/')));
         if (part.equals(InstalledLab.OWN_LESSONS)) {
           files.put(OwnLessons.SOURCES + path.substring(part.length()), content(lab, path));
         } else if (!STAFF.contains(part)
-            && !honest.containsKey(lab.name() + "/" + path.replaceFirst("java$", "class"))) {
-          byte[] content = content(lab, path);
+            && !hidden.containsKey(lab.name() + "/" + path.replaceFirst("java$", "class"))) {
+          boolean shortened = part.equals(InstalledLab.API) && !untaught.isEmpty();
+          byte[] content = shortened ? withoutDefaults(content(lab, path)) : content(lab, path);
           files.put(folder + path, content);
           if (part.equals(InstalledLab.API)) {
             files.put(SOURCES + lab.name() + "/" + path, content);
@@ -71,12 +88,37 @@ public final class StudentLabs {
     return files;
   }
 
-  /** The honest servers that lessons play are half a solution, so students get them compiled. */
-  private static SortedMap<String, byte[]> honest(InstalledLab lab) {
+  /** The classes that belong to a lab which continues this one, unless the course has that. */
+  private static List<String> untaught(InstalledLab lab, List<InstalledLab> taught) {
+    Path later = Continuation.furthest(lab.folder());
+    return taught.stream().anyMatch(one -> one.folder().equals(later))
+        ? List.of()
+        : Continuation.of(later).stream()
+            .flatMap(its -> its.brings().stream())
+            .map(name -> lab.name() + "." + name)
+            .toList();
+  }
+
+  private static boolean isServers(Class<?> type, InstalledLab lab) {
+    return lab.declaration().servers().stream().anyMatch(role -> role.type() == type);
+  }
+
+  /** An interface without the methods that a later lab adds. */
+  private static byte[] withoutDefaults(byte[] source) {
+    return DEFAULT_METHOD
+        .matcher(new String(source, StandardCharsets.UTF_8))
+        .replaceAll("")
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Classes that students get without their sources: honest servers, which are half a solution, and
+   * what their course doesn't teach.
+   */
+  private static SortedMap<String, byte[]> compiled(InstalledLab lab, Predicate<Class<?>> wanted) {
     SortedMap<String, byte[]> files = new TreeMap<>();
     for (Class<?> type : lab.classes()) {
-      if (HonestServer.class.isAssignableFrom(type)
-          && type.getClassLoader() instanceof Loader its) {
+      if (wanted.test(type) && type.getClassLoader() instanceof Loader its) {
         files.putAll(its.files(type));
       }
     }

@@ -5,6 +5,7 @@ import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -17,8 +18,10 @@ import paxoslab.solution.SolutionException;
  *
  * @param base the folder of the earlier lab
  * @param begunWith a text that students' sources have once they have begun this lab
+ * @param brings the classes of the earlier lab that only this one teaches, such as {@code
+ *     api.Snapshot}
  */
-public record Continuation(Path base, String begunWith) {
+public record Continuation(Path base, String begunWith, List<String> brings) {
   /** The file in a lab's folder that says so. */
   static final String FILE = "continues.properties";
 
@@ -41,11 +44,12 @@ public record Continuation(Path base, String begunWith) {
       throw new SolutionException(
           "%s: there is no lab %s with messages of its own beside this one".formatted(shown, lab));
     }
-    return Optional.of(new Continuation(folder.resolveSibling(lab), begunWith));
+    List<String> brings = List.of(line(folder, "brings").split("\\s+"));
+    return Optional.of(new Continuation(folder.resolveSibling(lab), begunWith, brings));
   }
 
   /** The folder of a lab that continues this one and has a solution; else this folder itself. */
-  static Path furthest(Path folder) {
+  public static Path furthest(Path folder) {
     String name = folder.getFileName().toString();
     try (Stream<Path> others = Files.list(folder.resolve("..").normalize())) {
       return others

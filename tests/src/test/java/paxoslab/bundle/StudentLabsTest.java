@@ -69,6 +69,15 @@ class StudentLabsTest {
         .doesNotContain("start-returns");
   }
 
+  @Test
+  void raftWithoutTheLabThatContinuesItShowsNothingOfThat() throws IOException {
+    Map<String, byte[]> files = files("raft");
+    assertThat(files.keySet()).noneMatch(path -> path.contains("Snapshot"));
+    assertThat(new String(files.get("labs/raft/api/Raft.java"), StandardCharsets.UTF_8))
+        .doesNotContainIgnoringCase("snapshot")
+        .endsWith("WriteReply write(WriteArgs args);\n}\n");
+  }
+
   @Nightly
   @Test
   void honestServersOfLessonsComeCompiledAndStillPlay() throws IOException {
@@ -103,6 +112,16 @@ class StudentLabsTest {
     assertThat(new Autograder(new TreeMap<>()).with(List.of(counter)).files().keySet())
         .contains("labs/counter/CounterLessons.java", "labs/counter/api/AddArgs.java")
         .noneMatch(path -> path.contains("reference") || path.contains("faults"));
+  }
+
+  @Nightly
+  @Test
+  void gradescopeGetsTheLabsThatOneNeeds() throws IOException {
+    for (String name : List.of("snapshots", "kv")) {
+      InstalledLab lab = Labs.find(name, ProjectRoot.ofProcess());
+      assertThat(new Autograder(new TreeMap<>()).with(List.of(lab)).files())
+          .containsKey("labs/raft/RaftLab.java");
+    }
   }
 
   @Test
