@@ -82,7 +82,7 @@ final class AppliedEntries {
         .answers(
             WriteArgs.class,
             (now, write, reply) -> {
-              if (!reply.ok()) {
+              if (!reply.ok() || RaftLaws.isOfMachine(reply)) {
                 return;
               }
               Set<Place> own = logs.entriesOf(RaftLaws.operation(write)).keySet();
@@ -102,7 +102,8 @@ final class AppliedEntries {
             "Each server applies each operation of its log once, and remembers its answer, whoever"
                 + " led then.")
         .from("handout, section 3")
-        .asks("What does each server remember of an entry that it applies, and what does it compare?")
+        .asks(
+            "What does each server remember of an entry that it applies, and what does it compare?")
         .sends(
             WriteArgs.class,
             (now, write) -> {
@@ -114,7 +115,9 @@ final class AppliedEntries {
             WriteArgs.class,
             (now, write, reply) -> {
               // Nobody reads the answer to a late copy of an earlier request.
-              if (!reply.ok() || !write.equals(awaited.get(write.clientId()))) {
+              if (!reply.ok()
+                  || RaftLaws.isOfMachine(reply)
+                  || !write.equals(awaited.get(write.clientId()))) {
                 return;
               }
               Difference found = compare(now.node(), write, reply.text());
@@ -286,7 +289,10 @@ final class AppliedEntries {
       }
     }
     Told message =
-        news.stream().filter(its -> its.end() < index).findFirst().orElse(news.isEmpty() ? null : news.get(0));
+        news.stream()
+            .filter(its -> its.end() < index)
+            .findFirst()
+            .orElse(news.isEmpty() ? null : news.get(0));
     if (message == null) {
       return unasked(now, own, word);
     }

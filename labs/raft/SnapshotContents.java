@@ -70,12 +70,7 @@ final class SnapshotContents {
               all.takes(now.node(), found(now));
             })
         .answers(
-            WriteArgs.class,
-            (now, write, reply) ->
-                all.onMachine |=
-                    reply.ok()
-                        && write.word().contains("(")
-                        && !String.valueOf(reply.text()).contains(write.word()))
+            WriteArgs.class, (now, write, reply) -> all.onMachine |= RaftLaws.isOfMachine(reply))
         .writes(Snapshot.class, all::judge)
         .sends(SnapshotArgs.class, (now, args) -> all.judge(now, args.snapshot()));
   }
