@@ -1,12 +1,17 @@
 package paxoslab.junit;
 
 import java.lang.reflect.Method;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.Stream;
+import paxoslab.api.KvClient;
 import paxoslab.solution.LabKit;
 
 /** A lab's clients ask for anything. */
 final class ClientsDemand implements Demand {
+  private static final List<Method> OF_STORE =
+      Stream.of(KvClient.class.getMethods()).sorted(Comparator.comparing(Method::getName)).toList();
+
   private final Service<?> service;
   private final List<Integer> students;
   private final List<Method> operations;
@@ -14,12 +19,11 @@ final class ClientsDemand implements Demand {
   private final OpenOperations open;
 
   ClientsDemand(Service<?> service, List<Integer> students) {
-    Explored explored =
-        Objects.requireNonNull(service.explored, "the store of part B has no storms");
+    Explored explored = service.explored;
     this.service = service;
     this.students = students;
-    this.operations = explored.operations();
-    this.kit = explored.lab().kit();
+    this.operations = explored == null ? OF_STORE : explored.operations();
+    this.kit = explored == null ? LabKit.PAXOS : explored.lab().kit();
     this.open = new OpenOperations(service.clients);
   }
 
@@ -45,7 +49,8 @@ final class ClientsDemand implements Demand {
   @Override
   public boolean isRival(int server) {
     int servers = service.servers();
-    return students.stream()
-        .anyMatch(student -> kit.role(student, servers).equals(kit.role(server, servers)));
+    return kit.isPaxos()
+        || students.stream()
+            .anyMatch(student -> kit.role(student, servers).equals(kit.role(server, servers)));
   }
 }

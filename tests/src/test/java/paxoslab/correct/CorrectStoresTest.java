@@ -8,23 +8,32 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import paxoslab.api.PrepareArgs;
 import paxoslab.host.CarrierPool;
+import paxoslab.junit.HonestServer;
+import paxoslab.junit.Lesson;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.LessonRunner;
 import paxoslab.junit.Nightly;
 import paxoslab.junit.RunOptions;
 import paxoslab.junit.SeedRun;
+import paxoslab.junit.Servers;
+import paxoslab.junit.Store;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.store.StoreSuite;
 import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
 
 /**
  * No false alarm in part B: nothing accuses a correct store, whatever its style.
@@ -97,6 +106,36 @@ class CorrectStoresTest {
       add(alarms, lesson, runner.run(lesson, seed));
     }
     assertThat(alarms).isEmpty();
+  }
+
+  static class Played {
+    /** s2 never answers, and only ever asks for promises. */
+    @Lesson(id = "played")
+    void storm(@Servers(value = 3, clients = 2) Store store) {
+      HonestServer mute =
+          new HonestServer() {
+            @Override
+            public @Nullable Record answer(Record request) {
+              return null;
+            }
+
+            @Override
+            public void act(Random random) {
+              store.say(2, random.nextInt(2), new PrepareArgs(random.nextInt(5), 802));
+            }
+          };
+      store.storm(List.of(0, 1), (service, server) -> mute).play();
+    }
+  }
+
+  @Test
+  void storeServesItsClientsBesideAServerThatTheLessonPlays() throws IOException {
+    LessonMethod lesson = LessonMethod.in(List.of(Played.class)).get(0);
+    SeedRun run = new LessonRunner(solution("batching"), pool).run(lesson, 1);
+    assertThat(run.failure()).isEmpty();
+    assertThat(run.trace().events())
+        .anyMatch(event -> event instanceof TraceEvent.Send send && send.from() == 2)
+        .anyMatch(event -> event instanceof TraceEvent.Result && event.peer() == 3);
   }
 
   private static void add(List<String> alarms, LessonMethod lesson, SeedRun run) {

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.LessonRunner;
 import paxoslab.junit.ProjectRoot;
@@ -68,13 +71,16 @@ class WhatIfTest {
     return same;
   }
 
-  @Test
-  void aStoreOnTheStaffsRaftGoesOnWithoutAMessage() throws Exception {
-    Assignment kv = Assignment.of("kv", ROOT);
+  /** A store on the staff's Raft, and a Raft among servers that the lesson plays. */
+  @ParameterizedTest
+  @CsvSource({"kv, J01, reference", "raft, T15,"})
+  void aRunOfALabGoesOnWithoutAMessage(String name, String id, @Nullable String below)
+      throws Exception {
+    Assignment lab = Assignment.of(name, ROOT);
     Trace run;
     try (CarrierPool pool = new CarrierPool()) {
-      Solution store = kv.solution("reference", "reference", ROOT);
-      run = new LessonRunner(store, pool).run(kv.lessons().get(0), 1).trace();
+      Solution servers = lab.solution("reference", below, ROOT);
+      run = new LessonRunner(servers, pool).run(lab.lesson(id, ROOT).orElseThrow(), 1).trace();
     }
     WhatIf whatIf = WhatIf.of(run, null, ROOT);
     Change drop =
