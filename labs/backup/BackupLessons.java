@@ -88,6 +88,13 @@ class BackupLessons {
     settle(bank);
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.await();
+    // For a while the view service hears only the third server, which has no accounts.
+    bank.rule(requests(PingArgs.class).from(primaryOf(bank)).lost());
+    bank.rule(requests(PingArgs.class).from(bank.node(view(bank).backup())).lost());
+    bank.run(seconds(4));
+    bank.clearRules();
+    bank.run(seconds(3));
+    settle(bank);
     bank.kill(primaryOf(bank));
     bank.client(1).ask(c -> c.deposit("bob", 7));
     bank.await();
