@@ -37,7 +37,7 @@ final class StudentCode {
 
   private static boolean isStudents(StackTraceElement frame, LocalHost host) {
     String type = frame.getClassName();
-    return type.startsWith(host.studentPackage) || type.startsWith(host.packageBelow);
+    return type.startsWith(host.packages.own()) || type.startsWith(host.packages.below());
   }
 
   /** The student's innermost line on the current thread, or null. */
@@ -52,7 +52,7 @@ final class StudentCode {
             frames ->
                 frames
                     .takeWhile(f -> !isAnotherTasks(f.getClassName()))
-                    .filter(f -> f.getClassName().startsWith(host.studentPackage))
+                    .filter(f -> f.getClassName().startsWith(host.packages.own()))
                     .limit(most)
                     .map(StackWalker.StackFrame::toStackTraceElement)
                     .toList());
@@ -68,7 +68,7 @@ final class StudentCode {
                     .anyMatch(
                         f ->
                             f.getMethodName().equals("<clinit>")
-                                && f.getClassName().startsWith(host.studentPackage)));
+                                && f.getClassName().startsWith(host.packages.own())));
   }
 
   /** "PaxosPeer.java:41". */
