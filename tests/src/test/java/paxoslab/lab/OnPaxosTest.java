@@ -201,14 +201,13 @@ class OnPaxosTest {
   }
 
   @Test
-  void unwrittenPartAIsToldFromTheLabsOwnCode() throws IOException {
+  void unwrittenPartAIsNamedWithItsLine() throws IOException {
     Path stub = PROJECT.resolve(SolutionFinder.SKELETON_SOURCES).resolve("PaxosPeer.java");
     Files.copy(stub, student.resolve("PaxosPeer.java"), StandardCopyOption.REPLACE_EXISTING);
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(compiled(), pool).run(lessons().get(0), 1);
       assertThat(run.failure().orElseThrow().text())
-          .matches(
-              "not implemented yet: start in PaxosPeer.java, which LockServer.java:\\d+ calls");
+          .matches("not implemented yet: start \\(PaxosPeer.java:\\d+\\)");
     }
   }
 
