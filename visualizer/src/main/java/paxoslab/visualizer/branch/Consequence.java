@@ -1,22 +1,22 @@
 package paxoslab.visualizer.branch;
 
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import paxoslab.api.AcceptArgs;
 import paxoslab.trace.Finding;
-import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Result;
-import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.ClientOperation;
 import paxoslab.visualizer.playback.Evidence;
-import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
@@ -44,33 +44,12 @@ public record Consequence(String heading, String detail) {
                 || Evidence.of(before, original.timeline()).verdict().equals(verdict));
     if (same || (before == null && after != null)) {
       return new Consequence(change.condition() + (same ? "the same" : "a") + " rule breaks", "");
-    } else if (before != null && after == null) {
-      return new Consequence(
-          change.condition() + "the mistake doesn't show",
-          "It is still in the code." + missing(before, original.timeline(), branch.timeline()));
     }
     // Another rule than before is no news: it is the same mistake.
+    String still = "The mistake is still in the code" + (after == null ? "" : ": " + verdict) + ".";
     return new Consequence(
         change.condition() + result(original.timeline(), branch.timeline()),
-        after == null
-            ? "Both runs keep the rules."
-            : "The mistake is still in the code: " + verdict + ".");
-  }
-
-  /** The first step of a mistake's proof that doesn't happen in a branch. */
-  private static String missing(Finding broken, Timeline original, Timeline branch) {
-    Set<String> happens =
-        IntStream.range(0, branch.size())
-            .mapToObj(new Captions(branch)::at)
-            .collect(Collectors.toSet());
-    return ProofPoint.of(broken, original).stream()
-        .filter(
-            step -> step.number() > 0 && !happens.contains(new Captions(original).at(step.index())))
-        .findFirst()
-        .map(
-            step ->
-                " Step %d no longer happens, in which %s.".formatted(step.number(), step.words()))
-        .orElse("");
+        before == null ? "Both runs keep the rules." : still);
   }
 
   private static String result(Timeline before, Timeline after) {
@@ -127,12 +106,23 @@ public record Consequence(String heading, String detail) {
         .map(one -> run.words(one.getValue(), VALUE));
   }
 
-  /** The values that peers report as chosen, each with its instance. */
+  /** The values that a majority has accepted or a peer reports, each with its instance. */
   private static List<Map.Entry<Integer, Value>> decided(Timeline run) {
-    return RunIndex.all(run.trace().events(), Result.class)
-        .filter(Result::isChosen)
-        .flatMap(r -> Stream.ofNullable(r.value()).map(value -> Map.entry(r.seq(), value)))
-        .distinct()
-        .toList();
+    Map<AcceptArgs, Set<Integer>> voters = new HashMap<>();
+    Set<Map.Entry<Integer, Value>> chosen = new LinkedHashSet<>();
+    for (TraceEvent event : run.trace().events()) {
+      if (event instanceof Result result && result.isChosen() && result.value() != null) {
+        chosen.add(Map.entry(result.seq(), result.value()));
+      } else if (event instanceof TraceEvent.Reply reply
+          && Messages.isYes(reply.msg())
+          && run.requestOf(reply).orElse(null) instanceof AcceptArgs accept
+          && accept.v() instanceof Value value) {
+        Set<Integer> yes = voters.computeIfAbsent(accept, any -> new HashSet<>());
+        if (yes.add(reply.from()) && 2 * yes.size() > run.peerLanes().size()) {
+          chosen.add(Map.entry(accept.seq(), value));
+        }
+      }
+    }
+    return List.copyOf(chosen);
   }
 }

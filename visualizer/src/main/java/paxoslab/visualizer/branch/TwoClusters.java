@@ -75,14 +75,6 @@ public final class TwoClusters {
     return !compared(run).parting().same();
   }
 
-  /** Says what the clusters are, that they do the same, or why they part. */
-  public String tell(Branch run) {
-    if (run.parent().isEmpty()) {
-      return "Two clusters get the same messages, but one lacks a rule";
-    }
-    return part(run) ? why(run) : "Both clusters do the same so far";
-  }
-
   /** The rule in a sentence. */
   public String rule() {
     return "The rule: " + Rules.find(rule.rule()).orElseThrow().sentence();
@@ -96,7 +88,8 @@ public final class TwoClusters {
         : ": " + (withRule ? parting.right() : parting.left()).replaceFirst("\\.$", "");
   }
 
-  private String why(Branch run) {
+  /** Why the clusters part, once they do. */
+  public String why(Branch run) {
     return run.trace().findings().stream()
         .filter(finding -> finding.rule().equals(rule.rule()))
         .findFirst()

@@ -218,7 +218,7 @@ final class EventMarks extends Marks {
     } else if (e instanceof TraceEvent.Result r && chosen(e)) {
       // The call of start beside it has the number, too.
       boolean named = timeline.hasClients() || plan.manyInstances();
-      String prefix = named ? "#" + r.seq() + " chosen " : "chosen ";
+      String prefix = named ? "#" + r.seq() + " learned " : "learns ";
       return prefix + timeline.words(r.value(), Wording.LABEL_VALUE);
     } else if (e instanceof TraceEvent.Result r && Selection.isRise(r)) {
       return aside(e);

@@ -14,10 +14,11 @@ final class Framing {
   /** A run that needs more room than this, the width of a slide's lanes, is shown in part. */
   private static final double WIDE = 980;
 
-  /**
-   * Steps may be so much narrower if the whole of two runs, or of what is kept, is in sight then.
-   */
+  /** Steps may be so much narrower if all that is kept is in sight then. */
   private static final double NARROWER = 0.75;
+
+  /** The same where a choice and what came of it have to be seen together. */
+  private static final double NARROWEST = 0.55;
 
   private final Timeline timeline;
 
@@ -55,7 +56,7 @@ final class Framing {
           Viewport.of(timeline, strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
       // Of two runs, a lane has the same place in both.
       LaneOrder plain = LaneOrder.plain(timeline.laneNames().size());
-      return idle.fold(whole(view, frame).ordered(plain), frame.hidden(), null);
+      return idle.fold(whole(view, frame, NARROWEST).ordered(plain), frame.hidden(), null);
     }
     Axis axis =
         look.kept() == null
@@ -68,7 +69,7 @@ final class Framing {
       view = room.in(view.whole(), look.kept());
       return idle.fold(view, frame.hidden(), look.kept());
     }
-    view = room.in(whole(view, frame), shown(present, look));
+    view = room.in(whole(view, frame, NARROWER), shown(present, look));
     boolean ends = look.kept() == null ? look.endsNow() : view.leastZoom() < 1;
     return idle.fold(
         timeline.size() > 0 && ends ? view.endingAt(present) : view,
@@ -98,8 +99,8 @@ final class Framing {
   }
 
   /** All of a run, if its steps need be only a little narrower for that. */
-  private static Viewport whole(Viewport view, DrawingOptions frame) {
-    return frame.zoom() == 1 && view.leastZoom() >= NARROWER ? view.whole() : view;
+  private static Viewport whole(Viewport view, DrawingOptions frame, double least) {
+    return frame.zoom() == 1 && view.leastZoom() >= least ? view.whole() : view;
   }
 
   /**

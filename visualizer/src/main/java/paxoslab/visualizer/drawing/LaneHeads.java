@@ -228,7 +228,7 @@ final class LaneHeads extends Marks {
       if (second && (state.chosen() != null || state.fate() == Fate.FORGOTTEN || stopped)) {
         String fate =
             state.chosen() != null
-                ? "chosen " + timeline.words(state.chosen(), VALUE)
+                ? "learned " + timeline.words(state.chosen(), VALUE)
                 : state.fate() == Fate.FORGOTTEN && words.isEmpty() ? "forgotten" : "";
         line("", fate, true, plan.chosenInk(instance));
       }
@@ -272,7 +272,7 @@ final class LaneHeads extends Marks {
     return !view.folded().isEmpty() && next > view.thinRow().y();
   }
 
-  /** Such as {@code also chosen #0, #2}: of the other instances spoken of lately. */
+  /** Such as {@code also learned #0, #2}: of the other instances spoken of lately. */
   private String others(int lane) {
     String known =
         others.stream()
@@ -281,7 +281,7 @@ final class LaneHeads extends Marks {
             .filter(o -> plan.acceptors().at(plan.present(), o, lane).chosen() != null)
             .map(other -> "#" + other)
             .collect(Collectors.joining(", "));
-    return known.isEmpty() ? "" : "also chosen " + known;
+    return known.isEmpty() ? "" : "also learned " + known;
   }
 
   /** What a peer's store and disk hold. */

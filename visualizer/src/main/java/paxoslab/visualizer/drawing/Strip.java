@@ -17,8 +17,8 @@ public record Strip(Axis axis, double middle, int message, boolean open, Map<End
   public enum End {
     ARRIVES(0.3),
     LOST(0.15),
-    LATER(0.8),
-    TWICE(0.55);
+    LATER(0.55),
+    TWICE(0.8);
 
     final double share;
 

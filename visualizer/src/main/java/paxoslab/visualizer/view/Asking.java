@@ -12,6 +12,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
+import paxoslab.api.AcceptReply;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
@@ -34,6 +35,7 @@ import paxoslab.wire.Messages;
 final class Asking {
   private static final List<String> ENDS =
       List.of("arrives", "is lost", "comes later", "comes twice");
+  private static final String OPENING = "Two clusters get the same messages, but one lacks a rule";
 
   private final Branches branches;
   private final CompareView view;
@@ -142,33 +144,30 @@ final class Asking {
               : message != null
                   ? question
                   : two.part(shown)
-                      ? "Without the rule, " + two.tell(shown)
-                      : shown.number() == 0 ? two.tell(shown) : effect(shown);
-      String kept = broken == null ? "" : ". No second value is chosen";
+                      ? "Without the rule, " + two.why(shown)
+                      : shown.number() == 0 ? OPENING : effect(shown);
+      String only = Consequence.chosen(two.right(shown)).map("Only "::concat).orElse("Nothing");
+      String kept = broken == null ? "" : ". " + only + " is chosen";
+      String same = " One picture shows both clusters until they differ.";
       return new Words(
           plain(heading),
-          two.rule() + (two.part(shown) ? "" : " So far it makes no difference."),
+          two.rule() + (two.part(shown) ? "" : same),
           "With the rule" + two.deed(shown, true) + kept,
           "Without the rule" + two.deed(shown, false));
     } else if (now.isByHand()) {
-      String chosen =
-          Consequence.chosen(run.timeline())
-              .map(value -> "A peer knows that " + value + " is chosen")
-              .orElse("");
+      Optional<String> value = Consequence.chosen(run.timeline());
+      String chosen = value.map(words -> words + " is chosen").orElse("");
       String idle =
           shown.number() == 0
               ? "Propose a value: then you decide what becomes of each message"
               : chosen.isEmpty() ? "No message is under way" : chosen;
+      // The step that makes a value chosen says so in large letters.
+      boolean news = !value.equals(shown.parent().flatMap(b -> Consequence.chosen(b.timeline())));
+      String asks = news ? chosen + "! " + question : question;
       String heading =
-          broken != null ? verdict : !end ? run.caption() : message == null ? idle : question;
-      return new Words(
-          heading,
-          (effect(shown)
-                  + (chosen.isEmpty() || message == null ? " " : " " + chosen + ". ")
-                  + String.join(" ", moment.fixed()))
-              .strip(),
-          "",
-          "");
+          broken != null ? verdict : !end ? run.caption() : message == null ? idle : asks;
+      String detail = effect(shown) + " " + String.join(" ", moment.fixed());
+      return new Words(heading, detail.strip(), "", "");
     }
     Branch original = now.tree().original();
     String upper =
@@ -203,26 +202,36 @@ final class Asking {
     return IntStream.range(first, timeline.size())
         .filter(
             i -> timeline.carries(i) != null && !(timeline.event(first) instanceof TraceEvent.Call))
-        .mapToObj(
-            i ->
-                new Captions(timeline).at(i).replaceFirst("( sends .*) to \\w+\\.$", "$1.")
-                    + count(timeline, i))
+        .mapToObj(i -> told(new Captions(timeline).at(i)) + count(timeline, i))
         .findFirst()
-        .orElse(
-            run.number() == 0
-                ? ""
-                : run.title().contains(" start(")
-                    ? plain(run.title()) + "."
-                    : "Last step: " + run.title() + ".");
+        .orElseGet(() -> run.number() == 0 ? "" : lastStep(run) + ".");
+  }
+
+  /** A caption without the first of several receivers, and without the verb "choose". */
+  private static String told(String caption) {
+    return caption
+        .replaceFirst("( sends .*) to \\w+\\.$", "$1.")
+        .replaceFirst(" sends choose (.*)\\.$", " announces that $1 is chosen.")
+        .replaceFirst(" acknowledges choose (.*) from (\\w+)", " hears from $2 that $1 is chosen");
+  }
+
+  private static String lastStep(Branch run) {
+    Change change = run.change();
+    if (change != null && (change.kind() == Kind.DROP || change.kind() == Kind.DELAY)) {
+      return Styles.capital(change.words()) + " " + ENDS.get(change.kind().ordinal());
+    }
+    return run.title().contains(" start(") ? plain(run.title()) : "Last step: " + run.title();
   }
 
   /** How many have said yes, if a peer does so at an event. */
   private static String count(Timeline run, int index) {
     int yes = Messages.isYes(run.carries(index)) ? Round.agreed(index, run).size() : 0;
     int all = run.peerLanes().size();
+    String deed = run.carries(index) instanceof AcceptReply ? "accepted" : "promised";
+    String majority = 2 * yes > all ? ": a majority" : "";
     return yes == 0
         ? ""
-        : " That makes %d of %d%s.".formatted(yes, all, 2 * yes > all ? ": a majority" : "");
+        : " Now %d of %d %s %s%s.".formatted(yes, all, yes == 1 ? "has" : "have", deed, majority);
   }
 
   /** A step in a lecturer's words, rather than as a call. */

@@ -159,7 +159,8 @@ final class CompareView extends BorderPane {
             open ? Math.max(LEAST, ends.isEmpty() ? 0 : place + FREE) : 0);
 
     // Numbers in the picture need words that speak of them.
-    Look look = proves ? Look.ALL : Look.ALL.marking(List.of());
+    Look plain = Look.ALL.marking(List.of());
+    Look look = proves ? Look.ALL : plain;
     lower.strip(
         run,
         present,
@@ -184,7 +185,7 @@ final class CompareView extends BorderPane {
       upper.strip(
           other,
           Math.max(0, shown - 1),
-          Look.ALL
+          (together ? Look.ALL : plain)
               .keeping(others)
               .in(new Strip(theirs.until(length), place, ringed, !together, Map.of())));
     }

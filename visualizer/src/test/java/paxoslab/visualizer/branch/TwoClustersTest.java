@@ -41,12 +41,12 @@ class TwoClustersTest {
   void thePreparedScheduleLeadsToTwoValuesWithoutTheRuleOnly(WithoutRule rule) throws Exception {
     TwoClusters two = TwoClusters.begin(rule, ROOT);
     Branch run = two.live().original();
-    assertThat(two.tell(run)).isEqualTo("Two clusters get the same messages, but one lacks a rule");
+
     Set<String> told = new LinkedHashSet<>();
     for (Optional<Branch> next = two.next(run); next.isPresent(); next = two.next(run)) {
       assertThat(run.trace().failure()).as("only the last step breaks it").isEmpty();
       run = next.get();
-      told.add(two.tell(run));
+      told.add(two.part(run) ? two.why(run) : "");
     }
     assertThat(run.depth()).isEqualTo(rule.steps().size()).isLessThan(10);
     assertThat(run.trace().failure().map(Finding::rule))

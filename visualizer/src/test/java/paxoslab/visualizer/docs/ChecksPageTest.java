@@ -170,6 +170,8 @@ class ChecksPageTest {
               // A yes that brings nothing says no more, and a client's bar has its operation.
               label.matches("ok|accepted|done|promise \\d+|read .*|append.*")
                   || remove(label, rest)
+                  // The sign of a peer that learns a value stands for the message that tells it.
+                  || remove(label.replaceFirst("^chosen ", "learns "), rest)
                   || remove(EventWords.inShort(event, timeline), rest))
           .as("%s in %s", label, texts)
           .isTrue();

@@ -20,7 +20,7 @@ class TellingWordsTest {
       quoteCharacter = '|',
       value = {
         "docs/gallery/05-duel, slow accept 4 \"left\"",
-        "docs/gallery/11-out-of-order, #2 chosen \"last\"",
+        "docs/gallery/11-out-of-order, #2 learned \"last\"",
         "docs/gallery/12-stopped-peer, |min 0, no done from p2|",
         "docs/gallery/09-forgetting, min 1",
         "docs/gallery/17-all-crash, to disk",
