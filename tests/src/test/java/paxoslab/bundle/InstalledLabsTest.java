@@ -15,6 +15,7 @@ import paxoslab.lab.Labs;
 class InstalledLabsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 
+  @Nightly
   @Test
   void stubsOfAllLabsAreTakenForStubs() throws IOException {
     for (String name : Labs.names(ROOT)) {

@@ -25,6 +25,7 @@ class FilledMemoryTest {
       }
       """;
 
+  @Nightly
   @Test
   void afterFiveLessonsTheOthersAreNotPlayed() {
     try (CarrierPool pool = new CarrierPool()) {

@@ -82,7 +82,9 @@ class LabsTest {
     LessonRunner staff = new LessonRunner(solution(lab, "reference"), pool);
     LessonRunner stub = new LessonRunner(solution(lab, "skeleton"), pool);
     RunOptions seeds = Nightly.IS_ON ? RunOptions.defaults() : new RunOptions(1, null, false);
-    for (LessonMethod lesson : LessonMethod.of(lab)) {
+    List<LessonMethod> all = LessonMethod.of(lab);
+    for (int i = 0; i < all.size(); i += Nightly.IS_ON ? 1 : 2) {
+      LessonMethod lesson = all.get(i);
       LessonResult result = staff.run(lesson, seeds);
       assertThat(result.passed()).as(lesson.id() + " " + result.firstFailure()).isTrue();
       assertThat(stub.run(lesson, 1).failure())
@@ -146,6 +148,7 @@ class LabsTest {
   }
 
   /** The server that refuses is innocent, so a law names another one. */
+  @Nightly
   @Test
   void serverThatKeepsAShardToItselfIsNamed() {
     assertThat(failure("shards", "shard-outside-the-log", "W06", 1).text())

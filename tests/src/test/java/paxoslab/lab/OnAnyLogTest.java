@@ -136,10 +136,11 @@ class OnAnyLogTest {
   }
 
   /** Rafts without snapshots, with snapshots of their text, and with those of any machine. */
+  @Nightly
   @ParameterizedTest
   @ValueSource(strings = {"raft/tasks", "snapshots/tasks", "snapshots/callbacks"})
   void storeRunsUnchangedOn(String style) {
-    String ids = Nightly.IS_ON ? "J01 J02 J03 J04 J05 J06 J07 J08 J09 J10" : "J08";
+    String ids = "J01 J02 J03 J04 J05 J06 J07 J08 J09 J10";
     assertThat(failure(SolutionCompiler.compile(store()), raft(style), ids)).isNull();
   }
 

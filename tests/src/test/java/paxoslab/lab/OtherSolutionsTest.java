@@ -23,7 +23,7 @@ import paxoslab.solution.SolutionCompiler;
 
 /**
  * No lesson and no law of a lab accuses a correct solution, whatever its style: the staff's, and
- * those in the folders of {@code src/test/labs/LAB}. A usual build plays every other lesson.
+ * those in the folders of {@code src/test/labs/LAB}. A usual build plays every fourth lesson.
  */
 class OtherSolutionsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
@@ -60,7 +60,7 @@ class OtherSolutionsTest {
       if (!crashing.isEmpty()) {
         lessons.add(AnyOperations.withCrashes(lab.crashing(crashing)));
       }
-      for (int i = 0; i < lessons.size(); i += Nightly.IS_ON ? 1 : 2) {
+      for (int i = 0; i < lessons.size(); i += Nightly.IS_ON ? 1 : 4) {
         LessonMethod lesson = lessons.get(i);
         assertThat(LongStream.rangeClosed(1, seeds).mapToObj(seed -> runner.run(lesson, seed)))
             .as(lesson.id())
