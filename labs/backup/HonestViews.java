@@ -29,7 +29,7 @@ final class HonestViews implements HonestServer {
   private boolean ready;
 
   /**
-   * Who seems silent in a view.
+   * The servers that seem silent in a view.
    *
    * @param primary false for the backup
    * @param next picks the next backup among the idle servers, or none
@@ -91,7 +91,9 @@ final class HonestViews implements HonestServer {
     } else if (ready && !view.backup().isEmpty() && !silences.isEmpty()) {
       Silence silence = silences.remove();
       idle.add("");
-      begin(silence.primary() ? view.backup() : view.primary(), idle.get(silence.next() % idle.size()));
+      begin(
+          silence.primary() ? view.backup() : view.primary(),
+          idle.get(silence.next() % idle.size()));
     }
   }
 

@@ -13,7 +13,7 @@ import paxoslab.lab.Moment;
  * primary's. That only shows in a wrong answer, after it has taken over again.
  */
 final class LaterCopy {
-  /** What a server had, and the copy that it may have ignored because of its version. */
+  /** A server's earlier state, and the copy that it may have ignored because of its version. */
   private record Ignored(Copy had, Copy copy, boolean changedItself) {}
 
   /** By server: the copy with the highest version that it has sent or taken. */

@@ -10,7 +10,9 @@ import java.util.Map;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** What a primary's own copies show of it. These laws only explain an answer that proves wrong. */
+/**
+ * A primary's own copies show its mistakes. These laws only explain an answer that proves wrong.
+ */
 final class SentCopies {
   /** An operation's answer, and the copy that held it. */
   private record Noted(int balance, Moment since) {}
@@ -39,7 +41,9 @@ final class SentCopies {
         .answers(
             DepositArgs.class,
             (now, deposit, answer) -> {
-              if (answer.ok() && !alike.isEmpty() && alike.get(1).since().other().equals(now.node())) {
+              if (answer.ok()
+                  && !alike.isEmpty()
+                  && alike.get(1).since().other().equals(now.node())) {
                 Copy copy = alike.get(1);
                 copy.since()
                     .explains(
@@ -58,7 +62,8 @@ final class SentCopies {
   static Law oneAnswer() {
     Map<List<Object>, Noted> first = new HashMap<>();
     Map<List<Object>, Noted> again = new HashMap<>();
-    return Law.of("one-answer", "A primary does a deposit once, and answers with the balance of then.")
+    return Law.of(
+            "one-answer", "A primary does a deposit once, and answers with the balance of then.")
         .from("handout, The path")
         .asks("What does {p} remember of a deposit while it waits for its backup, and afterwards?")
         .sends(

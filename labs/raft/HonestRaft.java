@@ -233,7 +233,7 @@ public final class HonestRaft implements HonestServer {
         });
   }
 
-  /** What the entries up to an index lead to. */
+  /** The state after the entries up to an index. */
   private Snapshot after(int last) {
     Set<List<Integer>> done = new HashSet<>();
     Map<Integer, Answered> latest = new TreeMap<>();

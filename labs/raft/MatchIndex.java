@@ -16,7 +16,7 @@ import raft.api.EntriesReply;
 import raft.api.VoteArgs;
 
 /**
- * What a leader takes its followers to have. Nobody sees its match indexes, but if it commits too
+ * A leader's picture of its followers' logs. Nobody sees its match indexes, but if it commits too
  * early, or uses an index that its log lacks, the answers that it got show which one it misread.
  */
 final class MatchIndex {
@@ -167,8 +167,10 @@ final class MatchIndex {
     int missing = now.majority() - 1 - having.size();
     List<Answer> all = answers.getOrDefault(leader, List.of());
     List<Answer> others = where(all, its -> !having.contains(its.since().other()));
-    List<Answer> old = where(others, its -> its.args().term() < term && its.confirms(its.args().term(), index));
-    List<Answer> fresh = where(others, its -> its.args().term() == term && its.since().follows(sent));
+    List<Answer> old =
+        where(others, its -> its.args().term() < term && its.confirms(its.args().term(), index));
+    List<Answer> fresh =
+        where(others, its -> its.args().term() == term && its.since().follows(sent));
     List<Answer> yes = where(all, its -> its.confirms(term, index));
     return enough(where(old, its -> its.leads() == term), missing, MatchIndex::late)
         .or(
@@ -214,7 +216,8 @@ final class MatchIndex {
   /** The latest of some answers in words, if they come from as many servers as are missing. */
   private static Optional<Miscount> enough(
       List<Answer> misread, int missing, Function<Answer, String> words) {
-    if (missing <= 0 || misread.stream().map(its -> its.since().other()).distinct().count() < missing) {
+    if (missing <= 0
+        || misread.stream().map(its -> its.since().other()).distinct().count() < missing) {
       return Optional.empty();
     }
     Answer last = misread.get(misread.size() - 1);
