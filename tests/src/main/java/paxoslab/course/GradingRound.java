@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.GradeResult.Status;
 
@@ -102,8 +103,10 @@ public final class GradingRound {
       }
       throw new IllegalStateException("grading broke", e.getCause());
     } finally {
-      replaced = place.kept().orElse(null);
       slots.shutdownNow();
+      // After a failure, another slot may still be writing into the results.
+      var unused = slots.awaitTermination(GRACE_SECONDS, TimeUnit.SECONDS);
+      replaced = place.kept().orElse(null);
     }
     return !isStopped();
   }
