@@ -23,7 +23,7 @@ final class DiskMarks extends Marks {
         int lane = timeline.lane(i);
         // From the request or timeout to the message that waited for the disk.
         int write = timeline.indexOf(disk.cause());
-        int begun = write < 0 ? -1 : timeline.indexOf(timeline.event(write).cause());
+        int begun = write < 0 ? -1 : timeline.cause(write);
         if (begun >= 0 && !plan.isHidden(i) && plan.isKept(begun) && isWaitedFor(i)) {
           draw(view.at(begun, lane), view.at(i, lane));
         }

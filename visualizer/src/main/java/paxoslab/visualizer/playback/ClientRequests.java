@@ -37,7 +37,7 @@ final class ClientRequests {
     }
     BitSet asking = new BitSet();
     for (Arrow arrow : timeline.arrows()) {
-      int asked = timeline.indexOf(timeline.event(arrow.start()).cause());
+      int asked = timeline.cause(arrow.start());
       boolean answers = arrow.kind() == Arrow.Kind.REPLY && asked >= 0 && asking.get(asked);
       boolean asks = sent.get(arrow.start()) && arrow.outcome() != Arrow.Outcome.LOST;
       if (arrow.end() >= 0 && (asks || answers)) {
@@ -64,8 +64,7 @@ final class ClientRequests {
       } else if (arrow.outcome() != Arrow.Outcome.LOST) {
         waiting.remove(asked);
       } else if (waiting.add(asked)
-          && (!asked.isPending()
-              || timeline.indexOf(timeline.event(arrow.start()).cause()) == asked.call())) {
+          && (!asked.isPending() || timeline.cause(arrow.start()) == asked.call())) {
         arrow.addTo(lost);
       }
     }

@@ -34,7 +34,7 @@ final class LabMessages {
     BitSet copies = new BitSet();
     Matter matter = new Matter(timeline);
     for (Arrow arrow : timeline.isPaxos() ? List.<Arrow>of() : timeline.arrows()) {
-      int handled = timeline.indexOf(timeline.event(arrow.start()).cause());
+      int handled = timeline.cause(arrow.start());
       int asked = matter.sentAt(arrow.start());
       copies.set(Math.max(0, arrow.end()), arrow.copy());
       if (arrow.end() < proof.length()

@@ -132,8 +132,8 @@ public record ObjectHistory(String name, List<Held> values) {
     if (operation.isPending()) {
       return -1;
     }
-    int heard = timeline.indexOf(timeline.event(operation.result()).cause());
-    int sent = heard < 0 ? -1 : timeline.indexOf(timeline.event(heard).send());
+    int heard = timeline.cause(operation.result());
+    int sent = heard < 0 ? -1 : timeline.sent(heard);
     return sent < 0
         ? operation.result()
         : IntStream.range(operation.call(), sent)

@@ -217,9 +217,7 @@ public final class Operations {
       int next = waited ? matter.sentAt(i) : timeline.indexOf(event.cause());
       i = next < i ? next : -1;
     }
-    return i < 0
-        ? Optional.empty()
-        : Optional.ofNullable(bySend.get(timeline.indexOf(timeline.event(i).send())));
+    return i < 0 ? Optional.empty() : Optional.ofNullable(bySend.get(timeline.sent(i)));
   }
 
   // ---- what was found ----

@@ -144,7 +144,10 @@ final class Replicated {
           .flatMapToInt(
               arrow ->
                   IntStream.of(
-                      matter.sentAt(arrow.start()), cause(arrow), arrow.start(), arrow.end()))
+                      matter.sentAt(arrow.start()),
+                      timeline.cause(arrow.start()),
+                      arrow.start(),
+                      arrow.end()))
           .filter(i -> i >= 0)
           .forEach(refused::set);
     }
@@ -167,14 +170,14 @@ final class Replicated {
       }
     }
     for (Arrow arrow : timeline.arrows()) {
-      int asked = arrow.kind() == Arrow.Kind.REPLY ? cause(arrow) : -1;
+      int asked = arrow.kind() == Arrow.Kind.REPLY ? timeline.cause(arrow.start()) : -1;
       if (asked >= 0 && idle.get(asked)) {
         arrow.addTo(idle);
       }
     }
     for (int index : topic) {
       idle.clear(index);
-      idle.clear(Math.max(0, timeline.indexOf(timeline.event(index).send())));
+      idle.clear(Math.max(0, timeline.sent(index)));
     }
     return idle;
   }
@@ -194,10 +197,10 @@ final class Replicated {
         .filter(arrow -> answersClient(arrow.end(), shown))
         .forEach(
             arrow -> {
-              int heard = cause(arrow);
+              int heard = timeline.cause(arrow.start());
               arrow.addTo(asked);
               asked.set(heard);
-              asked.set(Math.max(0, timeline.indexOf(timeline.event(heard).send())));
+              asked.set(Math.max(0, timeline.sent(heard)));
             });
     return asked;
   }
@@ -208,9 +211,5 @@ final class Replicated {
         .filter(shown::get)
         .mapToObj(timeline::event)
         .anyMatch(event -> event instanceof TraceEvent.Reply r && timeline.isClient(r.to()));
-  }
-
-  private int cause(Arrow reply) {
-    return timeline.indexOf(timeline.event(reply.start()).cause());
   }
 }

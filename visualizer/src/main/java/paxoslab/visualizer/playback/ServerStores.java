@@ -71,9 +71,9 @@ public final class ServerStores {
     for (Known known : learned.values().stream().flatMap(List::stream).toList()) {
       changes.set(known.at());
       // Who reports a decision may have been told of it.
-      int cause = timeline.indexOf(timeline.event(known.at()).cause());
+      int cause = timeline.cause(known.at());
       int told = cause >= 0 && Learned.at(timeline, cause).isPresent() ? cause : known.at();
-      int sent = timeline.indexOf(timeline.event(told).send());
+      int sent = timeline.sent(told);
       changes.set(told);
       changes.set(sent < 0 ? told : sent);
     }

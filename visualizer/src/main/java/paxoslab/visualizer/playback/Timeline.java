@@ -63,10 +63,14 @@ public final class Timeline {
       TraceEvent event = event(i);
       lanes[i] = laneOf(event);
       columns[i] = i == 0 ? 0 : columns[i - 1] + (continuesStep(i, event) ? 0 : 1);
+      if (event instanceof TraceEvent.Kill) {
+        kills.putIfAbsent(lanes[i], i);
+      } else if (event instanceof TraceEvent.Restart) {
+        kills.remove(lanes[i]);
+      }
     }
     this.arrows = new Arrows(this);
     this.cuts = Cut.all(this);
-    collectKills();
   }
 
   public Trace trace() {
@@ -122,7 +126,7 @@ public final class Timeline {
     TraceEvent event = event(index);
     boolean arrives =
         event instanceof TraceEvent.Deliver || event instanceof TraceEvent.DeliverReply;
-    Record message = carries(arrives ? indexOf(event.send()) : index);
+    Record message = carries(arrives ? sent(index) : index);
     return message == null ? null : Phase.of(message);
   }
 
@@ -139,6 +143,16 @@ public final class Timeline {
   /** The index of the last event whose id is not above {@code id}; 0 if there is none. */
   public int indexAtOrBefore(int id) {
     return Math.max(0, lookUp.atOrBefore(id));
+  }
+
+  /** The index of the event that caused another one, or -1. */
+  public int cause(int index) {
+    return indexOf(event(index).cause());
+  }
+
+  /** The index at which the message left that arrives or is missed at an event, or -1. */
+  public int sent(int index) {
+    return indexOf(event(index).send());
   }
 
   /** The operations that clients of a store were asked for; none in a run of peers alone. */
@@ -370,30 +384,16 @@ public final class Timeline {
   }
 
   private boolean continuesStep(int i, TraceEvent e) {
+    int left = isOnTheWay(e) ? sent(i) : -1;
     boolean effect =
         e instanceof TraceEvent.Send
             || e instanceof TraceEvent.Reply
             || e instanceof TraceEvent.Result
             || e instanceof TraceEvent.Log
-            || leavesInThisStep(e, i);
+            || (left >= 0 && left < i && columns[left] == columns[i - 1]);
     return effect
         && lanes[i] != TraceEvent.NONE
         && lanes[i] == lanes[i - 1]
         && e.t() == time(i - 1);
-  }
-
-  private boolean leavesInThisStep(TraceEvent e, int i) {
-    int message = isOnTheWay(e) ? indexOf(e.send()) : -1;
-    return message >= 0 && message < i && columns[message] == columns[i - 1];
-  }
-
-  private void collectKills() {
-    for (int i = 0; i < size(); i++) {
-      if (event(i) instanceof TraceEvent.Kill) {
-        kills.putIfAbsent(lane(i), i);
-      } else if (event(i) instanceof TraceEvent.Restart) {
-        kills.remove(lane(i));
-      }
-    }
   }
 }
