@@ -76,14 +76,9 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
   private static Optional<ClientOperation> operation(int index, Timeline timeline) {
     Optional<ClientOperation> one = timeline.operations().at(index);
     // A server may ask another one for its part of an operation.
-    return index < 0 || one.isPresent()
-        ? one
-        : timeline
-            .run()
-            .request(timeline.event(index))
-            .filter(send -> send.msg() instanceof LabRequest)
-            .flatMap(send -> Asked.id(((LabRequest) send.msg()).body()))
-            .flatMap(timeline.operations()::named);
+    return index >= 0 && new Matter(timeline).asked(index) instanceof LabRequest request
+        ? one.or(() -> Asked.id(request.body()).flatMap(timeline.operations()::named))
+        : one;
   }
 
   /**

@@ -2,7 +2,6 @@ package paxoslab.visualizer.playback;
 
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.api.ChooseArgs;
 import paxoslab.trace.TraceEvent;
 
@@ -17,17 +16,13 @@ record Learned(int lane, int instance, Object value) {
   /** The decision that the event with an index teaches its peer, again or for the first time. */
   static Optional<Learned> at(Timeline timeline, int index) {
     TraceEvent event = timeline.event(index);
-    if (event instanceof TraceEvent.Result result) {
-      @Nullable Object value = result.value();
-      return result.isChosen() && value != null
-          ? Optional.of(new Learned(result.peer(), result.seq(), value))
-          : Optional.empty();
-    } else if (event instanceof TraceEvent.Send send) {
-      return told(send, send.from());
-    } else if (event instanceof TraceEvent.Deliver deliver) {
-      return timeline.run().request(deliver).flatMap(send -> told(send, deliver.to()));
+    if (event instanceof TraceEvent.Result result && result.isChosen() && result.value() != null) {
+      return Optional.of(new Learned(result.peer(), result.seq(), result.value()));
     }
-    return Optional.empty();
+    boolean told = event instanceof TraceEvent.Send || event instanceof TraceEvent.Deliver;
+    return told && new Matter(timeline).asked(index) instanceof ChooseArgs choose
+        ? Optional.of(new Learned(event.peer(), choose.seq(), choose.v()))
+        : Optional.empty();
   }
 
   /**
@@ -40,11 +35,5 @@ record Learned(int lane, int instance, Object value) {
         .filter(i -> at(timeline, i).equals(Optional.of(this)))
         .findFirst()
         .orElse(index);
-  }
-
-  private static Optional<Learned> told(TraceEvent.Send send, int lane) {
-    return send.msg() instanceof ChooseArgs choose
-        ? Optional.of(new Learned(lane, choose.seq(), choose.v()))
-        : Optional.empty();
   }
 }

@@ -174,7 +174,7 @@ public final class PartHistory {
       return;
     }
     boolean given = groupOf(reply.from()) == target.to();
-    int sent = timeline.run().request(reply).map(send -> timeline.indexOf(send.id())).orElse(index);
+    int sent = new Matter(timeline).sentAt(index);
     Offer asked =
         given
             ? new Offer(sent, request.body(), request)
@@ -310,12 +310,9 @@ public final class PartHistory {
 
   /** The one of these objects that an event's message is about. */
   public String object(int index) {
-    return timeline.run().request(timeline.event(index)).stream()
-        .filter(send -> send.msg() instanceof LabRequest)
-        .map(send -> (LabRequest) send.msg())
-        .flatMap(request -> objects().stream().filter(its -> isAbout(request, its)))
-        .findFirst()
-        .orElse(object());
+    return new Matter(timeline).asked(index) instanceof LabRequest request
+        ? objects().stream().filter(its -> isAbout(request, its)).findFirst().orElse(object())
+        : object();
   }
 
   private boolean isAbout(LabRequest request, String its) {

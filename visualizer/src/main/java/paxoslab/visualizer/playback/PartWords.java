@@ -101,13 +101,8 @@ public final class PartWords {
 
   /** The message that brings a part: its owner asked for it, or was asked to take it. */
   private int sent(Move move) {
-    return move.arrives() == timeline.size()
-        ? move.leaves()
-        : timeline
-            .run()
-            .request(timeline.event(move.arrives()))
-            .map(request -> timeline.indexOf(request.id()))
-            .orElse(move.leaves());
+    int asked = move.arrives() < timeline.size() ? new Matter(timeline).sentAt(move.arrives()) : -1;
+    return asked < 0 ? move.leaves() : asked;
   }
 
   private String who(Effect effect) {

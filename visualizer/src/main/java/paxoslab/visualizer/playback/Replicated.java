@@ -30,12 +30,7 @@ final class Replicated {
 
   /** True for a run whose servers have logs, unless the topic is how they vote. */
   boolean isAbout(Collection<Integer> topic) {
-    return !table.log().isEmpty() && topic.stream().noneMatch(this::isVote);
-  }
-
-  private boolean isVote(int index) {
-    int sent = new Matter(timeline).sentAt(index);
-    return sent >= 0 && table.asksForVote(sent);
+    return !table.log().isEmpty() && topic.stream().noneMatch(table::isOfElection);
   }
 
   /**
@@ -47,7 +42,7 @@ final class Replicated {
     timeline.arrows().stream()
         .filter(arrow -> arrow.kind() == Arrow.Kind.REPLY && arrow.start() <= last)
         .filter(arrow -> !arrow.rejected() && !arrow.loopback())
-        .filter(arrow -> isVote(arrow.start()))
+        .filter(arrow -> table.isOfElection(arrow.start()))
         .forEach(
             arrow -> {
               boolean underway = arrow.end() < 0 || arrow.end() > last;
@@ -55,7 +50,7 @@ final class Replicated {
                 votes.set(underway ? arrow.start() : arrow.end());
               }
             });
-    topic.stream().filter(this::isVote).forEach(index -> votes.or(rivals(index)));
+    topic.stream().filter(table::isOfElection).forEach(index -> votes.or(rivals(index)));
     return votes;
   }
 
@@ -68,7 +63,7 @@ final class Replicated {
     for (Arrow arrow : timeline.arrows()) {
       if (arrow.rejected() && arrow.to() == candidate && arrow.end() <= refused) {
         boolean same = roles.at(arrow.start(), arrow.from()).number() == term;
-        rivals.set(Math.max(0, arrow.end()), same && isVote(arrow.start()));
+        rivals.set(Math.max(0, arrow.end()), same && table.isOfElection(arrow.start()));
       }
     }
     for (int i = 0; i < refused && !rivals.isEmpty(); i++) {

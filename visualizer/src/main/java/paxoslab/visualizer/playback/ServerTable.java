@@ -335,11 +335,12 @@ public final class ServerTable {
   public boolean isVote(int replied) {
     return timeline.event(replied) instanceof TraceEvent.Reply reply
         && Wording.ok(reply.msg())
-        && timeline
-            .run()
-            .request(reply)
-            .filter(a -> asksForVote(timeline.indexOf(a.id())))
-            .isPresent();
+        && isOfElection(replied);
+  }
+
+  /** True for a request for a vote, and for all that becomes of it. */
+  boolean isOfElection(int index) {
+    return asksForVote(new Matter(timeline).sentAt(index));
   }
 
   /** True for a message with which a server asks for a vote. */

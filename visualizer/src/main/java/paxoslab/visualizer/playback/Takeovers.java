@@ -20,8 +20,7 @@ final class Takeovers {
       return IntStream.empty(); // What a server knows stands beside it.
     }
     return events.stream()
-        .filter(i -> timeline.event(i) instanceof TraceEvent.Reply)
-        .filter(i -> timeline.isClient(((TraceEvent.Reply) timeline.event(i)).to()))
+        .filter(i -> timeline.event(i) instanceof TraceEvent.Reply r && timeline.isClient(r.to()))
         .mapToInt(answer -> begin(timeline, answer))
         .flatMap(begin -> copies(timeline, begin));
   }
