@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import paxoslab.trace.TraceEvent;
 
 /** The requests of a store's clients that explain other events. */
@@ -19,20 +18,19 @@ final class ClientRequests {
    * what is chosen there, and that for which a client waited before it went on.
    */
   static BitSet of(Timeline timeline, BitSet events) {
-    Map<List<Object>, TreeMap<Integer, Integer>> heard = heard(timeline);
+    // By server and operation, where the last request for it was sent that the server got so far.
+    Map<List<Object>, Integer> heard = new HashMap<>();
     BitSet sent = new BitSet();
-    for (int i = events.nextSetBit(0); i >= 0; i = events.nextSetBit(i + 1)) {
+    for (int i = 0; i < events.length(); i++) {
+      TraceEvent event = timeline.event(i);
       int lane = timeline.lane(i);
-      if (timeline.event(i) instanceof TraceEvent.Timeout waited && timeline.isClient(lane)) {
-        sent.set(Math.max(0, timeline.indexOf(waited.send())));
-      } else if (timeline.event(i) instanceof TraceEvent.Result r && r.isChosen()) {
-        int index = i;
-        timeline
-            .operations()
-            .at(i)
-            .map(chosen -> heard.get(List.<Object>of(lane, chosen)))
-            .map(requests -> requests.lowerEntry(index))
-            .ifPresent(last -> sent.set(last.getValue()));
+      int left = timeline.sent(i);
+      if (event instanceof TraceEvent.Deliver got && timeline.isClient(got.from())) {
+        timeline.operations().at(left).ifPresent(asked -> heard.put(List.of(lane, asked), left));
+      } else if (events.get(i) && event instanceof TraceEvent.Timeout && timeline.isClient(lane)) {
+        sent.set(Math.max(0, left));
+      } else if (events.get(i) && event instanceof TraceEvent.Result r && r.isChosen()) {
+        timeline.operations().at(i).map(one -> heard.get(List.of(lane, one))).ifPresent(sent::set);
       }
     }
     BitSet asking = new BitSet();
@@ -85,21 +83,5 @@ final class ClientRequests {
         : timeline.operations().on(operation.key()).stream()
             .filter(one -> one.client() == operation.client() && one.call() < operation.call())
             .reduce((before, last) -> last);
-  }
-
-  /** By server and operation: where it got requests for that, each with where it was sent. */
-  private static Map<List<Object>, TreeMap<Integer, Integer>> heard(Timeline timeline) {
-    Map<List<Object>, TreeMap<Integer, Integer>> heard = new HashMap<>();
-    for (Arrow arrow : timeline.arrows()) {
-      if (arrow.isHeard() && timeline.isClient(arrow.from())) {
-        timeline
-            .operations()
-            .at(arrow.start())
-            .map(asked -> List.<Object>of(arrow.to(), asked))
-            .map(key -> heard.computeIfAbsent(key, any -> new TreeMap<>()))
-            .ifPresent(requests -> requests.put(arrow.end(), arrow.start()));
-      }
-    }
-    return heard;
   }
 }
