@@ -90,7 +90,7 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
     Roles.records(
         told,
         record -> {
-          List<String> texts = texts(record);
+          List<String> texts = Charge.texts(record);
           if (texts.size() > 1 && all.contains(texts.get(0))) {
             found.merge(texts.get(0), texts.get(texts.size() - 1), (a, b) -> a.isEmpty() ? b : a);
           }
@@ -102,13 +102,5 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
           }
         });
     return found;
-  }
-
-  /** The texts in a record, such as a key and a value. */
-  static List<String> texts(Value.Struct record) {
-    return record.fields().stream()
-        .filter(field -> field.value() instanceof Value.Text)
-        .map(field -> ((Value.Text) field.value()).text())
-        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.playback;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -98,6 +99,14 @@ final class Charge {
     return part(record, name) instanceof Value.Scalar scalar && scalar.boxed() instanceof Number n
         ? Optional.of(n.intValue())
         : Optional.empty();
+  }
+
+  /** The texts in a record, such as a key and a value. */
+  static List<String> texts(Value.Struct record) {
+    return record.fields().stream()
+        .filter(field -> field.value() instanceof Value.Text)
+        .map(field -> ((Value.Text) field.value()).text())
+        .toList();
   }
 
   static @Nullable Value part(Value.Struct record, String name) {

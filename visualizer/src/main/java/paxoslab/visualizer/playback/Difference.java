@@ -58,11 +58,7 @@ public record Difference(
             .filter(move -> move.arrives() < index)
             .max(Comparator.comparing(Move::arrives))
             .orElse(null);
-    PartHistory.Effect effect =
-        parts.effects().stream()
-            .filter(e -> e.object().equals(object) && e.index() < index)
-            .reduce((earlier, later) -> later)
-            .orElse(null);
+    PartHistory.Effect effect = latest(parts, index).orElse(null);
     boolean got =
         last != null
             && effect != null
@@ -74,17 +70,19 @@ public record Difference(
     return new Difference(index, group, client, object, value, since, late, "");
   }
 
+  /** The last change of the object before an event. */
+  private static Optional<PartHistory.Effect> latest(PartHistory parts, int index) {
+    return parts.effects().stream()
+        .filter(effect -> effect.object().equals(parts.object()) && effect.index() < index)
+        .reduce((earlier, later) -> later);
+  }
+
   /** A server may hand over an older value, also once another one has handed over the latest. */
   private static Optional<Difference> handsOver(
       TraceEvent.Send send, Timeline run, PartHistory parts) {
     int index = run.indexOf(send.id());
     String object = parts.object();
-    String value =
-        parts.effects().stream()
-            .filter(effect -> effect.object().equals(object) && effect.index() < index)
-            .reduce((earlier, later) -> later)
-            .map(PartHistory.Effect::value)
-            .orElse("");
+    String value = latest(parts, index).map(PartHistory.Effect::value).orElse("");
     return Stream.concat(parts.copies().stream(), parts.moves().stream())
         .filter(move -> move.leaves() == index)
         .filter(move -> !move.values().getOrDefault(object, value).equals(value))

@@ -23,21 +23,13 @@ public record Followed(String words, BitSet events) {
     VALUE
   }
 
-  private record Ballot(int n, int seq) {
-    static @Nullable Ballot of(@Nullable Request<?> request) {
-      return request == null || Messages.ballot(request) < 0
-          ? null
-          : new Ballot(Messages.ballot(request), Messages.seq(request));
-    }
-  }
-
   /** All that is about the same as an event; empty if it is about nothing of that kind. */
   public static Optional<Followed> from(Timeline timeline, int index, By by) {
     Matter matter = new Matter(timeline);
     IntFunction<@Nullable Object> thread =
         switch (by) {
           case INSTANCE -> i -> instance(matter, i);
-          case BALLOT -> i -> Ballot.of(matter.asked(i));
+          case BALLOT -> i -> ballot(matter.asked(i));
           case VALUE -> matter::value;
         };
     Object followed = timeline.size() == 0 ? null : thread.apply(index);
@@ -48,17 +40,18 @@ public record Followed(String words, BitSet events) {
     for (int i = 0; i < timeline.size(); i++) {
       events.set(i, followed.equals(thread.apply(i)));
     }
-    String words =
-        followed instanceof Ballot ballot
-            ? "ballot %d of instance %d".formatted(ballot.n, ballot.seq)
-            : by == By.INSTANCE
-                ? "instance " + followed
-                : "value " + timeline.words(followed, VALUE);
+    String words = by == By.VALUE ? "value " + timeline.words(followed, VALUE) : (String) followed;
     return Optional.of(new Followed(words, events));
   }
 
-  private static @Nullable Integer instance(Matter matter, int index) {
+  private static @Nullable String instance(Matter matter, int index) {
     int seq = matter.instance(index);
-    return seq < 0 || matter.asked(index) instanceof SeqArgs ? null : seq;
+    return seq < 0 || matter.asked(index) instanceof SeqArgs ? null : "instance " + seq;
+  }
+
+  private static @Nullable String ballot(@Nullable Request<?> request) {
+    return request == null || Messages.ballot(request) < 0
+        ? null
+        : "ballot " + Messages.ballot(request) + " of instance " + Messages.seq(request);
   }
 }

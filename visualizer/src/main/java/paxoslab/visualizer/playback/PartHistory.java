@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +17,7 @@ import paxoslab.lab.Parts;
 import paxoslab.trace.Header.Group;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
@@ -149,19 +149,19 @@ public final class PartHistory {
 
   /** The numbers of the parts that a request moves, and their next owner. */
   private Optional<Target> target(LabRequest request) {
-    String type = Value.shortType(request.body().type());
     return parts.moves().entrySet().stream()
-        .filter(move -> move.getKey().getSimpleName().equals(type))
+        .filter(move -> move.getKey().getSimpleName().equals(Messages.name(request)))
         .map(move -> Words.fill(move.getValue(), request.body()))
         .filter(words -> words.contains(" to "))
         .map(
             words -> {
               int to = words.lastIndexOf(" to ");
-              Matcher numbers = NUMBER.matcher(words.substring(0, to));
-              List<Integer> moved = new ArrayList<>();
-              while (numbers.find()) {
-                moved.add(Integer.parseInt(numbers.group()));
-              }
+              List<Integer> moved =
+                  NUMBER
+                      .matcher(words.substring(0, to))
+                      .results()
+                      .map(number -> Integer.valueOf(number.group()))
+                      .toList();
               return new Target(moved, groupOf(words.substring(to + 4)));
             })
         .findFirst();
@@ -223,7 +223,7 @@ public final class PartHistory {
     int since = moves.stream().filter(m -> m.to() == from).mapToInt(Move::arrives).max().orElse(0);
     int leaves = Math.max(since, offer.index());
     moves.add(new Move(moved, from, target.to(), leaves, arrives, words, finished, carried));
-    carried.forEach((its, value) -> values.put(its, value));
+    values.putAll(carried);
     moved.forEach(part -> owners[part] = target.to());
   }
 
@@ -231,7 +231,7 @@ public final class PartHistory {
 
   private void effect(int index, TraceEvent.Reply reply, LabRequest request) {
     Asked.Id id = Asked.id(request.body()).orElse(null);
-    List<String> texts = AccusedObjects.texts(request.body());
+    List<String> texts = Charge.texts(request.body());
     ClientOperation operation =
         timeline.operations().at(index).or(() -> halfDone(index, reply, id, texts)).orElse(null);
     boolean writes = texts.size() > 1 && objects().contains(texts.get(0));
@@ -247,7 +247,7 @@ public final class PartHistory {
       String its = texts.get(0);
       String last = texts.get(texts.size() - 1);
       String before = values.getOrDefault(its, "");
-      boolean appends = Value.shortType(request.body().type()).startsWith("Append");
+      boolean appends = Messages.name(request).startsWith("Append");
       if (!last.equals(its) && operation.objects().contains(last)) {
         // Two objects exchange their values.
         values.put(its, values.getOrDefault(last, ""));
@@ -281,7 +281,7 @@ public final class PartHistory {
 
   /** Another group refuses what a client's operation needs of it. */
   private void await(int index, TraceEvent.Reply reply, LabRequest request) {
-    List<String> texts = AccusedObjects.texts(request.body());
+    List<String> texts = Charge.texts(request.body());
     int from = groupOf(reply.to());
     ClientOperation operation =
         Asked.id(request.body()).flatMap(timeline.operations()::named).orElse(null);
@@ -316,7 +316,7 @@ public final class PartHistory {
   }
 
   private boolean isAbout(LabRequest request, String its) {
-    return AccusedObjects.texts(request.body()).indexOf(its) == 0
+    return Charge.texts(request.body()).indexOf(its) == 0
         || target(request).filter(target -> target.parts().contains(part(its))).isPresent();
   }
 

@@ -6,9 +6,8 @@ import paxoslab.api.ChooseArgs;
 import paxoslab.api.ChooseReply;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
-import paxoslab.api.Request;
-import paxoslab.diagnose.StoreText;
-import paxoslab.wire.Messages;
+import paxoslab.api.SeqArgs;
+import paxoslab.api.SeqReply;
 
 /** The purpose of a message; a diagram's colours mean phases. */
 public enum Phase {
@@ -31,15 +30,7 @@ public enum Phase {
       return ACCEPT;
     } else if (message instanceof ChooseArgs || message instanceof ChooseReply) {
       return DECIDE;
-    } else if (isOfStore(message)) {
-      return STORE;
     }
-    return FORGET;
-  }
-
-  private static boolean isOfStore(Record message) {
-    return message instanceof Request<?> request
-        ? Messages.isOfStore(request)
-        : StoreText.isReply(message);
+    return message instanceof SeqArgs || message instanceof SeqReply ? FORGET : STORE;
   }
 }

@@ -113,13 +113,7 @@ public final class ServerLog {
     if (!(value instanceof Value.Struct record)) {
       return new Entry(value instanceof Value.Text t ? t.text() : Brief.of(value), -1, value);
     }
-    String text =
-        record.fields().stream()
-            .map(Value.Field::value)
-            .filter(Value.Text.class::isInstance)
-            .map(word -> ((Value.Text) word).text())
-            .findFirst()
-            .orElseGet(() -> Brief.of(record));
+    String text = Charge.texts(record).stream().findFirst().orElseGet(() -> Brief.of(record));
     return new Entry(text, Charge.number(record, time).orElse(-1), value);
   }
 

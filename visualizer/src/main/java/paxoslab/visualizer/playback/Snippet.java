@@ -5,8 +5,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import paxoslab.visualizer.playback.Code.Line;
 
@@ -18,6 +20,7 @@ public record Snippet(String file, List<Row> rows) {
 
   private static final String CONDITION = "(\\}? ?else )?if\\b.*";
 
+  private static final String NO_CODE = "(?s)\\*?|(//|/\\*|\\* |\\*/).*";
   private static final Pattern NAME = Pattern.compile("\\b[a-z]\\w*\\b(?!\\()");
 
   /** The name that an assignment or a declaration sets. */
@@ -51,7 +54,7 @@ public record Snippet(String file, List<Row> rows) {
     }
     int own = indexOf(all, line);
     TreeSet<Integer> shown = new TreeSet<>(Set.of(own));
-    Set<String> used = names(all.get(own).text());
+    Set<String> used = new HashSet<>(names(all.get(own).text()));
     int indent = all.get(own).indent();
     for (int i = own - 1; i >= 0 && !all.get(i).isHead() && shown.size() <= BEFORE; i--) {
       Statement one = all.get(i);
@@ -87,9 +90,7 @@ public record Snippet(String file, List<Row> rows) {
   }
 
   private static Set<String> names(String text) {
-    Set<String> names = new HashSet<>();
-    NAME.matcher(text).results().forEach(name -> names.add(name.group()));
-    return names;
+    return NAME.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
   }
 
   private static List<Statement> statements(List<String> lines) {
@@ -97,7 +98,7 @@ public record Snippet(String file, List<Row> rows) {
     StringBuilder text = new StringBuilder();
     int first = 0;
     for (int i = 0; i < lines.size(); i++) {
-      if (Code.isComment(lines.get(i))) {
+      if (lines.get(i).strip().matches(NO_CODE)) {
         continue;
       }
       String words = lines.get(i).strip().replace('\t', ' ').replaceFirst("\\s+//.*", "");
