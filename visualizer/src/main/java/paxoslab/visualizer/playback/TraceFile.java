@@ -3,9 +3,10 @@ package paxoslab.visualizer.playback;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -22,9 +23,8 @@ import paxoslab.trace.TraceSink;
  *     it is whole
  */
 public record TraceFile(Trace trace, List<String> problems) {
-  public TraceFile {
-    problems = List.copyOf(problems);
-  }
+  /** A listener is told of every so many events. */
+  private static final int STEP = 8_192;
 
   /**
    * Reads a trace; a file that is broken further down is read up to there.
@@ -38,20 +38,31 @@ public record TraceFile(Trace trace, List<String> problems) {
   /**
    * The same, for a long file that is read while something else goes on.
    *
-   * @param listener is told how far it has got, in the thread that reads
+   * @param listener is told how many events and bytes are read, in the thread that reads; it
+   *     answers false to read no more
    * @throws CancellationException if the listener wants no more
    * @throws IOException as {@link #open(Path)}
    */
-  public static TraceFile open(Path path, Listener listener) throws IOException {
-    Collector collector = new Collector(path, listener);
-    List<String> problems = new ArrayList<>();
+  public static TraceFile open(Path path, BiPredicate<Integer, Long> listener) throws IOException {
+    AtomicLong bytes = new AtomicLong();
+    TraceCollector collector =
+        new TraceCollector() {
+          @Override
+          public void event(TraceEvent event) {
+            super.event(event);
+            if (size() % STEP == 0 && !listener.test(size(), bytes.get())) {
+              throw new CancellationException("reading " + path + " was stopped");
+            }
+          }
+        };
+    List<String> problems;
     try {
-      problems.addAll(read(path, collector, bytes -> collector.bytes = bytes));
+      problems = read(path, collector, bytes::set);
     } catch (TraceFormatException e) {
       if (!collector.hasHeader()) {
         throw e;
       }
-      problems.add(e.getMessage() + "; shown is what comes before");
+      problems = List.of(e.getMessage() + "; shown is what comes before");
     }
     return new TraceFile(collector.trace(), problems);
   }
@@ -86,40 +97,6 @@ public record TraceFile(Trace trace, List<String> problems) {
     }
     try (InputStream in = SavedPage.open(path)) {
       return TraceReader.read(path.toString(), in, sink);
-    }
-  }
-
-  /** Is told how far a file has been read. */
-  @FunctionalInterface
-  public interface Listener {
-    /**
-     * So much has been read.
-     *
-     * @param bytes of the file
-     * @return false to read no more
-     */
-    boolean read(int events, long bytes);
-  }
-
-  private static final class Collector extends TraceCollector {
-    /** The listener is told of every so many events. */
-    private static final int STEP = 8_192;
-
-    private final Path path;
-    private final Listener listener;
-    private long bytes;
-
-    Collector(Path path, Listener listener) {
-      this.path = path;
-      this.listener = listener;
-    }
-
-    @Override
-    public void event(TraceEvent event) {
-      super.event(event);
-      if (size() % STEP == 0 && !listener.read(size(), bytes)) {
-        throw new CancellationException("reading " + path + " was stopped");
-      }
     }
   }
 }
