@@ -22,14 +22,9 @@ import paxoslab.visualizer.drawing.Point;
 import paxoslab.visualizer.drawing.TextMeasure;
 import paxoslab.visualizer.drawing.Typeface;
 
-public final class ImagePainter {
+/** Paints a drawing into an image. */
+public record ImagePainter(Graphics2D graphics) {
   private static final Map<Typeface, java.awt.Font> FACES = faces();
-
-  private final Graphics2D graphics;
-
-  private ImagePainter(Graphics2D graphics) {
-    this.graphics = graphics;
-  }
 
   public static BufferedImage paint(Drawing drawing) {
     BufferedImage image =
@@ -38,14 +33,10 @@ public final class ImagePainter {
             (int) Math.round(drawing.height()),
             BufferedImage.TYPE_INT_RGB);
     Graphics2D graphics = graphics(image);
-    try {
-      graphics.setColor(new Color(drawing.ground()));
-      graphics.fillRect(0, 0, image.getWidth(), image.getHeight());
-      ImagePainter painter = new ImagePainter(graphics);
-      drawing.marks().forEach(painter::paint);
-    } finally {
-      graphics.dispose();
-    }
+    graphics.setColor(new Color(drawing.ground()));
+    graphics.fillRect(0, 0, image.getWidth(), image.getHeight());
+    drawing.marks().forEach(new ImagePainter(graphics)::paint);
+    graphics.dispose();
     return image;
   }
 
@@ -104,9 +95,7 @@ public final class ImagePainter {
       stroke(p.points(), p.width(), p.dash(), p.ink());
     } else if (mark instanceof Mark.Area a) {
       ink(a.ink());
-      Path2D path = path(a.points());
-      path.closePath();
-      graphics.fill(path);
+      graphics.fill(path(a.points()));
     } else if (mark instanceof Mark.Words w) {
       ink(w.ink());
       graphics.setFont(font(w.font(), w.text()));

@@ -3,6 +3,7 @@ package paxoslab.visualizer.image;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Drawing;
 import paxoslab.visualizer.drawing.Mark;
 import paxoslab.visualizer.drawing.Point;
@@ -14,7 +15,6 @@ import paxoslab.visualizer.drawing.TextMeasure;
  */
 public final class SvgPainter {
   private static final String FILL = "fill";
-  private static final String STROKE = "stroke";
 
   /** Control characters, and those that reverse the direction of the text after them. */
   private static final Pattern NO_TEXT =
@@ -26,12 +26,7 @@ public final class SvgPainter {
     String attribute(String property, int argb);
   }
 
-  private final StringBuilder out = new StringBuilder();
-  private final Inks inks;
-
-  private SvgPainter(Inks inks) {
-    this.inks = inks;
-  }
+  private SvgPainter() {}
 
   /** Measures texts as this painter writes them. */
   public static TextMeasure measure() {
@@ -44,69 +39,55 @@ public final class SvgPainter {
    * @param title what it shows, for those who can't see it
    */
   public static String paint(Drawing drawing, String title) {
-    SvgPainter painter = new SvgPainter(SvgPainter::colour);
-    painter.open(drawing, title);
-    drawing.marks().forEach(painter::paint);
-    return painter.out.append("</svg>\n").toString();
+    String width = number(drawing.width());
+    String height = number(drawing.height());
+    Mark ground = new Mark.Box(0, 0, drawing.width(), drawing.height(), 0, drawing.ground());
+    return "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%s\" height=\"%s\""
+            .formatted(width, height)
+        + " viewBox=\"0 0 %s %s\" font-family=\"%s\"".formatted(width, height, SvgText.FACES)
+        + " stroke-linecap=\"round\" stroke-linejoin=\"round\">\n"
+        + "<title>%s</title>\n".formatted(escaped(title))
+        + Stream.concat(Stream.of(ground), drawing.marks().stream())
+            .map(mark -> element(mark, SvgPainter::colour))
+            .collect(Collectors.joining("\n", "", "\n</svg>\n"));
   }
 
   static String element(Mark mark, Inks inks) {
-    SvgPainter painter = new SvgPainter(inks);
-    painter.paint(mark);
-    return painter.out.toString().strip();
-  }
-
-  private void open(Drawing drawing, String title) {
-    String width = number(drawing.width());
-    String height = number(drawing.height());
-    out.append(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%s\" height=\"%s\""
-                .formatted(width, height))
-        .append(" viewBox=\"0 0 %s %s\" font-family=\"%s\"".formatted(width, height, SvgText.FACES))
-        .append(" stroke-linecap=\"round\" stroke-linejoin=\"round\">\n")
-        .append("<title>")
-        .append(escaped(title))
-        .append("</title>\n");
-    paint(new Mark.Box(0, 0, drawing.width(), drawing.height(), 0, drawing.ground()));
-  }
-
-  private void paint(Mark mark) {
     if (mark instanceof Mark.Box b) {
       String place = sized("x", b.x()) + sized("y", b.y());
       String size = sized("width", b.width()) + sized("height", b.height());
-      add("rect", place + size + (b.arc() > 0 ? sized("rx", b.arc()) : ""), FILL, b.ink(), "");
+      String corners = b.arc() > 0 ? sized("rx", b.arc()) : "";
+      return "<rect" + place + size + corners + inks.attribute(FILL, b.ink()) + "/>";
     } else if (mark instanceof Mark.Line l) {
-      stroke(List.of(l.from(), l.to()), l.width(), l.dash(), l.ink());
+      return element(new Mark.Path(List.of(l.from(), l.to()), l.width(), l.dash(), l.ink()), inks);
     } else if (mark instanceof Mark.Path p) {
-      stroke(p.points(), p.width(), p.dash(), p.ink());
+      String dashes =
+          p.dash() > 0 ? sized("stroke-dasharray", p.dash()) + " stroke-linecap=\"butt\"" : "";
+      String pen = pen(p.width(), p.ink(), inks);
+      return "<path d=\"" + way(p.points()) + "\" fill=\"none\"" + pen + dashes + "/>";
     } else if (mark instanceof Mark.Area a) {
-      add("path", " d=\"" + way(a.points()) + "z\"", FILL, a.ink(), "");
+      return "<path d=\"" + way(a.points()) + "z\"" + inks.attribute(FILL, a.ink()) + "/>";
     } else if (mark instanceof Mark.Words w) {
       String place = sized("x", w.left().x()) + sized("y", w.left().y());
       String font = sized("font-size", w.font().size());
       String weight = w.font().bold() ? " font-weight=\"bold\"" : "";
       String ink = inks.attribute(FILL, w.ink());
-      out.append("<text" + place + font + weight + ink + ">" + escaped(w.text()) + "</text>\n");
+      return "<text" + place + font + weight + ink + ">" + escaped(w.text()) + "</text>";
     } else if (mark instanceof Mark.Disc d) {
-      add("circle", circle(d.centre(), d.radius()), FILL, d.ink(), "");
+      return circle(d.centre(), d.radius()) + inks.attribute(FILL, d.ink()) + "/>";
     } else if (mark instanceof Mark.Ring r) {
-      String shape = circle(r.centre(), r.radius()) + " fill=\"none\"";
-      add("circle", shape, STROKE, r.ink(), sized("stroke-width", r.width()));
-    } else if (mark instanceof Mark.Cross c) {
-      String strokes = c.strokes().stream().map(SvgPainter::way).collect(Collectors.joining());
-      String shape = " d=\"" + strokes + "\"";
-      add("path", shape, STROKE, c.ink(), sized("stroke-width", c.width()));
+      return circle(r.centre(), r.radius())
+          + " fill=\"none\""
+          + pen(r.width(), r.ink(), inks)
+          + "/>";
     }
+    Mark.Cross cross = (Mark.Cross) mark;
+    String strokes = cross.strokes().stream().map(SvgPainter::way).collect(Collectors.joining());
+    return "<path d=\"" + strokes + "\"" + pen(cross.width(), cross.ink(), inks) + "/>";
   }
 
-  private void stroke(List<Point> points, double width, double dash, int ink) {
-    String dashes = dash > 0 ? sized("stroke-dasharray", dash) + " stroke-linecap=\"butt\"" : "";
-    String shape = " d=\"" + way(points) + "\" fill=\"none\"";
-    add("path", shape, STROKE, ink, sized("stroke-width", width) + dashes);
-  }
-
-  private void add(String element, String shape, String property, int ink, String more) {
-    out.append("<" + element + shape + inks.attribute(property, ink) + more + "/>\n");
+  private static String pen(double width, int ink, Inks inks) {
+    return inks.attribute("stroke", ink) + sized("stroke-width", width);
   }
 
   private static String way(List<Point> points) {
@@ -116,7 +97,7 @@ public final class SvgPainter {
   }
 
   private static String circle(Point centre, double radius) {
-    return sized("cx", centre.x()) + sized("cy", centre.y()) + sized("r", radius);
+    return "<circle" + sized("cx", centre.x()) + sized("cy", centre.y()) + sized("r", radius);
   }
 
   private static String sized(String attribute, double value) {

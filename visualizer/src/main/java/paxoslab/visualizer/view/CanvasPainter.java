@@ -21,8 +21,7 @@ record CanvasPainter(GraphicsContext graphics) {
     graphics.fillRect(0, 0, drawing.width(), drawing.height());
     graphics.setTextBaseline(VPos.BASELINE);
     graphics.setLineJoin(StrokeLineJoin.ROUND);
-    CanvasPainter painter = new CanvasPainter(graphics);
-    drawing.marks().forEach(painter::paint);
+    drawing.marks().forEach(new CanvasPainter(graphics)::paint);
   }
 
   static TextMeasure measure() {
