@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -73,10 +74,11 @@ final class HtmlExporter {
   private final List<Integer> asks = new ArrayList<>();
 
   private final Diagram diagram;
-  private final Captions captions;
 
-  /** The picture beside the words, and that for a narrow page, in the dark theme. */
-  private final List<Picture> pictures;
+  /** The size of the picture beside the words; a narrow page has another one. */
+  private final double width;
+
+  private final double height;
 
   private final Map<String, Integer> marks = new LinkedHashMap<>();
 
@@ -105,26 +107,9 @@ final class HtmlExporter {
       indexes.add(index);
     }
     this.diagram = new Diagram(timeline, SvgPainter.measure());
-    this.captions = new Captions(timeline);
-    double height = Math.max(LEAST, WIDE * options.height() / options.width());
     double more = Math.max(1, Math.min(MOST, timeline.laneNames().size() / LANES));
-    this.pictures =
-        List.of(
-            new Picture(
-                (stops.notes().isEmpty() ? WIDE : LECTURE) * more,
-                height * more,
-                diagram::drawLanes),
-            new Picture(NARROW, TALL, diagram::drawColumns));
-  }
-
-  private interface Painter {
-    Drawing draw(DrawingOptions frame, int present, Look look);
-  }
-
-  private record Picture(double width, double height, Painter painter) {
-    Drawing at(int index, Look look, Theme theme) {
-      return painter.draw(new DrawingOptions(width, height, theme, 1), index, look);
-    }
+    this.width = (stops.notes().isEmpty() ? WIDE : LECTURE) * more;
+    this.height = Math.max(LEAST, WIDE * options.height() / options.width()) * more;
   }
 
   /** A lecture shows nothing that comes later, as that would answer its questions. */
@@ -136,30 +121,6 @@ final class HtmlExporter {
   }
 
   /**
-   * The data for the page's script. Of words and lists that many steps share there is one.
-   *
-   * @param steps for each picture the marks at each step
-   * @param ticks for each step the phase of the message that arrives there, or nothing
-   * @param words what stands above and beside the pictures, and which of it at each step
-   * @param stops the steps at which a lecture stops
-   * @param asks those of them at which a reader has to answer first
-   */
-  private record Page(
-      List<String> marks,
-      List<List<List<Integer>>> steps,
-      List<Integer> ids,
-      List<String> captions,
-      List<String> ticks,
-      List<String> words,
-      List<Integer> heads,
-      List<Integer> sides,
-      Map<Integer, Integer> proof,
-      List<Integer> findings,
-      List<Integer> stops,
-      List<Integer> asks,
-      int first) {}
-
-  /**
    * The page's text.
    *
    * @param first the id of the event at which it opens, if it is one of them
@@ -167,7 +128,8 @@ final class HtmlExporter {
    * @param percent is told how much is done
    */
   String page(int first, Theme theme, IntConsumer percent) throws IOException {
-    List<List<List<Integer>>> steps = List.of(new ArrayList<>(), new ArrayList<>());
+    List<List<Integer>> lanes = new ArrayList<>();
+    List<List<Integer>> columns = new ArrayList<>();
     Map<String, Integer> words = new LinkedHashMap<>();
     List<Integer> heads = new ArrayList<>();
     List<Integer> sides = new ArrayList<>();
@@ -177,10 +139,8 @@ final class HtmlExporter {
       boolean waits = asks.contains(step);
       int present = waits ? index : Stops.shown(note, index, timeline);
       Look look = look(step);
-      for (int i = 0; i < pictures.size(); i++) {
-        Picture picture = pictures.get(i);
-        steps.get(i).add(numbers(colours -> picture.at(present, look, colours)));
-      }
+      lanes.add(numbers(width, height, frame -> diagram.drawLanes(frame, present, look)));
+      columns.add(numbers(NARROW, TALL, frame -> diagram.drawColumns(frame, present, look)));
       Slide slide = Slide.at(timeline, index, note, waits);
       String head = PageWords.head(slide);
       String side =
@@ -199,32 +159,31 @@ final class HtmlExporter {
             .distinct()
             .sorted()
             .toList();
-    Page page =
-        new Page(
-            List.copyOf(marks.keySet()),
-            steps,
-            ids,
-            indexes.stream().map(captions::at).toList(),
-            indexes.stream().map(this::tick).toList(),
-            List.copyOf(words.keySet()),
-            heads,
-            sides,
-            proof(),
-            findings,
-            IntStream.range(0, indexes.size())
-                .filter(step -> stops.notes().containsKey(indexes.get(step)))
-                .boxed()
-                .toList(),
-            asks,
-            Math.max(0, ids.indexOf(first)));
+    IntPredicate isStop = step -> stops.notes().containsKey(indexes.get(step));
+    // The data for the page's script, most of it by step. Marks and words that many steps share
+    // stand once, and steps, heads and sides have their numbers.
+    Map<String, Object> page = new LinkedHashMap<>();
+    page.put("marks", marks.keySet());
+    page.put("steps", List.of(lanes, columns));
+    page.put("ids", ids);
+    page.put("captions", indexes.stream().map(new Captions(timeline)::at).toList());
+    page.put("ticks", indexes.stream().map(this::tick).toList());
+    page.put("words", words.keySet());
+    page.put("heads", heads);
+    page.put("sides", sides);
+    page.put("proof", proof());
+    page.put("findings", findings);
+    page.put("stops", IntStream.range(0, indexes.size()).filter(isStop).toArray());
+    page.put("asks", asks);
+    page.put("first", Math.max(0, ids.indexOf(first)));
     Header header = timeline.trace().header();
     String title = (header.scenario() + " " + header.title()).strip() + ", seed " + header.seed();
     Map<String, String> texts =
         Map.ofEntries(
             Map.entry("@TITLE@", SvgPainter.escaped(title)),
             Map.entry("@THEME@", theme.name().toLowerCase(Locale.ROOT)),
-            Map.entry("@WIDTH@", String.valueOf(Math.round(pictures.get(0).width()))),
-            Map.entry("@HEIGHT@", String.valueOf(Math.round(pictures.get(0).height()))),
+            Map.entry("@WIDTH@", String.valueOf(Math.round(width))),
+            Map.entry("@HEIGHT@", String.valueOf(Math.round(height))),
             Map.entry("@NARROW@", String.valueOf(Math.round(NARROW))),
             Map.entry("@TALL@", String.valueOf(Math.round(TALL))),
             Map.entry("@KIND@", stops.notes().isEmpty() ? "run" : "lecture"),
@@ -236,6 +195,7 @@ final class HtmlExporter {
     return filled("replay.html", texts);
   }
 
+  /** The phase of the message that arrives at an event, or nothing. */
   private String tick(int index) {
     Phase phase =
         timeline.event(index) instanceof TraceEvent.Deliver ? timeline.phase(index) : null;
@@ -254,8 +214,12 @@ final class HtmlExporter {
   }
 
   /** Most marks stay from one event to the next, so each is written once, and has a number. */
-  private List<Integer> numbers(Function<Theme, Drawing> picture) {
-    return inks.draw(picture).marks().stream()
+  private List<Integer> numbers(
+      double wide, double high, Function<DrawingOptions, Drawing> picture) {
+    return inks
+        .draw(theme -> picture.apply(new DrawingOptions(wide, high, theme, 1)))
+        .marks()
+        .stream()
         .map(mark -> SvgPainter.element(mark, inks))
         .map(element -> marks.computeIfAbsent(element, any -> marks.size()))
         .toList();
