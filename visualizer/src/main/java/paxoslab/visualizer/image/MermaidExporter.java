@@ -26,7 +26,7 @@ final class MermaidExporter {
   private final Captions captions;
   private final StringBuilder out = new StringBuilder("sequenceDiagram\n");
 
-  private MermaidExporter(Timeline timeline) {
+  MermaidExporter(Timeline timeline) {
     this.timeline = timeline;
     this.captions = new Captions(timeline);
   }
@@ -36,13 +36,7 @@ final class MermaidExporter {
    *
    * @param shown the events that it tells
    */
-  static String text(Timeline timeline, Excerpt shown) {
-    MermaidExporter exporter = new MermaidExporter(timeline);
-    exporter.tell(shown);
-    return exporter.out.toString();
-  }
-
-  private void tell(Excerpt shown) {
+  String text(Excerpt shown) {
     for (int node = 0; node < timeline.trace().header().nodes().size(); node++) {
       String who = timeline.isClient(node) ? "actor" : "participant";
       line("%s n%d as %s".formatted(who, node, safe(timeline.laneName(node))));
@@ -52,6 +46,7 @@ final class MermaidExporter {
       int id = timeline.event(i).id();
       timeline.trace().findings().stream().filter(f -> f.at() == id).forEach(this::finding);
     }
+    return out.toString();
   }
 
   private void tell(int index, TraceEvent event) {

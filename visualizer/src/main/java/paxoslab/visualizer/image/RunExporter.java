@@ -26,7 +26,6 @@ import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Notes;
-import paxoslab.visualizer.playback.Playhead;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -73,13 +72,12 @@ public final class RunExporter {
     }
     Timeline timeline = new Timeline(trace, options.notes());
     switch (kind) {
-      case PNG -> {
-        BufferedImage image = image(trace, options);
-        WholeFile.write(file, out -> ImageIO.write(image, "png", out));
-      }
+      case PNG -> WholeFile.write(file, out -> ImageIO.write(image(trace, options), "png", out));
       case SVG -> WholeFile.write(file, svg(trace, options));
       case GIF -> {
-        return gif(timeline, file, options, percent);
+        Excerpt shown = options.range().excerpt(timeline, MOST_FRAMES, options.at(), "a GIF");
+        WholeFile.write(file, out -> frames(timeline, shown.indexes(), options, out, percent));
+        return shown.leftOut();
       }
       case HTML -> {
         return html(timeline, code, file, options, percent);
@@ -119,14 +117,6 @@ public final class RunExporter {
     Header header = trace.header();
     String title = (header.scenario() + " " + header.title()).strip();
     return SvgPainter.paint(drawing(trace, options, SvgPainter.measure()), title);
-  }
-
-  private static Optional<String> gif(
-      Timeline timeline, Path file, SnapshotOptions options, IntConsumer percent)
-      throws IOException {
-    Excerpt shown = options.range().excerpt(timeline, MOST_FRAMES, options.at(), "a GIF");
-    WholeFile.write(file, out -> frames(timeline, shown.indexes(), options, out, percent));
-    return shown.leftOut();
   }
 
   /**
@@ -175,7 +165,7 @@ public final class RunExporter {
     int most = timeline.size();
     while (true) {
       Excerpt shown = options.range().excerpt(timeline, most, options.at(), "Mermaid");
-      String diagram = MermaidExporter.text(timeline, shown);
+      String diagram = new MermaidExporter(timeline).text(shown);
       if (diagram.length() <= MERMAID_TEXT || most == 1) {
         WholeFile.write(file, diagram);
         return shown.leftOut();
@@ -207,24 +197,18 @@ public final class RunExporter {
     Timeline timeline = new Timeline(trace, options.notes());
     Diagram diagram = new Diagram(timeline, measure);
     Stops stops = Stops.of(timeline);
+    boolean asked = options.at() != TraceEvent.NONE;
     int stop =
-        options.at() != TraceEvent.NONE || stops.notes().isEmpty()
-            ? timeline.indexOf(options.at())
-            : stops.notes().lastKey();
+        asked || stops.notes().isEmpty() ? timeline.indexOf(options.at()) : stops.notes().lastKey();
     if (stops.notes().containsKey(stop)) {
       DrawingOptions size = frame(options);
       double high = size.height() / size.scale() / timeline.laneNames().size();
       boolean crowded = timeline.parts().isEmpty() && high < LANE;
-      boolean asks = options.at() != TraceEvent.NONE;
-      return diagram.drawStop(crowded ? size : size.scaled(FOR_A_CLASS), stops, stop, asks);
+      return diagram.drawStop(crowded ? size : size.scaled(FOR_A_CLASS), stops, stop, asked);
     }
-    Playhead playhead = new Playhead(timeline);
-    if (options.at() != TraceEvent.NONE) {
-      playhead.seekEvent(options.at());
-    } else if (!playhead.mainFinding()) {
-      playhead.seek(playhead.timeline().size());
-    }
-    return diagram.draw(frame(options), playhead.index());
+    int usual =
+        Evidence.main(trace).map(timeline::indexOf).orElse(Math.max(0, timeline.size() - 1));
+    return diagram.draw(frame(options), asked ? timeline.indexAtOrBefore(options.at()) : usual);
   }
 
   private static DrawingOptions frame(SnapshotOptions options) {

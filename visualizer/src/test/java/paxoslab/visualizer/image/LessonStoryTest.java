@@ -36,7 +36,7 @@ class LessonStoryTest {
   @Test
   void aConditionWithoutEvidenceIsToldWhereItFailed() throws IOException {
     Trace run = failed("no leader was elected within 5 s");
-    assertThat(Story.of(run.findings().get(0), new Timeline(run)).frames()).hasSize(1);
+    assertThat(new Story(run.findings().get(0), new Timeline(run)).frames()).hasSize(1);
   }
 
   @Test

@@ -22,7 +22,7 @@ class MermaidExporterTest {
   private static List<String> lines(Trace trace) {
     Timeline timeline = new Timeline(trace);
     Excerpt all = new Excerpt(0, timeline.size(), 0, Optional.empty());
-    return MermaidExporter.text(timeline, all).lines().map(String::strip).toList();
+    return new MermaidExporter(timeline).text(all).lines().map(String::strip).toList();
   }
 
   @Test
