@@ -60,7 +60,7 @@ final class OwnExhibits {
     Exhibit exhibit = Exhibit.played(name, title);
     // The picture shows what the lab says of its servers.
     Labs.use(played.header().lab(), root);
-    Shelf.write(shelf.runs(), name, Recorder.shown(exhibit, played, played.findings()));
+    Shelf.write(shelf.runs(), name, Recorder.shown(exhibit, played));
     writePage();
     return added;
   }

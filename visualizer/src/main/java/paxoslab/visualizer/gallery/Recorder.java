@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import paxoslab.check.Checks;
 import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
@@ -21,6 +20,7 @@ import paxoslab.junit.LessonRunner;
 import paxoslab.rules.Rules;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.trace.Choice;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -79,14 +79,12 @@ record Recorder(Path root) {
       return SolutionFinder.find(exhibit.peers(), root);
     }
     Map<String, String> sources = SolutionFinder.sources(exhibit.peers(), root).files();
-    Path fault = root.resolve(FAULTS).resolve(chosen().get(exhibit.name()) + ".fault");
+    Map<String, String> chosen =
+        Files.readAllLines(root.resolve(FAULTS).resolve(CHOSEN)).stream()
+            .map(line -> line.split(" "))
+            .collect(Collectors.toMap(words -> words[0], words -> words[1]));
+    Path fault = root.resolve(FAULTS).resolve(chosen.get(exhibit.name()) + ".fault");
     return new FaultTrial(FaultTrial.student(sources), List.of()).broken(FaultFile.read(fault));
-  }
-
-  private Map<String, String> chosen() throws IOException {
-    return Files.readAllLines(root.resolve(FAULTS).resolve(CHOSEN)).stream()
-        .map(line -> line.split(" "))
-        .collect(Collectors.toMap(words -> words[0], words -> words[1]));
   }
 
   /**
@@ -114,23 +112,17 @@ record Recorder(Path root) {
         .toList();
   }
 
-  private static Trace shown(Exhibit exhibit, Trace trace) {
+  /** The run of an exhibit: nothing in it tells of the code that played it. */
+  static Trace shown(Exhibit exhibit, Trace trace) {
     // A mistake may break more rules than the one that the class looks at.
     List<Finding> findings =
         trace.findings().stream()
             .filter(f -> !exhibit.mistaken() || f.rule().equals(exhibit.breaks()))
             .toList();
-    return shown(exhibit, trace, findings);
-  }
-
-  /** A run for class, with some of its findings: nothing in it tells of the code that played it. */
-  static Trace shown(Exhibit exhibit, Trace trace, List<Finding> findings) {
     Header header = header(trace, exhibit.name().substring(0, 2), exhibit.title());
     // A scene makes its choices again; those of a search are all that leads back to its run.
-    return shown(
-        new Trace(
-            header, exhibit.duel() == null ? List.of() : trace.choices(), trace.events(), findings),
-        "");
+    List<Choice> choices = exhibit.duel() == null ? List.of() : trace.choices();
+    return shown(new Trace(header, choices, trace.events(), findings), "");
   }
 
   /** A run of a lesson for class: nothing in it tells of the code that played it. */
@@ -166,17 +158,16 @@ record Recorder(Path root) {
 
   /** The event without the line of the code. */
   private static TraceEvent bare(TraceEvent event) {
-    @Nullable String none = null;
     if (event instanceof Send s) {
-      return new Send(s.id(), s.t(), s.rpc(), s.from(), s.to(), s.msg(), s.cause(), none);
+      return new Send(s.id(), s.t(), s.rpc(), s.from(), s.to(), s.msg(), s.cause(), null);
     } else if (event instanceof Reply r) {
-      return new Reply(r.id(), r.t(), r.rpc(), r.from(), r.to(), r.msg(), r.cause(), none);
+      return new Reply(r.id(), r.t(), r.rpc(), r.from(), r.to(), r.msg(), r.cause(), null);
     } else if (event instanceof Disk d) {
-      return new Disk(d.id(), d.t(), d.peer(), d.op(), d.name(), d.value(), d.cause(), none);
+      return new Disk(d.id(), d.t(), d.peer(), d.op(), d.name(), d.value(), d.cause(), null);
     } else if (event instanceof Log l) {
-      return new Log(l.id(), l.t(), l.peer(), l.text(), l.cause(), none);
+      return new Log(l.id(), l.t(), l.peer(), l.text(), l.cause(), null);
     } else if (event instanceof Result r) {
-      return r.answeredAt(none);
+      return r.answeredAt(null);
     } else if (event instanceof Call c) {
       return new Call(c.id(), c.t(), c.peer(), c.op(), c.seq(), c.value(), c.key(), c.cause());
     }

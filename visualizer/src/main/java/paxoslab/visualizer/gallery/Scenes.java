@@ -19,7 +19,6 @@ import paxoslab.junit.Store;
 
 /** The scenes of the exhibits that are no duels, by their names. */
 final class Scenes {
-  Scenes() {}
 
   static List<LessonMethod> all() {
     return LessonMethod.in(List.of(Scenes.class));

@@ -101,19 +101,13 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
   void write(Path file) throws IOException {
     JsonObject all = new JsonObject();
     all.addProperty("lesson", lesson);
-    add(all, "fault", fault);
-    add(all, "title", title);
+    all.addProperty("fault", fault.isEmpty() ? null : fault);
+    all.addProperty("title", title.isEmpty() ? null : title);
     JsonArray stops = new JsonArray();
     for (Stop stop : notes) {
       stops.add(stop.said.json(stop.event.size() == 1 ? stop.event.get(0) : stop.event));
     }
     all.add("notes", stops);
     WholeFile.write(file, GSON.toJson(all) + "\n");
-  }
-
-  private static void add(JsonObject to, String name, String text) {
-    if (!text.isEmpty()) {
-      to.addProperty(name, text);
-    }
   }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.UserError;
@@ -47,7 +46,7 @@ record ScriptPlayer(Path root, Consumer<String> progress) {
    */
   Moments play(Script script, LessonMethod lesson, long first) throws IOException {
     String fault = script.fault();
-    Solution solution = fault.isEmpty() ? correct(lesson) : broken(fault, lesson);
+    Solution solution = solution(fault, lesson);
     @Nullable Moments nearest = null;
     long seeds = 0;
     try (CarrierPool pool = new CarrierPool()) {
@@ -99,18 +98,14 @@ record ScriptPlayer(Path root, Consumer<String> progress) {
                 file.startsWith(root) ? root.relativize(file) : file));
   }
 
-  private Solution correct(LessonMethod lesson) {
-    return assignment(lesson).solution(InstalledLab.REFERENCE, root);
-  }
-
-  private static Assignment assignment(LessonMethod lesson) {
-    return lesson.lab() == null
-        ? Assignment.of(Part.of(lesson))
-        : new Assignment(null, lesson.lab());
-  }
-
-  private Solution broken(String fault, LessonMethod lesson) {
+  /** The staff's solution, with a fault unless its name is empty. */
+  private Solution solution(String fault, LessonMethod lesson) {
     InstalledLab lab = lesson.lab();
+    Assignment assignment =
+        lab == null ? Assignment.of(Part.of(lesson)) : new Assignment(null, lab);
+    if (fault.isEmpty()) {
+      return assignment.solution(InstalledLab.REFERENCE, root);
+    }
     Path faults = lab == null ? root.resolve(Recorder.FAULTS) : lab.faults();
     Path file = faults.resolve(fault + ".fault");
     if (!Files.isRegularFile(file)) {
@@ -120,12 +115,10 @@ record ScriptPlayer(Path root, Consumer<String> progress) {
     }
     FaultTrial trial =
         lab == null
-            ? new FaultTrial(student(lesson), List.of())
+            ? new FaultTrial(
+                FaultTrial.student(assignment.sources(InstalledLab.REFERENCE, root).files()),
+                List.of())
             : new FaultTrial(lab.referenceAsStudents(root), List.of());
     return trial.broken(FaultFile.read(file));
-  }
-
-  private Map<String, String> student(LessonMethod lesson) {
-    return FaultTrial.student(assignment(lesson).sources(InstalledLab.REFERENCE, root).files());
   }
 }

@@ -57,9 +57,9 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
 
   /** Adds a run: plays the script, and keeps it for the next time. */
   Written add(Script script) throws IOException {
-    LessonMethod lesson = lesson(script.lesson());
+    LessonMethod lesson = lesson(script.lesson(), null);
     Shelf shelf = Shelf.of(lesson.lab(), root);
-    String name = shelf.newName(title(script, lesson), root);
+    String name = shelf.newName(script.title().isEmpty() ? lesson.title() : script.title(), root);
     Path file = shelf.script(name);
     Written written = record(script, file, lesson.lab());
     script.write(file);
@@ -82,35 +82,23 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     return new Written(trace, file, moments);
   }
 
-  private static String title(Script script, LessonMethod lesson) {
-    return script.title().isEmpty() ? lesson.title() : script.title();
-  }
-
+  /** The lesson with this id: of a lab, or for null of Paxos, the project or any lab. */
   private LessonMethod lesson(String id, @Nullable InstalledLab lab) {
-    return lab == null
-        ? lesson(id)
-        : LessonMethod.withScenes(lab).stream()
-            .filter(lesson -> lesson.id().equalsIgnoreCase(id))
-            .findFirst()
-            .orElseThrow(() -> none(id, LessonMethod.withScenes(lab)));
-  }
-
-  /** The lesson with this id, of Paxos, the project or any lab. */
-  private LessonMethod lesson(String id) {
-    List<LessonMethod> all = new ArrayList<>(Part.all());
-    all.addAll(OwnLessons.of(root));
-    Labs.names(root).forEach(lab -> all.addAll(LessonMethod.withScenes(Labs.find(lab, root))));
+    List<LessonMethod> all =
+        new ArrayList<>(lab == null ? Part.all() : LessonMethod.withScenes(lab));
+    if (lab == null) {
+      all.addAll(OwnLessons.of(root));
+      Labs.names(root).forEach(name -> all.addAll(LessonMethod.withScenes(Labs.find(name, root))));
+    }
     List<LessonMethod> found =
         all.stream().filter(lesson -> lesson.id().equalsIgnoreCase(id)).toList();
     if (found.size() > 1) {
       throw new UserError("two labs have a lesson " + id + "; give one of them another id");
+    } else if (found.isEmpty()) {
+      String near = Nearest.of(id, all.stream().map(LessonMethod::id).toList());
+      throw new UserError(
+          "no file and no lesson %s; did you mean the lesson %s?".formatted(id, near));
     }
-    return found.stream().findFirst().orElseThrow(() -> none(id, all));
-  }
-
-  private static UserError none(String id, List<LessonMethod> known) {
-    String near = Nearest.of(id, known.stream().map(LessonMethod::id).toList());
-    return new UserError(
-        "no file and no lesson %s; did you mean the lesson %s?".formatted(id, near));
+    return found.get(0);
   }
 }
