@@ -1,11 +1,11 @@
 package paxoslab.visualizer.view;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import javafx.application.Platform;
 import javafx.collections.FXCollections;
-import javafx.collections.ObservableList;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
@@ -16,11 +16,13 @@ import paxoslab.visualizer.playback.EventQuery;
 
 /** All events in words, or those that a search finds. */
 final class EventList extends BorderPane {
-  static final double ROW = 28;
+  private static final double ROW = 28;
   private static final double EDGE = 9;
 
+  /** So many rows has a search, with the line to write in: none is cut in half. */
+  private static final int FOUND = 7;
+
   private final ListView<Integer> list = new ListView<>();
-  private ObservableList<Integer> shown = FXCollections.observableArrayList();
   private final SearchBar search;
   private RunScreen run = RunScreen.NONE;
   private boolean following;
@@ -32,7 +34,6 @@ final class EventList extends BorderPane {
    */
   EventList(IntConsumer goTo, Node home, Settings settings) {
     search = new SearchBar(goTo, () -> endSearch(home), settings, this::filter);
-    list.setItems(shown);
     // Else it measures the rows above to know how far to scroll.
     list.setFixedCellSize(ROW);
     list.setAccessibleText("Events");
@@ -48,11 +49,7 @@ final class EventList extends BorderPane {
     setCenter(list);
     setStyle("-fx-padding: 4 16 4 16;");
     setMinSize(0, 0);
-  }
-
-  /** Makes room for so many events: none is cut in half. */
-  void show(int events) {
-    setPrefHeight(events * ROW + EDGE);
+    setPrefHeight(FOUND * ROW + EDGE);
   }
 
   void search() {
@@ -78,22 +75,21 @@ final class EventList extends BorderPane {
 
   private void filter(@Nullable EventQuery query) {
     following = true;
-    shown =
-        FXCollections.observableList(
-            query == null
-                ? IntStream.range(0, run.timeline().size()).boxed().toList()
-                : query.matches());
-    list.setItems(shown);
+    List<Integer> shown =
+        query == null
+            ? IntStream.range(0, run.timeline().size()).boxed().toList()
+            : query.matches();
+    list.setItems(FXCollections.observableList(shown));
     following = false;
     follow();
   }
 
   /** Marks the present event; if it isn't listed, the last one before it. */
   void follow() {
-    if (shown.isEmpty()) {
+    if (list.getItems().isEmpty()) {
       return;
     }
-    int place = Collections.binarySearch(shown, run.index());
+    int place = Collections.binarySearch(list.getItems(), run.index());
     int row = place >= 0 ? place : Math.max(0, -place - 2);
     following = true;
     list.getSelectionModel().select(row);
