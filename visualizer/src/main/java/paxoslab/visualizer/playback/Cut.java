@@ -27,16 +27,13 @@ public record Cut(int start, int end, String text) {
 
   /** All partitions of a run. */
   static List<Cut> all(Timeline run) {
-    int[] changes =
-        IntStream.range(0, run.size())
-            .filter(i -> run.event(i) instanceof Partition || run.event(i) instanceof Heal)
-            .toArray();
     List<Cut> cuts = new ArrayList<>();
-    for (int i = 0; i < changes.length; i++) {
-      if (run.event(changes[i]) instanceof Partition cut) {
-        int end = i + 1 < changes.length ? changes[i + 1] : run.size();
-        cuts.add(new Cut(changes[i], end, cut.groups()));
+    int end = run.size();
+    for (int i = run.size() - 1; i >= 0; i--) {
+      if (run.event(i) instanceof Partition cut) {
+        cuts.add(0, new Cut(i, end, cut.groups()));
       }
+      end = run.event(i) instanceof Partition || run.event(i) instanceof Heal ? i : end;
     }
     return cuts;
   }

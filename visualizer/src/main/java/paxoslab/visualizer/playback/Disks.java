@@ -41,12 +41,20 @@ public final class Disks {
   /** One peer's disk. */
   private static final class Shelf {
     private final Map<String, ChangingValue<Entry>> entries = new HashMap<>();
-    private final Map<String, Value> safe = new HashMap<>();
+    private final Map<String, @Nullable Value> safe = new HashMap<>();
     private final List<Write> open = new ArrayList<>();
 
-    void write(int index, Write write) {
-      open.add(write);
-      changed(index, write.name());
+    void see(int index, Disk disk) {
+      if (disk.op() == DiskOp.SYNCED) {
+        keep(index, write -> write.event() < disk.cause());
+      } else if (disk.op() == DiskOp.LOST) {
+        if (open.removeIf(write -> write.event() == disk.cause()) && disk.name() != null) {
+          changed(index, disk.name());
+        }
+      } else if (disk.name() != null) {
+        open.add(new Write(disk.id(), disk.name(), disk.value()));
+        changed(index, disk.name());
+      }
     }
 
     /** These writes survive every crash from now on. */
@@ -54,18 +62,8 @@ public final class Disks {
       List<Write> now = open.stream().filter(kept).toList();
       open.removeAll(now);
       for (Write write : now) {
-        if (write.value() == null) {
-          safe.remove(write.name());
-        } else {
-          safe.put(write.name(), write.value());
-        }
-      }
-      now.forEach(write -> changed(index, write.name()));
-    }
-
-    void lose(int index, Disk lost) {
-      if (open.removeIf(write -> write.event() == lost.cause()) && lost.name() != null) {
-        changed(index, lost.name());
+        safe.put(write.name(), write.value());
+        changed(index, write.name());
       }
     }
 
@@ -90,22 +88,12 @@ public final class Disks {
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
       if (event instanceof Disk disk) {
-        see(i, disk, shelves.computeIfAbsent(disk.peer(), peer -> new Shelf()));
+        shelves.computeIfAbsent(disk.peer(), peer -> new Shelf()).see(i, disk);
       } else if (event instanceof Kill kill && shelves.containsKey(kill.peer())) {
         shelves.get(kill.peer()).keep(i, write -> !lost.contains(write.event()));
       }
     }
     findCrashes(timeline);
-  }
-
-  private static void see(int index, Disk disk, Shelf shelf) {
-    if (disk.op() == DiskOp.SYNCED) {
-      shelf.keep(index, write -> write.event() < disk.cause());
-    } else if (disk.op() == DiskOp.LOST) {
-      shelf.lose(index, disk);
-    } else if (disk.name() != null) {
-      shelf.write(index, new Write(disk.id(), disk.name(), disk.value()));
-    }
   }
 
   /** A peer that is killed loses its memory, unless it turns out to have been only slow. */

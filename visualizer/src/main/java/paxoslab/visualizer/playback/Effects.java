@@ -13,12 +13,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
 /** Finds the events of a run that have an effect; {@link Selection} adds what led to them. */
-final class Effects {
-  private final Timeline timeline;
-
-  Effects(Timeline timeline) {
-    this.timeline = timeline;
-  }
+record Effects(Timeline timeline) {
 
   /** Their indexes. */
   BitSet all(Acceptors acceptors) {

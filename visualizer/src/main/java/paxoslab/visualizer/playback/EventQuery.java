@@ -1,16 +1,17 @@
 package paxoslab.visualizer.playback;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.DoublePredicate;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.PrepareReply;
@@ -119,9 +120,7 @@ public final class EventQuery {
     } else if (lower.equals("dropped")) {
       return i -> timeline.event(i) instanceof TraceEvent.Drop;
     } else if (lower.equals("finding")) {
-      BitSet places = new BitSet();
-      timeline.trace().findings().forEach(f -> places.set(timeline.indexOf(f)));
-      return places::get;
+      return timeline.trace().findings().stream().map(timeline::indexOf).toList()::contains;
     }
     return i -> captions.at(i).toLowerCase(Locale.ROOT).contains(lower);
   }
@@ -145,19 +144,13 @@ public final class EventQuery {
   private IntPredicate client(String name) {
     int lane = timeline.laneNames().indexOf(name);
     if (!timeline.isClient(lane)) {
-      List<String> clients = clients(timeline);
+      List<String> clients = new ArrayList<>(timeline.laneNames());
+      timeline.peerLanes().forEach(peer -> clients.remove(timeline.laneName(peer)));
       throw new IllegalArgumentException(
           "client:%s: this run has %s"
               .formatted(name, clients.isEmpty() ? "no clients" : String.join(", ", clients)));
     }
     return operation(o -> o.client() == lane);
-  }
-
-  private static List<String> clients(Timeline timeline) {
-    return IntStream.range(0, timeline.laneNames().size())
-        .filter(timeline::isClient)
-        .mapToObj(timeline::laneName)
-        .toList();
   }
 
   private IntPredicate operation(Predicate<ClientOperation> wanted) {
@@ -192,10 +185,7 @@ public final class EventQuery {
   }
 
   private IntPredicate reply(Predicate<Record> wanted) {
-    return i -> {
-      Record answer = matter.answer(i);
-      return answer != null && wanted.test(answer);
-    };
+    return i -> Optional.ofNullable(matter.answer(i)).filter(wanted).isPresent();
   }
 
   private IntPredicate number(Matcher term) {

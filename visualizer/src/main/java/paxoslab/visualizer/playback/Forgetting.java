@@ -9,7 +9,6 @@ import paxoslab.trace.TraceEvent;
 
 /** Which instances a peer has to keep, and for whom. */
 public final class Forgetting {
-  private static final int NONE = -1;
 
   private final Timeline timeline;
 
@@ -39,8 +38,7 @@ public final class Forgetting {
   }
 
   private void tell(int index, int knows, int peer, int seq) {
-    ChangingValue<Integer> known =
-        done.computeIfAbsent(List.of(knows, peer), any -> new ChangingValue<>(NONE));
+    ChangingValue<Integer> known = known(knows, peer);
     known.add(index, Math.max(seq, known.at(index)));
   }
 
@@ -55,7 +53,7 @@ public final class Forgetting {
     int keeps = min.containsKey(lane) ? min.get(lane).at(present) : 0;
     String silent =
         timeline.peerLanes().stream()
-            .filter(peer -> known(present, lane, peer) < keeps)
+            .filter(peer -> known(lane, peer).at(present) < keeps)
             .map(timeline::laneName)
             .collect(Collectors.joining(" and "));
     // Above 0, all have said that they are done with lower ones.
@@ -64,8 +62,7 @@ public final class Forgetting {
         .formatted(keeps, silent.isEmpty() ? "" : ", no %s from %s".formatted(missing, silent));
   }
 
-  private int known(int present, int lane, int peer) {
-    ChangingValue<Integer> known = done.get(List.of(lane, peer));
-    return known == null ? NONE : known.at(present);
+  private ChangingValue<Integer> known(int lane, int peer) {
+    return done.computeIfAbsent(List.of(lane, peer), any -> new ChangingValue<>(TraceEvent.NONE));
   }
 }

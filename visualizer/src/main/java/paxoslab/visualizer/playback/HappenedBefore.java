@@ -1,38 +1,14 @@
 package paxoslab.visualizer.playback;
 
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.stream.IntStream;
-import paxoslab.trace.TraceEvent;
 
 /**
  * Causality: an event comes after the one before it at its peer, and an arrival after its message
  * was sent (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978:
  * happened before).
  */
-public final class HappenedBefore {
-  private final int[] lanePredecessor;
-  private final int[] messagePredecessor;
-
-  public HappenedBefore(Timeline timeline) {
-    int size = timeline.size();
-    lanePredecessor = new int[size];
-    messagePredecessor = new int[size];
-    int[] last = new int[timeline.laneNames().size()];
-    Arrays.fill(last, -1);
-    for (int i = 0; i < size; i++) {
-      TraceEvent event = timeline.event(i);
-      int lane = timeline.lane(i);
-      // A peer doesn't know what becomes of its messages on their way.
-      boolean atPeer = lane >= 0 && !Timeline.isOnTheWay(event);
-      lanePredecessor[i] = atPeer ? last[lane] : -1;
-      if (atPeer) {
-        last[lane] = i;
-      }
-      messagePredecessor[i] = timeline.indexOf(event.send());
-    }
-  }
-
+public record HappenedBefore(Timeline timeline) {
   /**
    * The indexes of an event, of all that happened before it, and of all that it happened before.
    */
@@ -44,7 +20,7 @@ public final class HappenedBefore {
     }
     BitSet future = new BitSet();
     future.set(index);
-    for (int i = index + 1; i < lanePredecessor.length; i++) {
+    for (int i = index + 1; i < timeline.size(); i++) {
       future.set(i, before(i).anyMatch(future::get));
     }
     future.or(past);
@@ -52,6 +28,15 @@ public final class HappenedBefore {
   }
 
   private IntStream before(int index) {
-    return IntStream.of(lanePredecessor[index], messagePredecessor[index]).filter(i -> i >= 0);
+    int earlier = peer(index) < 0 ? -1 : index - 1;
+    while (earlier >= 0 && peer(earlier) != peer(index)) {
+      earlier--;
+    }
+    return IntStream.of(earlier, timeline.sent(index)).filter(i -> i >= 0);
+  }
+
+  /** A peer doesn't know what becomes of its messages on their way: that happens at none. */
+  private int peer(int index) {
+    return timeline.event(index).peer();
   }
 }

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.playback;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,10 +14,6 @@ public record LaneOrder(List<Integer> ranks) {
   /** Of more cuts no order does justice to all. */
   private static final int MOST = 3;
 
-  public LaneOrder {
-    ranks = List.copyOf(ranks);
-  }
-
   /** The lanes as the run names them. */
   public static LaneOrder plain(int lanes) {
     return new LaneOrder(IntStream.range(0, lanes).boxed().toList());
@@ -32,14 +27,14 @@ public record LaneOrder(List<Integer> ranks) {
   static LaneOrder of(Timeline timeline) {
     int lanes = timeline.laneNames().size();
     int broken = Evidence.main(timeline.trace()).map(timeline::indexOf).orElse(timeline.size());
-    List<int[]> cuts = new ArrayList<>();
-    timeline.cuts().stream()
-        .filter(cut -> cut.groups().size() > 1)
-        // First comes the one during which the rule breaks, or else the latest before.
-        .sorted(Comparator.comparing(cut -> Math.abs(broken - cut.start())))
-        .map(cut -> cut.sides(timeline))
-        .limit(MOST)
-        .forEach(cuts::add);
+    List<int[]> cuts =
+        timeline.cuts().stream()
+            .filter(cut -> cut.groups().size() > 1)
+            // First comes the one during which the rule breaks, or else the latest before.
+            .sorted(Comparator.comparing(cut -> Math.abs(broken - cut.start())))
+            .map(cut -> cut.sides(timeline))
+            .limit(MOST)
+            .toList();
     if (cuts.isEmpty()) {
       return plain(lanes);
     }

@@ -2,11 +2,9 @@ package paxoslab.visualizer.playback;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.history.Model;
@@ -14,7 +12,6 @@ import paxoslab.history.Model.State;
 import paxoslab.history.Operation;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
-import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
@@ -40,10 +37,7 @@ public record ObjectHistory(String name, List<Held> values) {
   /** That of the object which the run's finding is about, or else of the first one. */
   static ObjectHistory of(Timeline timeline) {
     Operations operations = timeline.operations();
-    Set<Integer> wrong = new HashSet<>();
-    for (Finding finding : timeline.trace().findings()) {
-      wrong.add(timeline.indexOf(finding));
-    }
+    List<Integer> wrong = timeline.trace().findings().stream().map(timeline::indexOf).toList();
     String key =
         operations.all().stream()
             .filter(one -> wrong.contains(one.result()))

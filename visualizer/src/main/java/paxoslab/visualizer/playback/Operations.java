@@ -84,14 +84,12 @@ public final class Operations {
         byValue.put(proposed, resolve(proposed, i));
       }
       int index = i;
-      Learned.at(timeline, i)
-          .ifPresent(
-              fact ->
-                  of(fact.value())
-                      .forEach(
-                          asked ->
-                              chosen.computeIfAbsent(
-                                  asked.operation(), any -> fact.since(timeline, index))));
+      Learned fact = Learned.at(timeline, i).orElse(null);
+      if (fact != null) {
+        for (Asked asked : of(fact.value())) {
+          chosen.computeIfAbsent(asked.operation(), any -> fact.since(timeline, index));
+        }
+      }
     }
   }
 

@@ -51,13 +51,9 @@ public final class Playhead {
    * @param direction 1 forwards, -1 backwards
    */
   public boolean stepOnLane(int direction) {
-    if (timeline.size() == 0) {
-      return false;
-    }
-    int lane = timeline.lane(index);
     return goTo(
         IntStream.iterate(index + direction, i -> i >= 0 && i < timeline.size(), i -> i + direction)
-            .filter(i -> timeline.lane(i) == lane)
+            .filter(i -> timeline.lane(i) == timeline.lane(index))
             .boxed()
             .findFirst()
             .orElse(null));

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.wire.Brief;
@@ -71,12 +72,12 @@ public final class ServerLog {
   public List<Entry> shown(int index, int lane) {
     List<Entry> all = at(index, lane);
     int dropped = inSnapshot(index, lane);
-    Stream<Entry> snapshot =
-        dropped == 0
-            ? Stream.empty()
-            : Stream.of(
-                new Entry("snapshot " + dropped, all.get(dropped - 1).number(), new Value.Nil()));
-    return Stream.concat(snapshot, all.stream().skip(dropped)).toList();
+    if (dropped == 0) {
+      return all;
+    }
+    Entry snapshot =
+        new Entry("snapshot " + dropped, all.get(dropped - 1).number(), new Value.Nil());
+    return Stream.concat(Stream.of(snapshot), all.stream().skip(dropped)).toList();
   }
 
   private ChangingValue<List<Entry>> log(int lane) {
@@ -142,26 +143,23 @@ public final class ServerLog {
   /**
    * A server writes its log, which holds other entries than it was sent.
    *
-   * @param dropped how many entries its snapshot stands for then
+   * @param snapshot how many entries its snapshot stands for then; empty if it writes none
    */
-  void keep(int index, int lane, Value written, int dropped) {
+  void keep(int index, int lane, Value written, Optional<Integer> snapshot) {
+    int dropped = snapshot.orElse(inSnapshot(index, lane));
     List<Entry> all = at(index, lane);
     List<Value> known = all.stream().skip(dropped).map(Entry::value).toList();
     Roles.records(
         written,
-        record ->
-            record.fields().stream()
-                .map(Value.Field::value)
-                .filter(Value.Sequence.class::isInstance)
-                .map(list -> ((Value.Sequence) list).items())
-                .filter(kept -> isOther(kept, known))
-                .forEach(
-                    kept -> {
-                      Stream<Entry> rest = kept.stream().map(this::entry);
-                      log(lane)
-                          .add(index, Stream.concat(all.stream().limit(dropped), rest).toList());
-                      keeps.set(index);
-                    }));
+        record -> {
+          for (Value.Field field : record.fields()) {
+            if (field.value() instanceof Value.Sequence kept && isOther(kept.items(), known)) {
+              Stream<Entry> rest = kept.items().stream().map(this::entry);
+              log(lane).add(index, Stream.concat(all.stream().limit(dropped), rest).toList());
+              keeps.set(index);
+            }
+          }
+        });
   }
 
   /** True for two logs that differ in an entry, and not only in their length. */

@@ -121,13 +121,7 @@ public final class ServerTable {
             .map(later -> ((TraceEvent.Disk) later).value())
             .filter(Objects::nonNull)
             .reduce((earlier, later) -> later)
-            .ifPresent(
-                kept ->
-                    log.keep(
-                        index,
-                        got.to(),
-                        kept,
-                        inSnapshot(kept).orElse(log.inSnapshot(index, got.to()))));
+            .ifPresent(kept -> log.keep(index, got.to(), kept, inSnapshot(kept)));
         int count = before(request) + entries(request);
         if (isCut(index, got, count)) {
           log.cut(index, got.to(), count);
@@ -151,20 +145,20 @@ public final class ServerTable {
         cell(kill.peer(), place).add(index, Cell.EMPTY);
       }
       // A disk loses what it has to lose right after the crash.
-      IntStream.range(index, timeline.size())
-          .filter(i -> timeline.event(i) instanceof TraceEvent.Restart r && r.peer() == kill.peer())
-          .findFirst()
-          .ifPresent(
-              back -> {
-                if (!((TraceEvent.Restart) timeline.event(back)).memory()) {
-                  List<Disks.Entry> disk = disks.at(back, kill.peer());
-                  disk.stream()
-                      .flatMap(entry -> inSnapshot(entry.safe()).stream())
-                      .max(Integer::compare)
-                      .ifPresent(count -> log.snapshot(index, kill.peer(), count));
-                  log.crash(index, kill.peer(), disk);
-                }
-              });
+      int back =
+          IntStream.range(index, timeline.size())
+              .filter(
+                  i -> timeline.event(i) instanceof TraceEvent.Restart r && r.peer() == kill.peer())
+              .findFirst()
+              .orElse(index);
+      if (timeline.event(back) instanceof TraceEvent.Restart restart && !restart.memory()) {
+        List<Disks.Entry> disk = disks.at(back, kill.peer());
+        disk.stream()
+            .flatMap(entry -> inSnapshot(entry.safe()).stream())
+            .max(Integer::compare)
+            .ifPresent(count -> log.snapshot(index, kill.peer(), count));
+        log.crash(index, kill.peer(), disk);
+      }
     }
   }
 
