@@ -3,11 +3,11 @@ package paxoslab.visualizer.drawing;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import paxoslab.diagnose.StoreText;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Difference;
-import paxoslab.visualizer.playback.News;
 import paxoslab.visualizer.playback.PartEvents;
 import paxoslab.visualizer.playback.PartHistory;
 import paxoslab.visualizer.playback.PartHistory.Move;
@@ -30,39 +30,34 @@ final class PartProof extends Marks {
     this.difference = difference;
   }
 
-  /** Leads from a wrong answer to the value that it gave, and from a late message to its effect. */
   void draw() {
-    difference.ifPresent(
-        its -> {
-          double half = rows.wide() / 2;
-          double y = rows.y(its.object(), its.group()) - half;
-          if (its.client() >= 0) {
-            Point from = new Point(view.x(its.index()), view.y(its.client()));
-            red(from, new Point(from.x(), y), 0);
-          } else {
-            note(its.words(), view.x(its.index()), true, its.object(), its.group());
-          }
-          its.late()
-              .ifPresent(
-                  late -> {
-                    double start = rows.y(its.object(), late.from()) + half;
-                    if (its.client() < 0) {
-                      behind(late, its.object());
-                    }
-                    red(
-                        new Point(view.x(late.leaves()), start),
-                        new Point(view.x(late.arrives()), y),
-                        6);
-                  });
-        });
+    difference.ifPresent(this::prove);
     plan.told().keySet().forEach(this::read);
-    News.of(timeline, parts).stream()
-        .filter(news -> !plan.isHidden(news.index()) && view.shows(news.index()))
+    PartEvents.news(parts, timeline)
+        .filter(index -> !plan.isHidden(index) && view.shows(index))
         .forEach(this::hear);
     parts.waits().stream().filter(wait -> wait.index() <= plan.present()).forEach(this::await);
     plan.findings().stream()
         .flatMapToInt(finding -> PartEvents.refusals(finding, parts, timeline))
         .forEach(this::refuse);
+  }
+
+  /** Leads from a wrong answer to the value that it gave, and from a late message to its effect. */
+  private void prove(Difference its) {
+    double half = rows.wide() / 2;
+    double y = rows.y(its.object(), its.group()) - half;
+    if (its.client() >= 0) {
+      Point from = new Point(view.x(its.index()), view.y(its.client()));
+      red(from, new Point(from.x(), y), 0);
+    } else {
+      note(its.words(), view.x(its.index()), true, its.object(), its.group());
+      its.late().ifPresent(copy -> behind(copy, its.object()));
+    }
+    Move late = its.late().orElse(null);
+    if (late != null) {
+      Point start = new Point(view.x(late.leaves()), rows.y(its.object(), late.from()) + half);
+      red(start, new Point(view.x(late.arrives()), y), 6);
+    }
   }
 
   /** Leads from what an operation read to its bar, where the finding tells that. */
@@ -81,16 +76,15 @@ final class PartProof extends Marks {
   }
 
   /** Says what a server of the group knows from then on. */
-  private void hear(News news) {
+  private void hear(int index) {
+    int lane = timeline.lane(index);
     Point at =
-        new Point(view.x(news.index()), rows.y(parts.object(), news.group()) + rows.wide() / 2);
+        new Point(view.x(index), rows.y(parts.object(), parts.groupOf(lane)) + rows.wide() / 2);
     sketch.add(new Mark.Disc(at, sketch.px(5), theme.text()));
+    Record answer = ((Reply) timeline.event(timeline.sent(index))).msg();
+    String news = timeline.laneName(lane) + " hears of " + StoreText.outcome(answer);
     below(
-        plan,
-        new Point(at.x(), at.y() + sketch.px(5)),
-        news.words(),
-        sketch.font(15, true),
-        theme.text());
+        plan, new Point(at.x(), at.y() + sketch.px(5)), news, sketch.font(15, true), theme.text());
   }
 
   /** Says below the edge of an object's strand what happened there. */

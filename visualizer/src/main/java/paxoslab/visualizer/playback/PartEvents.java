@@ -23,7 +23,7 @@ public final class PartEvents {
     Difference.of(timeline, parts).stream()
         .flatMapToInt(wrong -> IntStream.of(wrong.index(), wrong.since()))
         .forEach(shown::set);
-    News.of(timeline, parts).forEach(news -> shown.set(news.index()));
+    news(parts, timeline).forEach(shown::set);
     for (Move move : parts.moves()) {
       shown.set(move.leaves());
       shown.set(Math.min(move.arrives(), timeline.size() - 1));
@@ -35,6 +35,15 @@ public final class PartEvents {
       refusals(finding, parts, timeline).forEach(shown::set);
     }
     return shown;
+  }
+
+  /** The indexes at which a server of a group hears news that prove the run's finding. */
+  public static IntStream news(PartHistory parts, Timeline timeline) {
+    return Evidence.main(timeline.trace()).stream()
+        .flatMap(finding -> finding.evidence().stream())
+        .mapToInt(timeline::indexOf)
+        .filter(i -> i >= 0 && timeline.event(i) instanceof TraceEvent.DeliverReply)
+        .filter(i -> parts.groupOf(timeline.lane(i)) >= 0 && timeline.sent(i) >= 0);
   }
 
   /** The indexes of the groups' answers that keep a client waiting in vain. */
