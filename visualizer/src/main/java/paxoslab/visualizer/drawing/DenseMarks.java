@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Phase;
 
@@ -29,12 +30,11 @@ final class DenseMarks extends Marks {
 
   void draw() {
     List<Bar> bars = bars();
-    int most = 1;
-    for (Bar bar : bars) {
-      for (int[] counts : bar.counts) {
-        most = Math.max(most, IntStream.of(counts).sum());
-      }
-    }
+    int most =
+        bars.stream()
+            .flatMap(bar -> Stream.of(bar.counts))
+            .map(counts -> IntStream.of(counts).sum())
+            .reduce(1, Math::max);
     for (Bar bar : bars) {
       for (int lane = 0; lane < bar.counts.length; lane++) {
         draw(bar, lane, view.laneHeight() * 0.6 / most);

@@ -1,12 +1,13 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -21,22 +22,17 @@ final class IdleClients {
   private final Timeline timeline;
 
   /** By lane: those of which something proves a finding. */
-  private final BitSet proving = new BitSet();
+  private final Set<Integer> proving = new HashSet<>();
 
   IdleClients(Timeline timeline) {
     this.timeline = timeline;
     for (Finding finding : timeline.trace().findings()) {
-      finding.evidence().forEach(id -> prove(timeline.indexOf(id)));
-      prove(timeline.indexOf(finding));
-      if (finding.peer() >= 0) {
-        proving.set(finding.peer());
-      }
-    }
-  }
-
-  private void prove(int index) {
-    if (index >= 0 && index < timeline.size() && timeline.lane(index) >= 0) {
-      proving.set(timeline.lane(index));
+      Stream.concat(
+              finding.evidence().stream().map(timeline::indexOf),
+              Stream.of(timeline.indexOf(finding)))
+          .filter(index -> index >= 0 && index < timeline.size())
+          .forEach(index -> proving.add(timeline.lane(index)));
+      proving.add(finding.peer());
     }
   }
 
@@ -50,27 +46,23 @@ final class IdleClients {
   private BitSet idle(Viewport view, @Nullable BitSet shown) {
     BitSet idle = new BitSet();
     for (int lane = 0; lane < timeline.laneNames().size(); lane++) {
-      idle.set(lane, timeline.isClient(lane) && !proving.get(lane));
+      idle.set(lane, timeline.isClient(lane) && !proving.contains(lane));
     }
     // Bars count all events, and have no messages.
     BitSet some = view.dense() ? null : shown;
     int end = view.end();
     for (int i = view.first(); i < end; i++) {
-      clear(idle, some == null || some.get(i) ? timeline.lane(i) : TraceEvent.NONE);
+      if (timeline.lane(i) >= 0 && (some == null || some.get(i))) {
+        idle.clear(timeline.lane(i));
+      }
     }
     for (Arrow arrow : view.dense() ? List.<Arrow>of() : view.arrows()) {
       if (shown == null || shown.get(arrow.start())) {
-        clear(idle, arrow.from());
-        clear(idle, arrow.to());
+        idle.clear(arrow.from());
+        idle.clear(arrow.to());
       }
     }
     return idle;
-  }
-
-  private static void clear(BitSet lanes, int lane) {
-    if (lane >= 0) {
-      lanes.clear(lane);
-    }
   }
 
   /** Writes left of the lanes who has none. */

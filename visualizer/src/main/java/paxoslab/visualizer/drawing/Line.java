@@ -2,6 +2,8 @@ package paxoslab.visualizer.drawing;
 
 import java.awt.geom.Line2D;
 import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /** A line of the picture, which no word of another covers. */
 record Line(List<Point> points, Box around) {
@@ -71,26 +73,17 @@ record Line(List<Point> points, Box around) {
   }
 
   boolean isCrossedBy(Point from, Point to) {
-    for (int i = 1; i < points.size(); i++) {
-      Point start = points.get(i - 1);
-      Point end = points.get(i);
-      if (Line2D.linesIntersect(
-          start.x(), start.y(), end.x(), end.y(), from.x(), from.y(), to.x(), to.y())) {
-        return true;
-      }
-    }
-    return false;
+    return hasPiece(
+        (a, b) ->
+            Line2D.linesIntersect(a.x(), a.y(), b.x(), b.y(), from.x(), from.y(), to.x(), to.y()));
   }
 
   boolean touches(Box box) {
-    if (!around.overlaps(box)) {
-      return false;
-    }
-    for (int i = 1; i < points.size(); i++) {
-      if (box.isCutBy(points.get(i - 1), points.get(i))) {
-        return true;
-      }
-    }
-    return false;
+    return around.overlaps(box) && hasPiece(box::isCutBy);
+  }
+
+  private boolean hasPiece(BiPredicate<Point, Point> wanted) {
+    return IntStream.range(1, points.size())
+        .anyMatch(i -> wanted.test(points.get(i - 1), points.get(i)));
   }
 }

@@ -179,13 +179,10 @@ final class OperationMarks extends Marks {
   /** Draws it in the room below the lanes. */
   void drawObject(double top) {
     List<Held> values = object.values();
-    if (values.size() < 2) {
-      return;
-    }
     Font name = sketch.font(20, true);
     double middle = top + sketch.px(BAND) / 2;
     double heads = view.area().x() - sketch.px(INSET + 8);
-    String head = object.name().isEmpty() && endsWrong() ? "should be" : called();
+    String head = !object.name().isEmpty() ? object.name() : endsWrong() ? "should be" : "value";
     sketch.fitted(sketch.px(INSET), middle + sketch.px(7), heads, head, name, theme.text());
     for (int i = 0; i < values.size(); i++) {
       if (values.get(i).from() <= plan.present()) {
@@ -197,16 +194,8 @@ final class OperationMarks extends Marks {
 
   /** True if a client is told something wrong in the end: the row has one name from the start. */
   private boolean endsWrong() {
-    return timeline.operations().all().stream()
-        .filter(one -> !one.isPending())
-        .anyMatch(
-            one ->
-                timeline.trace().findings().stream()
-                    .anyMatch(f -> timeline.indexOf(f) == one.result()));
-  }
-
-  private String called() {
-    return object.name().isEmpty() ? "value" : object.name();
+    List<Integer> wrong = timeline.trace().findings().stream().map(timeline::indexOf).toList();
+    return timeline.operations().all().stream().anyMatch(one -> wrong.contains(one.result()));
   }
 
   private Box piece(int i, double top) {
@@ -243,15 +232,14 @@ final class OperationMarks extends Marks {
 
   /** From a wrong answer back to the value that it gave, if the object ever held it. */
   private void back(ClientOperation wrong, double top) {
-    Held source = object.source(timeline, wrong).orElse(null);
-    int place = object.values().indexOf(source);
+    int place = object.source(timeline, wrong).map(object.values()::indexOf).orElse(-1);
     Box bar = box(wrong);
     Point from = new Point(bar.x() + sketch.px(PAD), bar.bottom());
     String client = timeline.laneName(wrong.client());
     String got = timeline.isPaxos() ? "read" : "got";
-    if ((source == null || place < 0) && !wrong.isRead()) {
+    if (place < 0 && !wrong.isRead()) {
       return; // What it would have been told can't be pointed at.
-    } else if (source == null || place < 0) {
+    } else if (place < 0) {
       sketch.blame(from, new Point(from.x(), top - sketch.px(3)), 0);
       note(from.x(), top, "%s should have %s this".formatted(client, got));
       return;

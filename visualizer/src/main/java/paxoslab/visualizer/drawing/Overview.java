@@ -92,25 +92,18 @@ public final class Overview {
 
   private void findings(Sketch sketch, DrawingOptions frame, int present) {
     double middle = frame.height() / 2;
-    Optional<Finding> focus =
-        timeline.size() == 0 ? Optional.empty() : Evidence.about(timeline, present);
+    Optional<Finding> focus = Evidence.about(timeline, present);
     for (Finding finding : timeline.trace().findings()) {
       if (!focus.equals(Optional.of(finding))) {
         Point at = new Point(x(frame, timeline.indexOf(finding)), middle);
         FindingMarks.triangle(sketch, at, 9 / frame.scale());
       }
     }
-    focus
-        .map(finding -> Evidence.of(finding, timeline).steps())
-        .orElse(Map.of())
-        .forEach(
-            (number, index) ->
-                FindingMarks.disc(
-                    sketch,
-                    new Point(x(frame, index), middle),
-                    String.valueOf(number),
-                    9,
-                    frame.theme().violation()));
+    Evidence proof = focus.map(finding -> Evidence.of(finding, timeline)).orElse(Evidence.NONE);
+    for (Map.Entry<Integer, Integer> step : proof.steps().entrySet()) {
+      Point at = new Point(x(frame, step.getValue()), middle);
+      FindingMarks.disc(sketch, at, step.getKey().toString(), 9, frame.theme().violation());
+    }
   }
 
   private static void flag(Sketch sketch, double x, double height) {

@@ -35,8 +35,7 @@ public final class Touch {
     OptionalInt nearest = OptionalInt.empty();
     for (int i = view.first(); i < view.end(); i++) {
       if (timeline.lane(i) >= 0) {
-        Point at = view.at(i, timeline.lane(i));
-        double distance = Math.hypot(at.x() - x, at.y() - y);
+        double distance = view.at(i, timeline.lane(i)).distance(new Point(x, y));
         if (distance <= least) {
           least = distance;
           nearest = OptionalInt.of(i);
