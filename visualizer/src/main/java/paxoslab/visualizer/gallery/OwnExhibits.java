@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import paxoslab.cli.UserError;
 import paxoslab.lab.Labs;
@@ -15,25 +13,14 @@ import paxoslab.visualizer.playback.Notes;
 import paxoslab.visualizer.playback.Notes.Note;
 import paxoslab.visualizer.playback.TraceFile;
 
-/** A course's own runs for class: a folder beside the lab's, which the window shows as well. */
-final class OwnExhibits {
+/**
+ * A course's own runs for class: a folder beside the lab's, which the window shows as well.
+ *
+ * @param warnings is told what is wrong with a run that is added, as far as it can be read
+ */
+record OwnExhibits(Path root, Consumer<String> warnings) {
   /** Relative to the project. */
   static final String FOLDER = Exhibit.FOLDER + "/yours";
-
-  private final Path root;
-  private final Shelf shelf;
-  private final Consumer<String> warnings;
-
-  /**
-   * The runs of a project.
-   *
-   * @param warnings is told what is wrong with a run that is added, as far as it can be read
-   */
-  OwnExhibits(Path root, Consumer<String> warnings) {
-    this.root = root;
-    this.warnings = warnings;
-    shelf = Shelf.of(null, root);
-  }
 
   /**
    * Adds a run with its notes.
@@ -51,6 +38,7 @@ final class OwnExhibits {
       throw new UserError(trace + " holds no events; there is nothing to show");
     }
     Map<Integer, Note> words = words(Notes.of(trace), played, text, ask);
+    Shelf shelf = Shelf.of(null, root);
     String name = shelf.newName(title, root);
     Path added = shelf.run(name);
     Notes notes = Notes.of(added);
@@ -67,8 +55,7 @@ final class OwnExhibits {
 
   /** The notes on a run, and what was said of it when it was added. */
   private static Map<Integer, Note> words(Notes given, Trace played, String text, String ask) {
-    Map<Integer, Note> words = new TreeMap<>();
-    given.events().forEach(event -> words.put(event, Objects.requireNonNull(given.at(event))));
+    Map<Integer, Note> words = given.all();
     int last = played.events().get(played.events().size() - 1).id();
     int at = played.failure().map(finding -> finding.at()).orElse(last);
     if (ask.isEmpty() && !text.isEmpty()) {
@@ -89,13 +76,12 @@ final class OwnExhibits {
 
   /** Tells of all runs: titles are in the traces, texts and questions in the notes. */
   void writePage() throws IOException {
+    Shelf shelf = Shelf.of(null, root);
     StringBuilder page = new StringBuilder("# Runs of this course\n");
     for (Path file : shelf.runFiles()) {
-      Notes notes = Notes.of(file);
       String text = "";
       String ask = "";
-      for (int event : notes.events()) {
-        Note note = Objects.requireNonNull(notes.at(event));
+      for (Note note : Notes.of(file).all().values()) {
         text = text.isEmpty() ? note.text() : text;
         ask = note.ask().isEmpty() ? ask : note.ask();
       }

@@ -239,9 +239,14 @@ public final class Notes {
 
   /** What to show at the event with this id; null if there is no note. */
   public @Nullable Note at(int event) {
-    Note given = lecture == null ? null : lecture.notes.get(event);
-    Note own = notes.get(event);
-    return given == null ? own : own == null ? given : given.and(own);
+    return all().get(event);
+  }
+
+  /** What to show, by the ids of the events: the lecture's notes with the lecturer's own. */
+  public TreeMap<Integer, Note> all() {
+    TreeMap<Integer, Note> all = lecture == null ? new TreeMap<>() : lecture.all();
+    notes.forEach((event, own) -> all.merge(event, own, Note::and));
+    return all;
   }
 
   /** The lecturer's own note on an event, which {@link #put} replaces; null if there is none. */
@@ -251,11 +256,7 @@ public final class Notes {
 
   /** The ids of the events with a note, rising. */
   public Iterable<Integer> events() {
-    TreeSet<Integer> all = new TreeSet<>(notes.keySet());
-    if (lecture != null) {
-      all.addAll(lecture.notes.keySet());
-    }
-    return all;
+    return all().keySet();
   }
 
   /**

@@ -26,14 +26,10 @@ public record Stops(NavigableMap<Integer, Note> noted, NavigableMap<Integer, Not
   }
 
   /** The notes whose events the run has. */
-  public static Stops of(Notes all, Timeline run) {
+  public static Stops of(Notes written, Timeline run) {
     NavigableMap<Integer, Note> noted = new TreeMap<>();
-    for (int event : all.events()) {
-      Note note = all.at(event);
-      if (note != null && run.indexOf(event) >= 0) {
-        noted.put(run.indexOf(event), note);
-      }
-    }
+    written.all().forEach((event, note) -> noted.put(run.indexOf(event), note));
+    noted.remove(-1);
     NavigableMap<Integer, Note> notes = new TreeMap<>(noted);
     notes.values().removeIf(note -> note.text().isEmpty() && note.ask().isEmpty());
     return new Stops(noted, notes);
