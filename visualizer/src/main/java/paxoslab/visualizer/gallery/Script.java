@@ -34,10 +34,6 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
 
   private static final String WORDS = "use words of the sentence that the window shows there";
 
-  Script {
-    notes = List.copyOf(notes);
-  }
-
   /**
    * A stop.
    *

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.Progress;
 import paxoslab.cli.UserError;
@@ -171,18 +173,10 @@ final class ExportCommand implements Callable<Integer> {
       if (story) {
         RunExporter.story(run, options.notes(), code, trace.toString(), to);
       } else {
-        RunExporter.write(
-                run,
-                code,
-                kind,
-                to,
-                options,
-                percent -> progress.now(() -> "writing " + to + ": " + percent + " %"))
-            .ifPresent(
-                line -> {
-                  progress.clear();
-                  warn(line);
-                });
+        IntConsumer done = percent -> progress.now(() -> "writing " + to + ": " + percent + " %");
+        Optional<String> leftOut = RunExporter.write(run, code, kind, to, options, done);
+        progress.clear();
+        leftOut.ifPresent(this::warn);
       }
     } catch (IOException e) {
       throw new UserError("can't write " + to + " (" + e + "); name a place that can be written");

@@ -169,11 +169,9 @@ final class Opener {
     }
 
     private String progress(int events, long done) {
+      long percent = 100 * done / Math.max(1, bytes);
       String far =
-          events == 0
-              ? ""
-              : String.format(
-                  Locale.ROOT, ": %,d events, %d %%", events, 100 * done / Math.max(1, bytes));
+          events == 0 ? "" : String.format(Locale.ROOT, ": %,d events, %d %%", events, percent);
       return "Reading " + path + far + ". Esc stops.";
     }
 
@@ -192,12 +190,10 @@ final class Opener {
       }
       window.show(screen);
       List<String> problems = new ArrayList<>(file.problems());
-      screen
-          .playhead()
-          .event()
-          .filter(shown -> !anywhere && shown.id() != at)
-          .map(shown -> "there is no event %d in %s; shown is %d".formatted(at, path, shown.id()))
-          .ifPresent(problems::add);
+      int shown = screen.playhead().event().map(TraceEvent::id).orElse(at);
+      if (!anywhere && shown != at) {
+        problems.add("there is no event %d in %s; shown is %d".formatted(at, path, shown));
+      }
       window.say(String.join("\n", problems));
       window.opened(path, anywhere);
       try {

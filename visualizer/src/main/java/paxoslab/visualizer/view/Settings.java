@@ -38,18 +38,14 @@ final class Settings {
     return folder.resolve(name);
   }
 
-  String get(String key, String usual) {
-    return values.getProperty(key, usual);
-  }
-
   boolean flag(String key, boolean usual) {
-    return Boolean.parseBoolean(get(key, String.valueOf(usual)));
+    return Boolean.parseBoolean(values.getProperty(key, String.valueOf(usual)));
   }
 
   /** A share from 0 to 1, such as the place of a divider. */
   double share(String key, double usual) {
     try {
-      double share = Double.parseDouble(get(key, String.valueOf(usual)));
+      double share = Double.parseDouble(values.getProperty(key, String.valueOf(usual)));
       return share > 0 && share < 1 ? share : usual;
     } catch (NumberFormatException e) {
       return usual;
