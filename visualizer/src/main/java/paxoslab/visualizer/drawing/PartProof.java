@@ -3,7 +3,6 @@ package paxoslab.visualizer.drawing;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import paxoslab.diagnose.StoreText;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
@@ -77,14 +76,11 @@ final class PartProof extends Marks {
 
   /** Says what a server of the group knows from then on. */
   private void hear(int index) {
-    int lane = timeline.lane(index);
-    Point at =
-        new Point(view.x(index), rows.y(parts.object(), parts.groupOf(lane)) + rows.wide() / 2);
+    int group = parts.groupOf(timeline.lane(index));
+    Point at = new Point(view.x(index), rows.y(parts.object(), group) + rows.wide() / 2);
     sketch.add(new Mark.Disc(at, sketch.px(5), theme.text()));
-    Record answer = ((Reply) timeline.event(timeline.sent(index))).msg();
-    String news = timeline.laneName(lane) + " hears of " + StoreText.outcome(answer);
-    below(
-        plan, new Point(at.x(), at.y() + sketch.px(5)), news, sketch.font(15, true), theme.text());
+    Point edge = new Point(at.x(), at.y() + sketch.px(5));
+    below(plan, edge, words.hears(index), sketch.font(15, true), theme.text());
   }
 
   /** Says below the edge of an object's strand what happened there. */

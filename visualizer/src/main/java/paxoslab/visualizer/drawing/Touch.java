@@ -7,17 +7,9 @@ import java.util.stream.IntStream;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Finds what lies under a pointer on a run's lanes. */
-public final class Touch {
+public record Touch(Viewport view, Set<Integer> hidden) {
   /** So far from an event a click still means it. */
   private static final double NEAR = 28;
-
-  private final Viewport view;
-  private final Set<Integer> hidden;
-
-  Touch(Viewport view, Set<Integer> hidden) {
-    this.view = view;
-    this.hidden = hidden;
-  }
 
   /**
    * The index of the event that is drawn nearest to a point, if one is near; of those in one place

@@ -1,11 +1,13 @@
 package paxoslab.visualizer.playback;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.diagnose.Names;
+import paxoslab.diagnose.StoreText;
 import paxoslab.visualizer.playback.PartHistory.Effect;
 import paxoslab.visualizer.playback.PartHistory.Move;
 import paxoslab.visualizer.playback.PartHistory.Wait;
@@ -51,20 +53,13 @@ public final class PartWords {
               steps.putIfAbsent(effect.index(), new Step(words, "", effect.index()));
             });
     parts.waits().forEach(wait -> steps.put(wait.index(), new Step("", await(wait), wait.index())));
-    difference
-        .filter(its -> !its.words().isEmpty())
-        .ifPresent(
-            its -> {
-              Step move = steps.get(its.index());
-              int sent = its.late().map(this::sent).orElse(-1);
-              String words = its.words().replaceFirst("^an ", "An ");
-              String behind = older(its).map(value -> behind(its, value)).orElse("");
-              steps.put(
-                  its.index(),
-                  move == null
-                      ? new Step(behind, words, sent)
-                      : new Step(move.words(), words, move.sent()));
-            });
+    Difference its = difference.filter(one -> !one.words().isEmpty()).orElse(null);
+    if (its != null) {
+      String behind = older(its).map(value -> behind(its, value)).orElse("");
+      Step alone = new Step(behind, "", its.late().map(this::sent).orElse(-1));
+      Step step = steps.getOrDefault(its.index(), alone);
+      steps.put(its.index(), new Step(step.words(), its.words(), step.sent()));
+    }
     return steps;
   }
 
@@ -111,6 +106,12 @@ public final class PartWords {
 
   private String name(int group) {
     return parts.groups().get(group).name();
+  }
+
+  /** Such as {@code g1a hears of configuration 1}, for one of {@link PartEvents#news}. */
+  public String hears(int index) {
+    Record answer = Objects.requireNonNull(timeline.carries(timeline.sent(index)));
+    return timeline.laneName(timeline.lane(index)) + " hears of " + StoreText.outcome(answer);
   }
 
   /** The operations of which the next owner doesn't learn that they took effect; "" if of all. */
