@@ -46,16 +46,15 @@ final class LabMessages {
         arrow.addTo(shown);
       }
     }
-    timeline.trace().findings().forEach(finding -> shown.or(missed(finding, timeline)));
+    timeline.trace().findings().forEach(f -> missed(f, timeline).forEach(a -> a.addTo(shown)));
     return shown;
   }
 
   /** Lost messages of a server that broke a law, or of its receiver, since the proof began. */
-  private static BitSet missed(Finding finding, Timeline timeline) {
+  private static List<Arrow> missed(Finding finding, Timeline timeline) {
     int first = finding.marks().stream().mapToInt(timeline::indexOf).min().orElse(-1);
-    BitSet shown = new BitSet();
     if (finding.law() == null || first < 0) {
-      return shown;
+      return List.of();
     }
     List<Arrow> lost =
         timeline.arrows().stream()
@@ -64,9 +63,6 @@ final class LabMessages {
             .filter(arrow -> arrow.from() == finding.peer() || arrow.to() == finding.peer())
             .filter(arrow -> !timeline.isClient(arrow.from()) && !timeline.isClient(arrow.to()))
             .toList();
-    if (lost.size() <= FEW) {
-      lost.forEach(arrow -> arrow.addTo(shown));
-    }
-    return shown;
+    return lost.size() <= FEW ? lost : List.of();
   }
 }

@@ -103,11 +103,10 @@ public final class PartHistory {
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
       if (event instanceof TraceEvent.Send send && send.msg() instanceof LabRequest request) {
-        int index = i;
+        Offer offer = new Offer(i, request.body(), request);
         target(request)
             .filter(target -> groupOf(send.to()) == target.to())
-            .ifPresent(
-                target -> offers.putIfAbsent(target, new Offer(index, request.body(), request)));
+            .ifPresent(target -> offers.putIfAbsent(target, offer));
       } else if (event instanceof TraceEvent.Reply reply
           && timeline.requestOf(reply).orElse(null) instanceof LabRequest request) {
         if (Wording.ok(reply.msg())) {
@@ -127,9 +126,8 @@ public final class PartHistory {
     return timeline
         .lab()
         .flatMap(lab -> lab.parts())
-        .filter(
-            any ->
-                AccusedObjects.areKnown(timeline) && !timeline.trace().header().groups().isEmpty())
+        .filter(any -> !timeline.trace().header().groups().isEmpty())
+        .filter(any -> AccusedObjects.areKnown(timeline))
         .map(parts -> new PartHistory(timeline, parts));
   }
 

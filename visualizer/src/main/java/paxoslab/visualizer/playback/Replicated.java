@@ -136,15 +136,7 @@ final class Replicated {
           .filter(arrow -> topic.contains(last.end()) && arrow.end() <= last.end())
           .filter(arrow -> arrow.from() == last.from() && arrow.to() == last.to())
           .filter(arrow -> roles.at(matter.sentAt(arrow.start()), last.to()).equals(role))
-          .flatMapToInt(
-              arrow ->
-                  IntStream.of(
-                      matter.sentAt(arrow.start()),
-                      timeline.cause(arrow.start()),
-                      arrow.start(),
-                      arrow.end()))
-          .filter(i -> i >= 0)
-          .forEach(refused::set);
+          .forEach(arrow -> addRoundTrip(arrow, refused));
     }
     return refused;
   }
@@ -190,14 +182,16 @@ final class Replicated {
         .filter(arrow -> arrow.kind() == Arrow.Kind.REPLY && arrow.isHeard())
         .filter(arrow -> !timeline.isClient(arrow.to()) && !arrow.loopback())
         .filter(arrow -> answersClient(arrow.end(), shown))
-        .forEach(
-            arrow -> {
-              int heard = timeline.cause(arrow.start());
-              arrow.addTo(asked);
-              asked.set(heard);
-              asked.set(Math.max(0, timeline.sent(heard)));
-            });
+        .forEach(arrow -> addRoundTrip(arrow, asked));
     return asked;
+  }
+
+  /** Adds the events at which a reply and its request leave and arrive. */
+  private void addRoundTrip(Arrow reply, BitSet events) {
+    int heard = timeline.cause(reply.start());
+    reply.addTo(events);
+    events.set(heard);
+    events.set(Math.max(0, timeline.sent(heard)));
   }
 
   /** True if what a server hears at an event leads to an answer to a client in the same step. */

@@ -71,8 +71,7 @@ record Controls(LabPane window, RunFiles files) {
   /** From an event of a client's operation to its instance, or back. */
   void jump() {
     RunScreen run = window.run();
-    int other =
-        run.timeline().hasClients() ? run.timeline().operations().counterpart(run.index()) : -1;
+    int other = run.timeline().operations().counterpart(run.index());
     if (other >= 0) {
       window.player.goTo(other);
     }
