@@ -28,15 +28,12 @@ public record HappenedBefore(Timeline timeline) {
   }
 
   private IntStream before(int index) {
-    int earlier = peer(index) < 0 ? -1 : index - 1;
-    while (earlier >= 0 && peer(earlier) != peer(index)) {
+    // A peer doesn't know what becomes of its messages on their way: such an event has no peer.
+    int peer = timeline.event(index).peer();
+    int earlier = peer < 0 ? -1 : index - 1;
+    while (earlier >= 0 && timeline.event(earlier).peer() != peer) {
       earlier--;
     }
     return IntStream.of(earlier, timeline.sent(index)).filter(i -> i >= 0);
-  }
-
-  /** A peer doesn't know what becomes of its messages on their way: that happens at none. */
-  private int peer(int index) {
-    return timeline.event(index).peer();
   }
 }

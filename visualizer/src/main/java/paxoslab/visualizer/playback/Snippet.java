@@ -20,7 +20,9 @@ public record Snippet(String file, List<Row> rows) {
 
   private static final String CONDITION = "(\\}? ?else )?if\\b.*";
 
+  /** An empty line, or one of a comment. */
   private static final String NO_CODE = "(?s)\\*?|(//|/\\*|\\* |\\*/).*";
+
   private static final Pattern NAME = Pattern.compile("\\b[a-z]\\w*\\b(?!\\()");
 
   /** The name that an assignment or a declaration sets. */
