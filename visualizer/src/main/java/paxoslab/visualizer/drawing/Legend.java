@@ -15,6 +15,7 @@ final class Legend extends Marks {
   private static final double TEXT = 14;
   private static final double SWATCH = 24;
   private static final double SAMPLE = 30;
+  private static final double BAND = 12;
 
   /** The first messages of a long run show all kinds that it has. */
   private static final int FIRST = 5_000;
@@ -53,6 +54,11 @@ final class Legend extends Marks {
     if (decided) {
       line("decided", theme.decided(), 0);
     }
+    String time = timeline.roles().time();
+    if (!time.isEmpty()) {
+      line("in a " + time, theme.faint(theme.term(1), LaneMarks.SHADE), 0, BAND);
+      line("in charge", theme.term(1), 0, BAND / 2);
+    }
     if (drawn.stream().anyMatch(Arrow::rejected)) {
       line("refused", theme.reject(), 0);
     }
@@ -61,6 +67,13 @@ final class Legend extends Marks {
     }
     if (plan.look().kept() == null || sketch.hasDashes()) {
       line("on its way", theme.second(), 4);
+    }
+    if (!timeline.table().log().isEmpty()) {
+      entries.add(
+          new Entry("log: each entry with its " + time + ", filled once committed", 0, at -> {}));
+    } else if (Holdings.areVotes(timeline) && plan.acceptors().manyInstances()) {
+      entries.add(
+          new Entry("#" + plan.lastInstance() + ": instance " + plan.lastInstance(), 0, at -> {}));
     }
   }
 
@@ -101,10 +114,14 @@ final class Legend extends Marks {
   }
 
   private void line(String text, int ink, double dash) {
+    line(text, ink, dash, 2.5);
+  }
+
+  private void line(String text, int ink, double dash, double width) {
     Consumer<Point> symbol =
         at -> {
           Point end = new Point(at.x() + 20 * unit, at.y());
-          sketch.add(new Mark.Line(at, end, 2.5 * unit, dash * unit, ink));
+          sketch.add(new Mark.Line(at, end, width * unit, dash * unit, ink));
         };
     entries.add(new Entry(text, SAMPLE, symbol));
   }

@@ -175,6 +175,9 @@ public final class Acceptors {
       boolean known =
           (answer.na() < before.na() || EventWords.isDishonest(reply, timeline))
               && !losesState(reply.from());
+      if (EventWords.isLoss(reply, timeline)) {
+        return before.reports(-1, null).promised(prepare.n());
+      }
       return (known ? before : before.reports(answer.na(), answer.va())).promised(prepare.n());
     } else if (request instanceof AcceptArgs accept && reply.msg() instanceof AcceptReply answer) {
       return answer.ok() ? before.accepted(accept.n(), accept.v()) : before.refused(answer.n());

@@ -194,6 +194,35 @@ final class Replicated {
     events.set(Math.max(0, timeline.sent(heard)));
   }
 
+  /**
+   * The messages whose effects a picture with some events shows anyway: a request of a step in it
+   * that brings a server to another term, and the answer with which a client's bar ends.
+   */
+  BitSet effects(BitSet shown) {
+    BitSet effects = new BitSet();
+    Roles roles = timeline.roles();
+    for (Arrow arrow : timeline.arrows()) {
+      if (!table.log().isEmpty() && arrow.isHeard() && arrow.end() < shown.length()) {
+        int step = shown.nextSetBit(timeline.firstOfStep(arrow.start()));
+        boolean teaches =
+            step <= timeline.lastOfStep(arrow.start())
+                && roles.at(arrow.end(), arrow.to()).number()
+                    > roles.at(arrow.end() - 1, arrow.to()).number();
+        boolean answers =
+            timeline.operations().at(arrow.end()).stream()
+                .anyMatch(
+                    one ->
+                        shown.get(one.call())
+                            && timeline.lastOfStep(arrow.end()) >= one.result()
+                            && !one.isPending());
+        if (teaches || (answers && timeline.isClient(arrow.to()))) {
+          arrow.addTo(effects);
+        }
+      }
+    }
+    return effects;
+  }
+
   /** True if what a server hears at an event leads to an answer to a client in the same step. */
   private boolean answersClient(int heard, BitSet shown) {
     return IntStream.rangeClosed(heard, timeline.lastOfStep(heard))

@@ -58,6 +58,14 @@ final class StepWords {
         places.put(step, end);
       }
     }
+    // A law that contrasts a deed with one earlier event speaks of that in its last clause.
+    int contrast = sentence.lastIndexOf("; but ");
+    boolean alone = places.size() == 1 && places.values().stream().allMatch(end -> end <= contrast);
+    if (finding.law() != null && alone && finding.marks().size() == 2) {
+      steps.stream()
+          .filter(step -> step.contains(timeline.indexOf(Collections.min(finding.marks()))))
+          .forEach(step -> places.putIfAbsent(step, sentence.length()));
+    }
     return places;
   }
 
