@@ -43,6 +43,18 @@ public final class Branch {
     return Optional.ofNullable(parent);
   }
 
+  /**
+   * The run to compare it with: the one that it parts from; but where somebody delivers each
+   * message, the last one that went on by itself.
+   */
+  public Branch before() {
+    return parent == null ? this : parent.isHeld() ? parent.before() : parent;
+  }
+
+  private boolean isHeld() {
+    return trace().choiceValues().containsKey(Choices.HELD) && !isByHand();
+  }
+
   /** The number of changes that lead to it from the run that was recorded. */
   public int depth() {
     return parent == null ? 0 : parent.depth() + 1;
@@ -73,8 +85,7 @@ public final class Branch {
 
   /** The index of the event at which to go on: after a choice where messages wait, or the end. */
   public int standsAt() {
-    boolean waits = trace().choiceValues().containsKey(Choices.HELD) && !isByHand();
-    if (change == null || !waits) {
+    if (change == null || !isHeld()) {
       return lastStep();
     }
     // What comes by itself later, a timeout, is for somebody to wait for.

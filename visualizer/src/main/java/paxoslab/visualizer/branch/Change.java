@@ -47,15 +47,26 @@ public record Change(Kind kind, String words, int message, int after, Map<String
     };
   }
 
-  /** The beginning of a sentence that says what came of it. */
-  String condition() {
+  /** What becomes of its message, such as {@code is lost}; empty if it is about none. */
+  public String fate() {
     return switch (kind) {
-      case DELIVER -> "If " + words + " arrives now, ";
-      case DROP -> "Without " + words + ", ";
-      case DELAY -> "If " + words + " comes a second later, ";
-      case TWICE -> "If " + words + " comes twice, ";
+      case DELIVER -> "arrives";
+      case DROP -> "is lost";
+      case DELAY -> "comes later";
+      case TWICE -> "comes twice";
       case HOLD, STEP, WAIT -> "";
     };
+  }
+
+  /** The beginning of a sentence that says what came of it. */
+  String condition() {
+    String when = kind == Kind.DELIVER ? " at once" : "";
+    return message == TraceEvent.NONE ? "" : "If " + words + " " + fate() + when + ", ";
+  }
+
+  /** The name of the run that it leads to. */
+  String title() {
+    return message == TraceEvent.NONE ? "As you played it" : "What if it " + fate();
   }
 
   /** True if it is no change at all: so the run went. */

@@ -1,128 +1,203 @@
 package paxoslab.visualizer.branch;
 
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import paxoslab.api.AcceptArgs;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
-import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Result;
-import paxoslab.visualizer.playback.ClientOperation;
+import paxoslab.visualizer.drawing.Times;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.FirstDifference;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.wire.Messages;
-import paxoslab.wire.Value;
 
 /**
- * The outcome of a choice: how a branch ends, and how the recorded run did.
+ * What came of a choice: the first thing in which a branch ends otherwise than the run before it.
  *
- * @param heading in one sentence, such as {@code Without accept 3 "a" from p0 to p1, "b" is chosen}
- * @param detail what it means; empty if the heading says that a rule breaks
+ * @param heading in one sentence, such as {@code If accept 3 "a" from p0 to p1 is lost, "b" is
+ *     chosen instead}
+ * @param detail why, or what it means; may be empty
+ * @param before the run without the choice
+ * @param after the run with it
  */
-public record Consequence(String heading, String detail) {
-  private static final int VALUE = 20;
+public record Consequence(String heading, String detail, Tale before, Tale after) {
+  /** Of so many milestones after a choice one may have needed its message. */
+  private static final int NEAR = 8;
 
-  static Consequence of(Branch original, Branch branch) {
+  /**
+   * That of the change that leads to a branch.
+   *
+   * @param was the run {@link Branch#before} it, with the notes that it may have
+   */
+  public static Consequence of(Branch branch, Timeline was) {
     Change change = Objects.requireNonNull(branch.change());
-    if (original.trace().events().equals(branch.trace().events())) {
-      return new Consequence("Nothing changes: the run ends before that", "");
+    Timeline is = branch.timeline();
+    FirstDifference first = FirstDifference.of(was, is);
+    Pair pair = new Pair(was, is, first.index(), change, new HashMap<>());
+    String question = pair.question();
+    Way before = pair.way(was, question);
+    Way after = pair.way(is, question);
+    Finding broke = was.trace().failure().orElse(null);
+    boolean kept = broke == null && is.trace().failure().isEmpty();
+    String title = branch.before().number() == 0 ? "As it ran" : "Before this choice";
+    Tale upper = tale(title, before, after, kept);
+    Tale lower = tale(change.title(), after, before, kept);
+
+    String result;
+    String detail = "";
+    if (lower.broken()) {
+      result = breaks(was, is, upper, lower);
+    } else if (broke != null) {
+      result = "the mistake stays hidden";
+      detail = hidden(broke, before);
+    } else {
+      result = first.same() ? "nothing changes" : result(before, after);
+      boolean harmless = change.kind() == Change.Kind.TWICE && after.delay(before) == 0;
+      String reason = harmless ? "The copy does no harm." : after.reason(before);
+      detail = reason + pair.unharmed(question) + " No rule breaks.";
     }
-    Finding before = original.trace().failure().orElse(null);
-    Finding after = branch.trace().failure().orElse(null);
-    String verdict = after == null ? "" : Evidence.of(after, branch.timeline()).verdict();
-    // Two values are chosen whether or not peers have learned them: two rules tell that.
-    boolean same =
-        before != null
-            && after != null
-            && (before.rule().equals(after.rule())
-                || Evidence.of(before, original.timeline()).verdict().equals(verdict));
-    if (same || (before == null && after != null)) {
-      return new Consequence(change.condition() + (same ? "the same" : "a") + " rule breaks", "");
+    if (first.same()) {
+      detail =
+          lower.broken()
+              ? "The rule breaks before your choice makes a difference."
+              : "Both runs have the same events.";
     }
-    // Another rule than before is no news: it is the same mistake.
-    String still = "The mistake is still in the code" + (after == null ? "" : ": " + verdict) + ".";
     return new Consequence(
-        change.condition() + result(original.timeline(), branch.timeline()),
-        before == null ? "Both runs keep the rules." : still);
+        Evidence.asHeadline(change.condition() + result), detail.strip(), upper, lower);
   }
 
-  private static String result(Timeline before, Timeline after) {
-    if (before.operations().all().isEmpty() && !before.isPaxos()) {
-      return after
-          .roles()
-          .begins(after)
-          .mapToObj(
-              i -> after.laneName(after.lane(i)) + " " + after.roles().at(i, after.lane(i)).words())
-          .reduce((earlier, later) -> later)
-          .orElse("nobody takes charge");
-    } else if (before.hasClients()) {
-      return answers(before, after);
+  private static Tale tale(String title, Way way, Way other, boolean bothKept) {
+    return way.run()
+        .trace()
+        .failure()
+        .map(broken -> Tale.of(title, broken, way.run()))
+        .orElseGet(() -> Tale.of(title, bothKept ? "" : "No rule breaks", false, way.steps(other)));
+  }
+
+  /** Two rules tell that two values are chosen, whether or not peers have learned them. */
+  private static String breaks(Timeline was, Timeline is, Tale upper, Tale lower) {
+    Optional<String> before = was.trace().failure().map(Finding::rule);
+    String verdict = lower.verdict();
+    if (upper.verdict().contains(verdict)
+        || before.equals(is.trace().failure().map(Finding::rule))) {
+      return "the same mistake shows";
     }
-    List<Map.Entry<Integer, Value>> was = decided(before);
-    List<Map.Entry<Integer, Value>> is = decided(after);
-    for (Map.Entry<Integer, Value> one : is) {
-      if (!was.contains(one)) {
-        return after.words(one.getValue(), VALUE)
-            + " is chosen"
-            + (is.size() == 1 ? "" : " in instance " + one.getKey());
-      }
+    String rest = verdict.substring(0, 1).toLowerCase(Locale.ROOT) + verdict.substring(1);
+    return (before.isEmpty() ? "a rule breaks: " : "the mistake shows in another way: ") + rest;
+  }
+
+  /** Why a mistake doesn't show, and that it is there all the same. */
+  private static String hidden(Finding broke, Way before) {
+    Arrow chosen = before.chosen();
+    Timeline run = before.run();
+    boolean brought =
+        chosen != null
+            && chosen.isHeard()
+            && Origins.of(run, List.of(run.indexOf(broke))).get(chosen.end());
+    String why =
+        chosen != null && brought
+            ? "It showed only because " + run.laneName(chosen.to()) + " got this message in time."
+            : "Only some orders of messages show it.";
+    // Where two values are reported, no line is to blame.
+    String where =
+        Line.of(broke.where())
+            .filter(any -> !broke.rule().equals(Rules.AGREEMENT.id()))
+            .map(line -> ", at " + line.file() + ":" + line.number())
+            .orElse("");
+    return why + " The code is still wrong" + where + ".";
+  }
+
+  private static String result(Way before, Way after) {
+    Milestone was = before.goal();
+    Milestone is = after.goal();
+    if (is == null) {
+      return was == null ? "the outcome stays the same" : was.never() + " when the run ends";
+    } else if (!is.isSameAs(was)) {
+      return is.words() + (was == null ? "" : " instead");
     }
-    boolean fewer = is.size() < was.size();
-    return switch (is.size()) {
-      case 0 -> "nothing is chosen";
-      case 1 ->
-          (fewer ? "only %s is chosen" : "%s is still chosen")
-              .formatted(chosen(after).orElseThrow());
-      default -> fewer ? "fewer values are chosen" : "the same values are chosen";
-    };
+    long later = after.delay(before);
+    String when = Times.about(Math.abs(later)) + (later > 0 ? " later" : " sooner");
+    return is.words() + (later == 0 ? " all the same" : ", but " + when);
   }
 
-  private static String answers(Timeline before, Timeline after) {
-    Map<String, String> known = new LinkedHashMap<>();
-    before.operations().all().forEach(o -> known.put(o.client() + "/" + o.number(), answer(o)));
-    return after.operations().all().stream()
-        .filter(o -> !answer(o).equals(known.get(o.client() + "/" + o.number())))
-        .findFirst()
-        .map(o -> after.laneName(o.client()) + "'s " + o.text(VALUE) + " " + answer(o))
-        .orElse("the clients get the same answers");
-  }
-
-  private static String answer(ClientOperation operation) {
-    return operation.isPending()
-        ? "gets no answer"
-        : operation.isRead() ? "reads \"" + operation.read() + '"' : "is complete";
-  }
-
-  /** The value that was chosen last in a run, in words. */
-  public static Optional<String> chosen(Timeline run) {
-    return decided(run).stream()
-        .reduce((earlier, later) -> later)
-        .map(one -> run.words(one.getValue(), VALUE));
-  }
-
-  /** The values that a majority has accepted or a peer reports, each with its instance. */
-  private static List<Map.Entry<Integer, Value>> decided(Timeline run) {
-    Map<AcceptArgs, Set<Integer>> voters = new HashMap<>();
-    Set<Map.Entry<Integer, Value>> chosen = new LinkedHashSet<>();
-    for (TraceEvent event : run.trace().events()) {
-      if (event instanceof Result result && result.isChosen() && result.value() != null) {
-        chosen.add(Map.entry(result.seq(), result.value()));
-      } else if (event instanceof TraceEvent.Reply reply
-          && Messages.isYes(reply.msg())
-          && run.requestOf(reply).orElse(null) instanceof AcceptArgs accept
-          && accept.v() instanceof Value value) {
-        Set<Integer> yes = voters.computeIfAbsent(accept, any -> new HashSet<>());
-        if (yes.add(reply.from()) && 2 * yes.size() > run.peerLanes().size()) {
-          chosen.add(Map.entry(accept.seq(), value));
-        }
-      }
+  /** Two runs that part at an event, because of a change. */
+  private record Pair(
+      Timeline was, Timeline is, int parting, Change change, Map<Timeline, List<Milestone>> known) {
+    /** The milestones of a run from there on. */
+    private List<Milestone> ahead(Timeline run) {
+      int sent = is.indexOf(change.message());
+      int instance = sent < 0 ? 0 : is.acceptors().instance(sent);
+      return known.computeIfAbsent(
+          run,
+          any ->
+              Milestone.of(run, instance).stream().filter(one -> one.index() >= parting).toList());
     }
-    return List.copyOf(chosen);
+
+    /**
+     * The question that tells the runs apart best: the first whose answer needed the message, or
+     * else the next one; but if that has the same answer, a later one that hasn't. Who leads later
+     * says nothing, as it depends on random timeouts.
+     */
+    String question() {
+      Optional<String> next =
+          Stream.of(needing(was), needing(is), ahead(was).stream(), ahead(is).stream())
+              .flatMap(some -> some)
+              .map(Milestone::question)
+              .findFirst();
+      Stream<String> later =
+          ahead(was).stream()
+              .filter(one -> was.isPaxos() || was.isClient(was.lane(one.index())))
+              .filter(
+                  one -> in(ahead(is), one.question()).filter(o -> !one.isSameAs(o)).isPresent())
+              .map(Milestone::question);
+      return next.filter(this::differs).or(later::findFirst).or(() -> next).orElse("");
+    }
+
+    private Stream<Milestone> needing(Timeline run) {
+      return ahead(run).stream().limit(NEAR).filter(one -> way(run, one.question()).needsChosen());
+    }
+
+    private boolean differs(String question) {
+      Way before = way(was, question);
+      Way after = way(is, question);
+      Milestone goal = before.goal();
+      return goal == null || !goal.isSameAs(after.goal()) || after.delay(before) != 0;
+    }
+
+    /** That a client's next operation isn't held up, in a sentence; or "". */
+    String unharmed(String question) {
+      return ahead(was).stream()
+          .filter(one -> was.isClient(was.lane(one.index())))
+          .limit(1)
+          .filter(one -> differs(question) && !differs(one.question()))
+          .map(one -> " " + was.laneName(was.lane(one.index())) + " gets its answer without delay.")
+          .collect(Collectors.joining());
+    }
+
+    private static Optional<Milestone> in(List<Milestone> all, String question) {
+      return all.stream().filter(one -> one.question().equals(question)).findFirst();
+    }
+
+    Way way(Timeline run, String question) {
+      Change.Kind choice = run == is ? change.kind() : null;
+      return new Way(run, parting, chosen(run), choice, in(ahead(run), question).orElse(null));
+    }
+
+    /** After the runs have parted, an id means another event in each. */
+    private @Nullable Arrow chosen(Timeline run) {
+      int sent = run.indexOf(change.message());
+      return run.arrows().stream()
+          .filter(arrow -> arrow.start() == sent && !arrow.copy() && (run == is || sent < parting))
+          .findFirst()
+          .orElse(null);
+    }
   }
 }

@@ -53,17 +53,23 @@ final class Offers {
     return new Step(timeline.size() - 1, now, true).moment();
   }
 
-  private String words(Arrow arrow) {
-    TraceEvent event = timeline.event(arrow.start());
-    int seq = timeline.acceptors().instance(arrow.start());
-    String instance = seq > 0 ? " of instance " + seq : "";
-    String label = timeline.label(Objects.requireNonNull(timeline.carries(arrow.start())));
-    boolean plain = event instanceof TraceEvent.Send || label.startsWith("promise");
+  /** A message without its way, such as {@code accept 4 "a"}. */
+  static String label(Arrow arrow, Timeline run) {
+    String label = run.label(Objects.requireNonNull(run.carries(arrow.start())));
+    boolean plain = arrow.kind() == Arrow.Kind.REQUEST || label.startsWith("promise");
     String quoted = label.contains("\"") ? label : '"' + label + '"';
+    // In a sentence, "chosen" would read as its verb, and "vote in term 1?" as its end.
+    boolean odd = label.matches("chosen .*|[^(]*[?:].*");
+    return !plain ? "the reply " + quoted : odd ? "the message " + quoted : label;
+  }
+
+  private String words(Arrow arrow) {
+    int seq = timeline.acceptors().instance(arrow.start());
+    boolean named = seq > 0 && timeline.acceptors().manyInstances(timeline.selection().all());
     return "%s%s from %s to %s"
         .formatted(
-            plain ? label : "the reply " + quoted,
-            instance,
+            label(arrow, timeline),
+            named ? " of instance " + seq : "",
             timeline.laneName(arrow.from()),
             timeline.laneName(arrow.to()));
   }

@@ -2,8 +2,10 @@ package paxoslab.visualizer.branch;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
@@ -13,7 +15,9 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
+import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
+import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -80,21 +84,67 @@ public final class TwoClusters {
     return "The rule: " + Rules.find(rule.rule()).orElseThrow().sentence();
   }
 
-  /** What a cluster does where the two part, after a colon; empty while they do the same. */
-  public String deed(Branch run, boolean withRule) {
+  /** The cluster with the rule, once the two have parted. */
+  public Tale with(Branch run) {
     FirstDifference parting = compared(run).parting();
-    return parting.same()
-        ? ""
-        : ": " + (withRule ? parting.right() : parting.left()).replaceFirst("\\.$", "");
+    Map<Integer, String> steps = new TreeMap<>(Map.of(parting.index(), parting.right()));
+    proof(run).stream()
+        .filter(step -> step.index() < parting.index())
+        .forEach(step -> steps.put(step.index(), step.words()));
+    String verdict =
+        run.trace().failure().isEmpty()
+            ? "No rule breaks"
+            : Milestone.chosen(right(run)).map("Only "::concat).orElse("Nothing is chosen");
+    return Tale.of("With the rule", verdict, false, withDecisions(steps, right(run)));
+  }
+
+  /** The same for the cluster without the rule. */
+  public Tale without(Branch run) {
+    FirstDifference parting = compared(run).parting();
+    Map<Integer, String> steps = new TreeMap<>();
+    proof(run).forEach(step -> steps.put(step.index(), step.words()));
+    if (steps.isEmpty()) {
+      steps.put(parting.index(), parting.left());
+    }
+    Optional<Finding> broken = run.trace().failure().or(() -> broken(run));
+    String verdict = broken.map(one -> Evidence.of(one, run.timeline()).verdict()).orElse("");
+    return Tale.of(
+        "Without the rule", verdict, broken.isPresent(), withDecisions(steps, run.timeline()));
+  }
+
+  /** The steps in which the rule breaks. */
+  private List<ProofPoint> proof(Branch run) {
+    return broken(run).stream()
+        .flatMap(finding -> ProofPoint.of(finding, run.timeline()).stream())
+        .filter(step -> step.number() > 0)
+        .toList();
+  }
+
+  /** Adds what is chosen: to the step in which that happens, or as one of its own. */
+  private static Map<Integer, String> withDecisions(Map<Integer, String> steps, Timeline run) {
+    // A request goes to all peers, and not only to the first.
+    steps.replaceAll((index, words) -> words.replaceFirst("(?: to p\\d)?\\.?$", ""));
+    for (Milestone chosen : Milestone.decisions(run, 0)) {
+      int step =
+          steps.keySet().stream()
+              .filter(
+                  index -> index < run.size() && run.column(index) == run.column(chosen.index()))
+              .findFirst()
+              .orElse(chosen.index());
+      steps.merge(step, chosen.step(), (words, any) -> words + ", so " + chosen.words());
+    }
+    return steps;
+  }
+
+  private Optional<Finding> broken(Branch run) {
+    return run.trace().findings().stream()
+        .filter(finding -> finding.rule().equals(rule.rule()))
+        .findFirst();
   }
 
   /** Why the clusters part, once they do. */
   public String why(Branch run) {
-    return run.trace().findings().stream()
-        .filter(finding -> finding.rule().equals(rule.rule()))
-        .findFirst()
-        .map(Finding::text)
-        .orElseGet(() -> compared(run).parting().left());
+    return broken(run).map(Finding::text).orElseGet(() -> compared(run).parting().left());
   }
 
   /**
@@ -121,6 +171,11 @@ public final class TwoClusters {
     return done == rule.steps().size()
         ? Optional.empty()
         : Optional.of(title(rule.steps().get(done)));
+  }
+
+  /** How far the prepared schedule has come, such as {@code Step 3 of 8}. */
+  public String progress(Branch run) {
+    return "Step %d of %d".formatted(lastPrepared(run).depth() + 1, rule.steps().size());
   }
 
   private Branch lastPrepared(Branch run) {

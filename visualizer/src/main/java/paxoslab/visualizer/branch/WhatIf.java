@@ -188,9 +188,4 @@ public final class WhatIf {
     }
     return Optional.empty();
   }
-
-  /** Says what came of the choices that lead to a branch. */
-  public Consequence consequence(Branch branch) {
-    return Consequence.of(original, branch);
-  }
 }

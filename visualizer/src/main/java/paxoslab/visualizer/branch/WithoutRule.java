@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
-import paxoslab.rules.Rules;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionFinder;
@@ -66,10 +65,6 @@ public record WithoutRule(String rule, String fault, List<String> steps) {
                             all.stream()
                                 .map(WithoutRule::rule)
                                 .collect(Collectors.joining(", ")))));
-  }
-
-  public String title() {
-    return Rules.find(rule).orElseThrow().title();
   }
 
   /** The reference solution without this rule. */

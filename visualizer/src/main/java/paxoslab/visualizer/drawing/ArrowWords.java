@@ -80,7 +80,7 @@ final class ArrowWords extends Marks {
   /** True for what took far longer than others do, so that the run went on without it. */
   private boolean isSlow(Arrow arrow) {
     boolean late = arrow.isHeard() && micros(arrow) >= Pause.LEAST;
-    if (!late || !timeline.isPaxosAlone()) {
+    if (!late || plan.look().parts() || !timeline.isPaxosAlone()) {
       return false;
     }
     long[] times = drawn.stream().mapToLong(this::micros).sorted().toArray();

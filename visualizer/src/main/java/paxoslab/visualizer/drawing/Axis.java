@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Silence;
@@ -52,10 +53,16 @@ public final class Axis {
    * @param marked the indexes of those that may get a number, which needs more
    */
   public Axis(Timeline timeline, BitSet kept, Set<Integer> marked) {
+    this(timeline, kept, marked, null);
+  }
+
+  /** The same, where only the lit events get a whole column; null stands for all. */
+  public Axis(Timeline timeline, BitSet kept, Set<Integer> marked, @Nullable BitSet lit) {
     this.timeline = timeline;
     this.middles = new double[timeline.columnCount()];
     for (int i = kept.nextSetBit(0); i >= 0; i = kept.nextSetBit(i + 1)) {
-      double wide = marked.contains(i) ? MARKED : timeline.isIdle(i) ? IDLE : 1;
+      boolean idle = timeline.isIdle(i) || (lit != null && !lit.get(i));
+      double wide = marked.contains(i) ? MARKED : idle ? IDLE : 1;
       middles[timeline.column(i)] = Math.max(middles[timeline.column(i)], wide);
     }
     int first = kept.nextSetBit(0);
@@ -77,7 +84,11 @@ public final class Axis {
             && EventWords.inShort(timeline.event(last), timeline).contains(", ");
     after += tells ? MARKED : 0;
     this.end = last < 0 ? 0 : middles[timeline.column(last)] + after;
-    this.pauses = Pause.among(kept, timeline);
+    // Where some events are dimmed, the wait that follows them is what it is about.
+    this.pauses =
+        Pause.among(kept, timeline, lit != null).stream()
+            .filter(pause -> lit == null || lit.get(pause.after()))
+            .toList();
   }
 
   /** Where a long time takes no more room than a short one. */

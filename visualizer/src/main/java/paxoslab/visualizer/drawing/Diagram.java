@@ -39,8 +39,15 @@ public final class Diagram {
   /** Between two events of a story's step. */
   private static final double STEP = 28;
 
-  /** The scale of a stamp. */
-  private static final double SMALL = 0.4;
+  /** The least scale of a stamp, and that from which on its words can be read. */
+  private static final double SMALL = 0.45;
+
+  private static final double WORDY = 0.75;
+
+  /** A stamp so wide and high has the letters of a desk. */
+  private static final double WIDE_STAMP = 640;
+
+  private static final double HIGH_STAMP = 260;
 
   private static final int CROWDED = 7;
   private static final int FEW = 5;
@@ -137,22 +144,34 @@ public final class Diagram {
     return sketch.finish();
   }
 
-  /** As small as a stamp, and without words: a run, or of a long one what leads to its mistake. */
+  /**
+   * As small as a stamp: a lecture at its end, or what leads to a run's mistake. Only a large one
+   * has words.
+   */
   public Drawing drawSmall(DrawingOptions size) {
-    DrawingOptions frame = size.scaled(SMALL);
-    Sketch sketch = new Sketch(frame, measure);
-    Box lanes = new Box(0, 0, frame.width(), frame.height()).grown(-BEFORE / 2);
+    Stops stops = Stops.of(timeline);
+    Look look =
+        stops.notes().isEmpty()
+            ? Look.ALL.forClass(timeline)
+            : Look.ALL.lecture(stops, null, timeline);
     int last = Math.max(0, timeline.size() - 1);
-    BitSet kept = Objects.requireNonNull(Look.ALL.forClass(timeline).kept());
-    Viewport view =
-        Viewport.of(timeline, new Axis(timeline, kept, Set.of()), lanes, SMALL, 0, 1).whole();
-    Look look = Look.ALL.keeping(kept).marking(List.of());
-    Plan plan = new Plan(sketch, view, new Labels(sketch, lanes), last, look, kept);
-    view.lanes().forEach(new LaneMarks(plan)::drawLane);
-    new ArrowMarks(plan).draw();
-    new EventMarks(plan).drawPoints();
-    return new Drawing(
-        frame.width(), frame.height(), frame.theme().panel(), sketch.finish().marks());
+    double scale = Math.max(SMALL, Math.min(size.width() / WIDE_STAMP, size.height() / HIGH_STAMP));
+    boolean wordy = scale >= WORDY;
+    DrawingOptions frame =
+        new DrawingOptions(size.width(), size.height(), size.theme().onPanel(), scale);
+    Sketch sketch = new Sketch(frame, measure);
+    double names = wordy ? LaneHeads.names(sketch, timeline) : 0;
+    Box lanes = new Box(names, 0, frame.width() - names, frame.height()).grown(-BEFORE / 2);
+    Viewport view = framing.view(frame, lanes, last, look);
+    Plan plan = new Plan(sketch, view, new Labels(sketch, lanes), last, look, look.kept());
+    drawMarks(plan, true);
+    if (wordy) {
+      new LaneHeads(plan, names).draw(frame);
+      plan.labels().write();
+    }
+    List<Mark> marks =
+        sketch.finish().marks().stream().filter(m -> wordy || !(m instanceof Mark.Words)).toList();
+    return new Drawing(frame.width(), frame.height(), frame.theme().ground(), marks);
   }
 
   /** For a narrow page: time runs down, each peer is a column, and its state stands at its foot. */
@@ -247,9 +266,13 @@ public final class Diagram {
 
   private Box lanesAlone(Sketch sketch, DrawingOptions frame, Look look) {
     // A strip has no legend and no ruler, and less above it.
-    return look.strip() == null
-        ? aboveObject(sketch, lanes(sketch, frame, 0, 0))
-        : lanes(sketch, frame, HEAD_OF_STRIP - strip(), FOOT_OF_STRIP - RULER - LEGEND);
+    if (look.strip() == null) {
+      return aboveObject(sketch, lanes(sketch, frame, 0, 0));
+    }
+    Box lanes = lanes(sketch, frame, HEAD_OF_STRIP - strip(), FOOT_OF_STRIP - RULER - LEGEND);
+    // Where runs part, words beside the picture take the table's place.
+    double left = look.parts() ? LaneHeads.names(sketch, timeline) : lanes.x();
+    return new Box(left, lanes.y(), lanes.right() - left, lanes.height());
   }
 
   private Box lanes(Sketch sketch, DrawingOptions frame, double above, double below) {
@@ -280,7 +303,7 @@ public final class Diagram {
 
   private void drawRun(Plan plan, DrawingOptions frame) {
     drawMarks(plan, false);
-    new LaneHeads(plan, LaneHeads.width(plan.sketch(), frame, timeline)).draw(frame);
+    new LaneHeads(plan, plan.view().area().x()).draw(frame);
     if (plan.look().strip() == null && hasObject(timeline)) {
       new OperationMarks(plan).drawObject(plan.view().area().bottom() + plan.sketch().px(14));
     }
@@ -297,6 +320,10 @@ public final class Diagram {
     if (!whole) {
       events.drawPlayhead();
     }
+    Strip strip = plan.look().strip();
+    if (strip != null) {
+      new EndMarks(plan, strip).drawParting();
+    }
     LaneMarks lanes = new LaneMarks(plan);
     lanes.drawCuts();
     lanes.drawLanes();
@@ -306,6 +333,7 @@ public final class Diagram {
     }
     GroupRows rows = plan.view().rows();
     PartMarks parts = rows == null ? null : new PartMarks(plan, rows);
+    List<Route> routes = List.of();
     if (parts != null) {
       parts.drawGroups();
       events.drawPoints();
@@ -313,10 +341,7 @@ public final class Diagram {
       ArrowMarks arrows = new ArrowMarks(plan);
       arrows.draw();
       events.drawPoints();
-      Strip strip = plan.look().strip();
-      if (strip != null) {
-        new EndMarks(plan, strip).draw(arrows.routes());
-      }
+      routes = arrows.routes();
     } else {
       new DenseMarks(plan).draw();
       events.drawRuler();
@@ -326,6 +351,9 @@ public final class Diagram {
         parts.drawEffects();
       }
       new OperationMarks(plan).draw();
+    }
+    if (strip != null) {
+      new EndMarks(plan, strip).draw(routes);
     }
     new FindingMarks(plan).draw();
     events.label(whole);

@@ -166,6 +166,8 @@ final class EventMarks extends Marks {
     int lane = timeline.lane(i);
     if (text.isEmpty() || !plan.inShort(i).isEmpty() || view.isFolded(lane) || !plan.isKept(i)) {
       return;
+    } else if (plan.isShared(i) && !(e instanceof TraceEvent.Kill)) {
+      return;
     }
     boolean starts = e instanceof TraceEvent.Call;
     boolean now = i == plan.present() && !plan.look().isForClass();

@@ -56,7 +56,8 @@ final class Framing {
           Viewport.of(timeline, strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
       // Of two runs, a lane has the same place in both.
       LaneOrder plain = LaneOrder.plain(timeline.laneNames().size());
-      return idle.fold(whole(view, frame, NARROWEST).ordered(plain), frame.hidden(), null);
+      double least = look.parts() ? 0 : NARROWEST;
+      return idle.fold(whole(view, frame, least).ordered(plain), frame.hidden(), null);
     }
     Axis axis =
         look.kept() == null

@@ -87,7 +87,7 @@ final class LaneHeads extends Marks {
   static double width(Sketch sketch, DrawingOptions frame, Timeline timeline) {
     int columns = new Holdings(timeline, 0).heads().size();
     if (frame.width() < sketch.px(NARROW) || columns == 0) {
-      return sketch.px(timeline.parts().isPresent() ? GROUPS : INSET + NAME + 4);
+      return names(sketch, timeline);
     } else if (!Holdings.areVotes(timeline)) {
       return sketch.px(INSET + NAME + columns * (timeline.foldsPaxos() ? KEY : COLUMN));
     }
@@ -102,6 +102,11 @@ final class LaneHeads extends Marks {
         frame.width() > sketch.px(ROOMY)
             && early.stream().anyMatch(TraceEvent.Disk.class::isInstance);
     return Math.max(disks ? sketch.px(DISK) : 0, sketch.px(INSET + NAME + COLUMN + BESIDE) + vote);
+  }
+
+  /** How wide they are with names alone. */
+  static double names(Sketch sketch, Timeline timeline) {
+    return sketch.px(timeline.parts().isPresent() ? GROUPS : INSET + NAME + 4);
   }
 
   /** Covers what stands out of the lanes, and writes the heads. */

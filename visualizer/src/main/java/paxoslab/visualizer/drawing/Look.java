@@ -84,6 +84,11 @@ public record Look(
     return new Look(lit, quiz, kept, marks, stops, named, newStrip);
   }
 
+  /** True if the picture is about how the run parts from another. */
+  public boolean parts() {
+    return strip != null && strip.parting() >= 0;
+  }
+
   /** True if nothing may move from one event to another. */
   boolean isForClass() {
     return stops != null;
@@ -91,6 +96,6 @@ public record Look(
 
   /** True if nothing is drawn of what comes after the present event. */
   boolean endsNow() {
-    return isForClass() || quiz || (strip != null && strip.open());
+    return isForClass() || quiz || parts() || (strip != null && strip.open());
   }
 }

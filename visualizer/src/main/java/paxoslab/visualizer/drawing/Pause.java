@@ -34,14 +34,16 @@ record Pause(int before, int after) {
    * The longest pauses between some events; what concerns the whole network doesn't end one. Where
    * a server is in charge, or has parts to hand over, the servers talk all the time: there only the
    * time matters in which a client waits in vain, or too long for a lesson.
+   *
+   * @param any true if others matter there as well
    */
-  static List<Pause> among(BitSet events, Timeline timeline) {
+  static List<Pause> among(BitSet events, Timeline timeline, boolean any) {
     int[] steps = events.stream().filter(i -> timeline.lane(i) >= 0).toArray();
     boolean vain = Silence.endsAt(timeline.size() - 1, timeline);
     boolean slow = isSlow(timeline);
     boolean busy = timeline.roles().begins(timeline).findAny().isPresent();
     boolean asked = IntStream.of(steps).anyMatch(i -> timeline.isClient(timeline.lane(i)));
-    if (timeline.parts().isPresent() || (busy && asked && !vain && !slow)) {
+    if (timeline.parts().isPresent() || (busy && asked && !vain && !slow && !any)) {
       return List.of();
     }
     List<Pause> all = new ArrayList<>();

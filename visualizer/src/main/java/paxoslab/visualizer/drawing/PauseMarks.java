@@ -66,7 +66,9 @@ final class PauseMarks extends Marks {
     }
     int ink = wrong ? theme.text() : theme.second();
     double rank = wrong ? Labels.PROOF : RANK;
-    plan.labels().near(places, words, font, ink, rank);
+    if (plan.look().strip() == null || plan.look().lit() == null) {
+      plan.labels().near(places, words, font, ink, rank);
+    }
   }
 
   private boolean isBarred(int lane, Pause pause) {

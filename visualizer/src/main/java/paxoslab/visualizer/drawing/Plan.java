@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -68,6 +69,12 @@ record Plan(
   /** True unless the event is to be dimmed, because somebody looks at others. */
   boolean isLit(int index) {
     return look.lit() == null || look.lit().get(index);
+  }
+
+  /** True for what two runs share, where the picture has room only for words on the rest. */
+  boolean isShared(int index) {
+    Strip strip = look.strip();
+    return strip != null && index < strip.parting() && !isLit(Math.max(0, index));
   }
 
   boolean isKept(int index) {
@@ -170,6 +177,11 @@ record Plan(
     TraceEvent event = timeline.event(index);
     // In a run of Paxos a call says what it is beside its sign.
     boolean call = event instanceof TraceEvent.Call && !timeline.hasClients();
+    if (look.parts()
+        && (index == Objects.requireNonNull(look.strip()).message()
+            || (focus().isEmpty() && event instanceof TraceEvent.Result))) {
+      return ""; // These have words of their own.
+    }
     boolean says =
         stops == null
             ? evidence().containsKey(index)
@@ -193,7 +205,7 @@ record Plan(
   /** False for a part of a story, and where somebody chooses how a run goes on. */
   boolean hasPresent() {
     boolean alike = look.marks() != null && look.marks().isEmpty() && !look.isForClass();
-    return !alike && (look.strip() == null || (look.strip().message() < 0 && !look.strip().open()));
+    return !alike && (look.strip() == null || !look.endsNow());
   }
 
   /** A message's label: with its instance, where a run has several. */

@@ -162,6 +162,13 @@ record Route(Arrow arrow, List<Point> points) {
     return passed;
   }
 
+  /** The same for a lost message, up to the last gap between lanes: it is plain where it went. */
+  Route nearReceiver(Viewport view) {
+    double to = view.y(arrow.to());
+    Point end = new Point(end().x(), to - Math.signum(to - start().y()) * view.laneHeight() / 2);
+    return isCut(arrow, view.timeline()) ? this : new Route(arrow, List.of(start(), end));
+  }
+
   /** The same to the edge of a bar, which would hide its head. */
   Route endingAt(double edge) {
     double way = Math.abs(end().y() - start().y());

@@ -5,6 +5,7 @@ enum Side {
   /** For what begins there: arrows leave to the right. */
   LEFT(new int[][] {{-1, -1}, {-1, 1}, {0, -1}, {0, 1}, {1, 1}, {1, -1}}),
   MIDDLE(new int[][] {{0, -1}, {0, 1}, {1, 0}, {-1, 0}, {1, -1}, {-1, -1}, {1, 1}, {-1, 1}}),
+  BELOW(new int[][] {{0, 1}, {1, 1}, {-1, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, -1}, {-1, -1}}),
   /** For what ended something on its left. */
   RIGHT(new int[][] {{1, -1}, {1, 1}});
 

@@ -1,6 +1,6 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.Map;
+import java.util.List;
 
 /**
  * How a run is drawn where somebody chooses how it goes on: alone, or as one of two that have the
@@ -10,19 +10,29 @@ import java.util.Map;
  * @param message the index of the event at which the message leaves whose end is chosen, or was; -1
  *     for none
  * @param open true if the run may still go on in several ways: then its future isn't drawn
- * @param ends those of the message from which somebody chooses, each with its words
+ * @param ends those of the message from which somebody chooses
+ * @param parting where words beside it tell how it parts from another run, the index of the first
+ *     event that differs, or 0 if none does; else -1
  */
-public record Strip(Axis axis, double middle, int message, boolean open, Map<End, String> ends) {
+public record Strip(
+    Axis axis, double middle, int message, boolean open, List<End> ends, int parting) {
+  /** Of a run in which nobody chooses. */
+  public static Strip of(Axis axis, double middle) {
+    return new Strip(axis, middle, -1, false, List.of(), -1);
+  }
+
   /** How a message's way can end, and where in the free room that is drawn. */
   public enum End {
-    ARRIVES(0.3),
-    LOST(0.15),
-    LATER(0.55),
-    TWICE(0.8);
+    ARRIVES("arrives", 0.17),
+    LOST("lost", 0.41),
+    LATER("later", 0.63),
+    TWICE("twice", 0.87);
 
+    final String word;
     final double share;
 
-    End(double share) {
+    End(String word, double share) {
+      this.word = word;
       this.share = share;
     }
   }

@@ -3,7 +3,8 @@ package paxoslab.visualizer.drawing;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
-final class Times {
+/** Virtual times in words. */
+public final class Times {
   private static final int MILLI = 1_000;
   private static final int SECOND = 1_000_000;
 
@@ -18,7 +19,7 @@ final class Times {
   }
 
   /** The same for a time that passes, without what nobody wants to know of it. */
-  static String about(long micros) {
+  public static String about(long micros) {
     return text(micros, 0, 1);
   }
 

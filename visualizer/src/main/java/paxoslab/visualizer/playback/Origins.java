@@ -1,5 +1,6 @@
 package paxoslab.visualizer.playback;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
@@ -47,6 +48,29 @@ public final class Origins {
       }
     }
     return led;
+  }
+
+  /**
+   * The same, with the replies that a lab's server hears while it serves a client: it counts them,
+   * but may answer only later, when its disk or a timer wakes it.
+   */
+  public static BitSet withReplies(Timeline timeline, Collection<Integer> events) {
+    List<Integer> all = new ArrayList<>(events);
+    BitSet matters = timeline.selection().all();
+    for (int i : timeline.isPaxos() ? new int[0] : of(timeline, events).stream().toArray()) {
+      if (timeline.event(i) instanceof TraceEvent.Reply answer && timeline.isClient(answer.to())) {
+        int asked = timeline.operations().at(i).map(ClientOperation::call).orElse(i);
+        timeline.arrows().crossing(asked, i).stream()
+            .filter(reply -> reply.kind() == Arrow.Kind.REPLY && reply.to() == answer.from())
+            .filter(reply -> reply.isHeard() && reply.start() > asked && reply.end() < i)
+            .filter(
+                reply ->
+                    matters.get(reply.start())
+                        || timeline.column(reply.end()) == timeline.column(i))
+            .forEach(reply -> all.add(reply.end()));
+      }
+    }
+    return of(timeline, all);
   }
 
   /** The request to which a proposer hears a promise or an acceptance; empty for all else. */

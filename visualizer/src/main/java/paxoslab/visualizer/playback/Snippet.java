@@ -3,6 +3,7 @@ package paxoslab.visualizer.playback;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -89,6 +90,27 @@ public record Snippet(String file, List<Row> rows) {
       shown.add(i);
     }
     return rows(all, line, shown);
+  }
+
+  /**
+   * A line with its number. One that only returns a variable says nothing of the mistake, so there
+   * it is the method with its lines.
+   */
+  public static Optional<String> inOneRow(Code code, Line line) {
+    List<Statement> all = statements(code.files().getOrDefault(line.file(), List.of()));
+    Optional<String> text = code.text(line).map(String::strip);
+    return all.stream()
+        .filter(one -> one.isHead() && one.first() < line.number())
+        .reduce((earlier, later) -> later)
+        .filter(head -> text.orElse("").matches("return (?!true|false|null)[a-z]\\w*;"))
+        .map(
+            head ->
+                "in %s, lines %d to %d"
+                    .formatted(
+                        head.text().replaceFirst(".*?(\\w+)\\(.*", "$1"),
+                        head.first(),
+                        line.number()))
+        .or(() -> text.map(own -> line.number() + "  " + own));
   }
 
   private static Set<String> names(String text) {

@@ -3,9 +3,7 @@ package paxoslab.visualizer.view;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.geometry.Pos;
-import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
-import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -15,6 +13,7 @@ import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Slide;
+import paxoslab.visualizer.playback.Snippet;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Boxes beside each other, all as wide: the steps of a proof, or what one can choose from. */
@@ -42,33 +41,20 @@ final class Boxes extends VBox {
     Styles.shown(this, !boxes.isEmpty());
   }
 
-  /** One of them. Not a button, whose text would not know how wide it may be. */
   private static HBox box(Region sign, String text, Runnable action, String... styles) {
     sign.setMinWidth(Region.USE_PREF_SIZE);
     VBox words = new VBox(Styles.text(text));
     words.setAlignment(Pos.CENTER_LEFT);
     HBox box = new HBox(sign, words);
     box.getStyleClass().add("choice");
-    box.getStyleClass().addAll(styles);
-    box.setAccessibleRole(AccessibleRole.BUTTON);
-    box.setAccessibleText(text);
-    box.setFocusTraversable(true);
-    box.setOnMouseClicked(e -> action.run());
-    box.setOnKeyPressed(
-        key -> {
-          if (key.getCode() == KeyCode.ENTER) {
-            action.run();
-            key.consume();
-          }
-        });
     box.setMinWidth(0);
     box.setPrefWidth(0);
     HBox.setHgrow(box, Priority.ALWAYS);
     HBox.setHgrow(words, Priority.ALWAYS);
-    return box;
+    return Styles.clickable(box, text, action, styles);
   }
 
-  /** One that can be chosen, also by a key . */
+  /** One that can be chosen, also by a key. */
   static HBox choice(String key, String text, Runnable action, String state) {
     return box(Styles.label(key, "digit"), text, action, state);
   }
@@ -111,12 +97,12 @@ final class Boxes extends VBox {
       if (point == cause && broken != null) {
         box.getStyleClass().add("cause");
         Line.of(broken.where())
-            .flatMap(line -> run.code().text(line).map(text -> line.number() + "  " + text.strip()))
+            .flatMap(line -> Snippet.inOneRow(run.code(), line))
             .ifPresent(
                 code ->
                     ((VBox) box.getChildren().get(1))
                         .getChildren()
-                        .add(Styles.label(code, "source")));
+                        .add(Styles.text(code, "source")));
       }
       boxes.add(box);
     }

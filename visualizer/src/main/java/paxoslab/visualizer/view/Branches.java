@@ -48,7 +48,9 @@ final class Branches {
   final CompareView view = new CompareView(tools);
   private final Asking asking = new Asking(this, view);
   private final Playing playing;
-  private @Nullable Trace trace;
+
+  /** The run that was opened. */
+  private Timeline recorded = RunScreen.NONE.timeline();
 
   /** That of the run that is open; null until somebody asks. */
   private @Nullable Session session;
@@ -122,8 +124,8 @@ final class Branches {
   }
 
   /** Another trace is open: its branches are its own. What was played by hand stays. */
-  void opened(Trace newTrace) {
-    trace = newTrace;
+  void opened(Timeline run) {
+    recorded = run;
     session = null;
     playing.forget();
   }
@@ -152,18 +154,19 @@ final class Branches {
     } else if (session != null) {
       left = window.index();
       show(session, session.shown(), session.isByHand() ? left : session.lastChoice(left));
-    } else if (trace != null && !canPlay(trace)) {
+    } else if (!canPlay(recorded.trace())) {
       window.say(NO_CODE + ".");
-    } else if (trace != null && work().isDone()) {
-      open(trace);
+    } else if (window.watches() && work().isDone()) {
+      open();
     }
   }
 
-  private void open(Trace recorded) {
+  private void open() {
+    Trace trace = recorded.trace();
     left = window.index();
     playing.play(
         "What if: the run is played again …",
-        () -> opener.open(recorded),
+        () -> opener.open(trace),
         ready -> {
           Session begun = new Session(ready, null);
           int last = begun.shown().lastStep();
@@ -194,7 +197,7 @@ final class Branches {
 
   /** Goes on by hand where that is possible; false if nothing was begun yet. */
   boolean resume(boolean atStart) {
-    if (!atStart && trace != null && trace.header().scenario().equals(LiveRun.SCENARIO)) {
+    if (!atStart && recorded.trace().header().scenario().equals(LiveRun.SCENARIO)) {
       if (!isOn()) {
         toggle();
       }
@@ -220,7 +223,7 @@ final class Branches {
     byHand = now.isByHand() ? now : byHand;
     window.show(run, at, now.isByHand());
     session = now;
-    view.show(window.run(), now.above(), false);
+    view.show(window.run(), now.above(recorded), false);
     window.screens().put(view);
   }
 
@@ -238,6 +241,15 @@ final class Branches {
       playing.inTurn(action);
     }
     return action != null;
+  }
+
+  /** Goes to where an earlier or a later message is under way. */
+  void askAboutNext(int by, int asked) {
+    Objects.requireNonNull(session)
+        .nextChoice(window.index(), by, asked)
+        .ifPresentOrElse(
+            window.player::goTo,
+            () -> window.say("There is no " + (by < 0 ? "earlier" : "later") + " message."));
   }
 
   void askAboutAnother() {

@@ -31,6 +31,33 @@ final class Chapters {
     return chapters;
   }
 
+  /**
+   * The title of the lab at which somebody is: that of the lecture that they opened last, else that
+   * of their mistake, else the first.
+   */
+  static String current(Map<String, List<Path>> labs, List<Path> recent, List<Mistake> mistakes) {
+    Stream<String> opened =
+        recent.stream()
+            .limit(1)
+            .flatMap(run -> labs.entrySet().stream().filter(lab -> has(lab.getValue(), run)))
+            .map(Map.Entry::getKey);
+    Stream<String> failed =
+        mistakes.stream()
+            .flatMap(mistake -> mistake.lab().stream())
+            .flatMap(
+                name -> labs(ProjectRoot.ofProcess()).stream().filter(l -> l.name().equals(name)))
+            .map(LabContents::title)
+            .filter(labs::containsKey);
+    return Stream.of(opened, failed, labs.keySet().stream())
+        .flatMap(titles -> titles)
+        .findFirst()
+        .orElse("");
+  }
+
+  private static boolean has(List<Path> runs, Path run) {
+    return runs.stream().map(Chapters::normal).anyMatch(normal(run)::equals);
+  }
+
   private static List<LabContents> labs(Path root) {
     try {
       return TaughtLabs.in(root);
@@ -45,7 +72,7 @@ final class Chapters {
   }
 
   static boolean holds(Path run, Path gallery) {
-    return all(gallery).contains(normal(run));
+    return has(all(gallery), run);
   }
 
   private static List<Path> all(Path gallery) {

@@ -3,25 +3,22 @@ package paxoslab.visualizer.view;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
-import paxoslab.explore.LiveRun;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
-import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Axis;
 import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.drawing.Strip.End;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
+import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -30,23 +27,24 @@ import paxoslab.visualizer.playback.Timeline;
  * each other.
  */
 final class CompareView extends BorderPane {
-  /** Of a long run that keeps the rules, so many steps after the choice are drawn in any case. */
-  private static final int AFTER = 5;
-
-  /** So many columns are free for the ends of a message. */
+  /** So many columns are free for the ends of a message; after a long run more. */
   private static final double FREE = 9;
 
   /** With fewer columns a run would move with each step. */
   private static final double LEAST = 14;
 
-  final HeadlinePane headline = new HeadlinePane();
-  private final LanesView upper = new LanesView();
-  final LanesView lower = new LanesView();
-  private final Label upperCaption = Styles.label("", "heading");
-  private final Label lowerCaption = Styles.label("", "heading");
-  private final BorderPane above = titled(upperCaption, upper);
+  /** Beside the pictures, letters are at most this share of the width, and at least so large. */
+  private static final double LARGEST = 1 / 60.0;
 
-  Words said = new Words("", "", "", "");
+  private static final int SMALLEST = 13;
+
+  final HeadlinePane headline = new HeadlinePane();
+  private final ToldRun above = new ToldRun();
+  private final ToldRun below = new ToldRun();
+  private final VBox runs = new VBox(above, below);
+  final LanesView lower = below.lanes;
+
+  Words said = new Words("", "");
 
   /** The run that is open, and the one above it; null unless the two differ. */
   private RunScreen run = RunScreen.NONE;
@@ -61,46 +59,62 @@ final class CompareView extends BorderPane {
   /** True if the words speak of a rule that the open run breaks. */
   private boolean proves;
 
-  record Words(String heading, String detail, String upper, String lower) {}
+  /** What is said of both runs, and of each; without words of its own the upper one is hidden. */
+  record Words(String heading, String detail, Tale upper, Tale lower) {
+    Words(String heading, String detail) {
+      this(heading, detail, Tale.NONE, Tale.NONE);
+    }
+  }
 
   /** An empty screen, with some tools at its foot. */
   CompareView(Node tools) {
     getStyleClass().add("compare");
     setTop(headline);
-    setCenter(new VBox(above, titled(lowerCaption, lower)));
+    setCenter(runs);
     setBottom(tools);
+    runs.layoutBoundsProperty().addListener((o, was, is) -> fit());
   }
 
-  private static BorderPane titled(Label caption, Node lanes) {
-    BorderPane pane = new BorderPane(lanes);
-    pane.setTop(caption);
-    caption.setMaxWidth(Double.MAX_VALUE);
-    caption.getStyleClass().add("above");
-    pane.setMinHeight(0);
-    pane.setPrefHeight(0);
-    VBox.setVgrow(pane, Priority.ALWAYS);
-    return pane;
+  /** Gives the words of both runs the largest letters with which they have room. */
+  private void fit() {
+    double high = runs.getHeight() / (above.isVisible() ? 2 : 1);
+    int size = Math.max(SMALLEST, (int) (getWidth() * LARGEST));
+    do {
+      runs.setStyle("-fx-font-size: " + size + "px;");
+      runs.applyCss();
+      size--;
+    } while (size >= SMALLEST && Math.max(above.needs(getWidth()), below.needs(getWidth())) > high);
+  }
+
+  /** The run above the open one; that one itself if they are the same. */
+  RunScreen compared() {
+    return other == null ? run : other;
   }
 
   /** Shows the run that is open below another recorded one, from where they part. */
   void compare(RunScreen open, RunScreen recorded) {
     show(open, recorded, true);
-    Words words = new Words("Both runs are the same from beginning to end", "", "", "");
+    Words words = new Words("Both runs are the same from beginning to end", "");
     if (other != null) {
       run.playhead().seek(parting.index());
       String where =
           parting.index() < run.timeline().size()
               ? "event " + run.timeline().event(parting.index()).id()
               : "the end of the lower one";
-      String both = "Above: %s  Below: %s".formatted(parting.left(), parting.right());
-      words = new Words("The runs part at " + where, both, title(recorded), title(open));
+      words =
+          new Words(
+              "The runs part at " + where,
+              "",
+              tale(recorded, parting.left()),
+              tale(open, parting.right()));
     }
     tell(words, null, List.of());
   }
 
-  private static String title(RunScreen run) {
-    Header header = run.timeline().trace().header();
-    return TopBar.title(header) + ", seed " + header.seed();
+  private Tale tale(RunScreen of, String there) {
+    Header header = of.timeline().trace().header();
+    String title = TopBar.title(header) + ", seed " + header.seed();
+    return new Tale(title, "", false, List.of(new ProofPoint(0, parting.index(), there, false)));
   }
 
   /** Shows the run that is open, and above it the run to compare it with, if that differs. */
@@ -109,128 +123,126 @@ final class CompareView extends BorderPane {
     together = recorded;
     parting = FirstDifference.of((compared == null ? open : compared).timeline(), open.timeline());
     other = parting.same() ? null : compared;
-    Styles.shown(above, other != null);
-    Styles.shown(lowerCaption, other != null);
     Styles.shown(getBottom(), !recorded);
   }
 
   /** Says what happens, and what one can choose, or which steps prove a mistake. */
   void tell(Words words, @Nullable Finding broken, List<Node> boxes) {
     said = words;
-    proves = together || broken != null;
+    proves = broken != null;
     headline.say(
         new Slide(words.heading(), Slide.Kind.TELLS, broken, List.of(), 0), words.detail());
     headline.boxes.show(boxes);
-    upperCaption.setText(words.upper());
-    lowerCaption.setText(words.lower());
+    above.tell(words.upper());
+    below.tell(words.lower());
+    Styles.shown(above, other != null && !words.upper().equals(Tale.NONE));
+    fit();
   }
 
   /** Draws two recorded runs after the open one has moved. */
   void moved() {
-    if (together) {
-      draw(-1, false, Map.of());
+    if (!together) {
+      return;
     }
+    RunScreen upper = compared();
+    Both both = both(run.timeline().selection().all(), upper.timeline().selection().all(), null);
+    double place = run.timeline().size() == 0 ? 0 : both.axis.at(run.index());
+    int shown =
+        run.playhead().atEnd() ? both.others.length() : both.theirs.firstFrom(Math.nextUp(place));
+    lower.strip(run, run.index(), Look.ALL.keeping(both.kept).in(Strip.of(both.axis, place)));
+    above.lanes.strip(
+        upper,
+        Math.max(0, shown - 1),
+        Look.ALL.keeping(both.others).in(Strip.of(both.theirs, place)));
   }
 
   /**
-   * Draws the runs.
+   * Draws the open run alone, as far as it has come.
    *
    * @param message the index of the event at which the message leaves whose end is chosen, or was
-   * @param open true if the lower run may still go on in several ways
    * @param ends those of the message to choose from
+   * @param dims true if the past is less important than the message
    */
-  void draw(int message, boolean open, Map<End, String> ends) {
-    BitSet kept = kept(run, message, open);
-    BitSet others = other == null ? new BitSet() : kept(other, message, false);
-    // Until they part, both have the same columns.
-    kept.or(others.get(0, parting.index()));
-    others.or(kept.get(0, other == null ? 0 : parting.index()));
-    Set<Integer> marked = new HashSet<>(Evidence.of(run.timeline()).steps().values());
-    marked.addAll(other == null ? Set.of() : Evidence.of(other.timeline()).steps().values());
-    Axis axis = new Axis(run.timeline(), kept, marked);
-    Axis theirs = other == null ? axis : new Axis(other.timeline(), others, marked);
-
-    int present =
-        together || open ? run.index() : run.timeline().lastOfStep(Math.max(0, kept.length() - 1));
-    double place = run.timeline().size() == 0 ? 0 : axis.at(present);
+  void draw(int message, List<End> ends, boolean dims) {
+    Timeline timeline = run.timeline();
+    Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), List.of());
+    BitSet kept = excerpt.until(run.index());
+    Axis axis = new Axis(timeline, kept, Set.copyOf(Evidence.of(timeline).steps().values()));
+    double place = timeline.size() == 0 ? 0 : axis.at(run.index());
     double length =
         Math.max(
-            Math.max(axis.length(), theirs.length()),
-            open ? Math.max(LEAST, ends.isEmpty() ? 0 : place + FREE) : 0);
+            Math.max(axis.length(), LEAST),
+            ends.isEmpty() ? 0 : place + Math.max(FREE, 0.8 * place));
 
     // Numbers in the picture need words that speak of them.
-    Look plain = Look.ALL.marking(List.of());
-    Look look = proves ? Look.ALL : plain;
+    Look look = proves ? Look.ALL : Look.ALL.marking(List.of());
     lower.strip(
         run,
-        present,
+        run.index(),
         look.keeping(kept)
-            .in(
-                new Strip(
-                    axis.until(length),
-                    place,
-                    message < 0 && other != null && !proves ? parting.index() : message,
-                    open,
-                    ends)));
-    if (other != null) {
-      int shown =
-          together && !run.playhead().atEnd()
-              ? theirs.firstFrom(Math.nextUp(place))
-              : others.length();
-      // Without a chosen message, the first one that differs is marked.
-      int ringed =
-          together || !ends.isEmpty()
-              ? -1
-              : message < 0 ? parting.index() : message < parting.index() ? message : -1;
-      upper.strip(
-          other,
-          Math.max(0, shown - 1),
-          (together ? Look.ALL : plain)
-              .keeping(others)
-              .in(new Strip(theirs.until(length), place, ringed, !together, Map.of())));
-    }
+            .dimming(dims && message >= 0 ? excerpt.lit() : null)
+            .in(new Strip(axis.until(length), place, message, true, ends, -1)));
   }
 
-  /** The events to draw: all that matter, or of a long run those that show what came of it. */
-  private BitSet kept(RunScreen screen, int message, boolean open) {
-    Timeline timeline = screen.timeline();
-    BitSet kept = timeline.selection().all();
-    if (!together && !open && kept.stream().map(timeline::column).distinct().count() > Look.STEPS) {
-      Set<Integer> topic = new HashSet<>(Evidence.of(timeline).steps().values());
-      if (topic.isEmpty()) {
-        kept.stream()
-            .filter(i -> i >= parting.index())
-            .map(timeline::lastOfStep)
-            .distinct()
-            .limit(AFTER)
-            .forEach(topic::add);
-        kept.stream()
-            .filter(i -> timeline.event(i) instanceof TraceEvent.Result r && r.isChosen())
-            .limit(1)
-            .forEach(topic::add);
-      }
-      kept = timeline.selection().only(topic);
-    }
-    int now = open ? screen.index() : timeline.size();
-    kept.clear(Math.min(now + 1, timeline.size()), timeline.size());
-    for (Arrow arrow : timeline.arrows()) {
-      boolean underway = open && arrow.start() <= now && (arrow.end() < 0 || arrow.end() > now);
-      // By hand every step is somebody's choice.
-      boolean chosen =
-          timeline.trace().header().scenario().equals(LiveRun.SCENARIO) && !arrow.loopback();
-      boolean idle = arrow.end() < 0 && arrow.start() < parting.index();
-      if (other != null && idle && arrow.start() != message) {
-        kept.clear(arrow.start()); // It has no part in what differs.
-      } else if (arrow.start() == message || (underway && !arrow.loopback()) || chosen) {
-        arrow.addTo(kept);
-      }
-    }
-    return kept;
+  /**
+   * Draws both runs with the steps that are told of each.
+   *
+   * @param message the index of the event at which the message leaves that made them part; else -1
+   */
+  void drawBoth(int message) {
+    int first = parting.index();
+    Excerpt own = new Excerpt(run.timeline(), message, first, said.lower().events());
+    Excerpt their =
+        new Excerpt(
+            compared().timeline(), message < first ? message : -1, first, said.upper().events());
+    BitSet lit = own.lit();
+    lit.or(their.lit());
+    Both both = both(own.around(), their.around(), lit);
+    draw(lower, run, own, both.kept, both.axis);
+    draw(above.lanes, compared(), their, both.others, both.theirs);
+  }
+
+  private void draw(LanesView lanes, RunScreen screen, Excerpt excerpt, BitSet kept, Axis axis) {
+    int last = screen.timeline().lastOfStep(Math.max(0, kept.length() - 1));
+    int fork = other == null ? 0 : parting.index();
+    Strip strip = new Strip(axis, 0, excerpt.message(), false, List.of(), fork);
+    lanes.strip(
+        screen,
+        last,
+        Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit()).in(strip));
+  }
+
+  /** The events that are drawn of the open run and of the other one, and their places. */
+  private record Both(BitSet kept, Axis axis, BitSet others, Axis theirs) {}
+
+  /**
+   * Until they part, both have the same columns; and both are equally long.
+   *
+   * @param wide the events that get a whole column; null for all
+   */
+  private Both both(BitSet kept, BitSet others, @Nullable BitSet wide) {
+    Timeline upper = compared().timeline();
+    kept.or(others.get(0, parting.index()));
+    others.or(kept.get(0, parting.index()));
+    Axis axis = new Axis(run.timeline(), kept, marked(said.lower()), wide);
+    Axis theirs = new Axis(upper, others, marked(said.upper()), wide);
+    double length = Math.max(axis.length(), theirs.length()) + 1;
+    return new Both(kept, axis.until(length), others, theirs.until(length));
+  }
+
+  /** The events with a number; before the runs part, those of either run. */
+  private Set<Integer> marked(Tale tale) {
+    Set<Integer> marked = new HashSet<>(tale.events());
+    Stream.of(said.upper(), said.lower())
+        .flatMap(either -> either.events().stream())
+        .filter(index -> index < parting.index())
+        .forEach(marked::add);
+    return marked;
   }
 
   /** Both have the same columns. */
   void zoom(int by) {
     lower.zoom(by);
-    upper.zoomTo(lower.zoom());
+    above.lanes.zoomTo(lower.zoom());
   }
 }

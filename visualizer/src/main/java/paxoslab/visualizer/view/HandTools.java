@@ -16,9 +16,11 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveStep;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.InFlight;
+import paxoslab.visualizer.branch.LastStep;
 import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -37,7 +39,7 @@ final class HandTools extends VBox {
   private final Button undo;
   private final Button another;
   private final Button all;
-  private final Button propose;
+  private final MenuButton propose = new MenuButton("Propose…");
   private final Button pass;
 
   private final ChoiceBox<String> peer = new ChoiceBox<>();
@@ -46,13 +48,17 @@ final class HandTools extends VBox {
   private final TextField value = new TextField();
   private final HBox row;
 
+  /** The run for which that row was opened. */
+  private @Nullable Branch asked;
+
   HandTools(Branches branches) {
     this.branches = branches;
     back = button("Back to the run", "Esc", branches::toggle);
     undo = button("Undo", "Ctrl+Z", branches::undo);
     another = button("Another message", "Tab", branches::askAboutAnother);
     all = button("Deliver all", "Enter", branches::deliverAll);
-    propose = button("Propose…", "S", this::ask);
+    propose.setPopupSide(Side.TOP);
+    propose.getStyleClass().add("framed");
     pass = button("Let time pass", "J", branches::passToNextTimeout);
     MenuButton more = new MenuButton("More");
     more.setId("more-by-hand");
@@ -61,6 +67,7 @@ final class HandTools extends VBox {
     more.getItems().add(new MenuItem());
 
     peer.setAccessibleText("Peer");
+    peer.setStyle("-fx-pref-width: 5em;");
     call.getItems().setAll("start", "done");
     call.setAccessibleText("What its application calls");
     call.setValue("start");
@@ -114,7 +121,15 @@ final class HandTools extends VBox {
     Styles.shown(another, waiting > (asks ? 1 : 0));
 
     Styles.shown(all, moment.all() != null);
+    Styles.shown(row, row.isVisible() && goesOn && run == asked);
     Styles.shown(propose, goesOn);
+    propose.getItems().clear();
+    for (LiveStep step : goesOn ? proposals(run) : List.<LiveStep>of()) {
+      propose
+          .getItems()
+          .add(Styles.plainItem(LastStep.plain(step.text()), () -> branches.play(step)));
+    }
+    propose.getItems().add(Styles.item("Another value, instance or call… (S)", this::ask));
     Styles.shown(pass, goesOn && run.number() > 0);
   }
 
@@ -139,6 +154,7 @@ final class HandTools extends VBox {
   /** Asks what the application of a peer calls. */
   void ask() {
     Branch run = Objects.requireNonNull(branches.run());
+    asked = run;
     peer.getItems().setAll(living(run).map(run.timeline()::laneName).toList());
     peer.getSelectionModel().selectFirst();
     value.setText(nextValue(run));

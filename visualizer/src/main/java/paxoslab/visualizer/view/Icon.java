@@ -19,7 +19,7 @@ enum Icon {
   NEXT("M8 6l8 6-8 6z"),
   LAST("M18 6v12M6 6l8 6-8 6z"),
   CLOSE("M6 6l12 12M18 6 6 18"),
-
+  RIGHT("M4 13l5 5L20 7"),
   WRONG("M12 4 22 20H2zM12 10v5M12 17.500v.01");
 
   private final String path;

@@ -115,7 +115,7 @@ final class LabPane extends BorderPane implements Opener.Window {
   @Override
   public void show(RunScreen opened) {
     file = null;
-    branches.opened(opened.timeline().trace());
+    branches.opened(opened.timeline());
     screens.opened();
     recorded = opened;
     display(opened);
@@ -234,7 +234,7 @@ final class LabPane extends BorderPane implements Opener.Window {
   @Override
   public void beside(RunScreen other) {
     player.pause();
-    branches.opened(run.timeline().trace());
+    branches.opened(run.timeline());
     screens.compare(run, other);
   }
 

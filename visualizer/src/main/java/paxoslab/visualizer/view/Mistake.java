@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import paxoslab.visualizer.playback.TraceFile;
 
 /**
  * A rule that the last {@code ./lab test} found broken, with the trace of the first lesson that
@@ -48,6 +50,21 @@ record Mistake(String lesson, String text, String where, Path trace) {
     } catch (IOException | RuntimeException e) {
       // There is none yet, or another program wrote it; the page then offers what else there is.
       return List.of();
+    }
+  }
+
+  /** True for its trace, by the path that the list of the latest runs has. */
+  boolean isAt(Path run) {
+    return trace.toAbsolutePath().normalize().equals(run);
+  }
+
+  /** The name of its lab; empty if the trace can't be read. */
+  Optional<String> lab() {
+    try {
+      String lab = TraceFile.header(trace).lab();
+      return Optional.of(lab.isEmpty() ? "A" : lab);
+    } catch (IOException e) {
+      return Optional.empty(); // Opening it says what is wrong.
     }
   }
 }

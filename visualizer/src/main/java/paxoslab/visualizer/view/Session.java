@@ -3,6 +3,9 @@ package paxoslab.visualizer.view;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
@@ -10,6 +13,7 @@ import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -31,11 +35,18 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     return shown.isByHand();
   }
 
-  /** The run above the one that is shown; null for none. */
-  @Nullable RunScreen above() {
-    return two != null
-        ? RunScreen.of(two.right(shown))
-        : isByHand() ? null : RunScreen.of(tree.original().timeline());
+  /**
+   * The run above the one that is shown; null for none.
+   *
+   * @param recorded the run that was opened, which may have notes
+   */
+  @Nullable RunScreen above(Timeline recorded) {
+    if (two != null || isByHand()) {
+      return two == null ? null : RunScreen.of(two.right(shown));
+    }
+    Branch before = shown.before();
+    boolean same = before.number() == 0 && before.timeline().size() == recorded.size();
+    return RunScreen.of(same ? recorded : before.timeline());
   }
 
   /** The next step of a prepared schedule, in words; empty for none. */
@@ -50,7 +61,9 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     Comparator<InFlight> order =
         isByHand()
             ? Comparator.comparing(message -> -delayed(message))
-            : Comparator.<InFlight, Boolean>comparing(message -> matters(shown.timeline(), message))
+            : Comparator.<InFlight, Boolean>comparing(
+                    message -> isCulprit(shown.timeline(), message))
+                .thenComparing(message -> matters(shown.timeline(), message))
                 .thenComparing(message -> message.ends().get(0).asItRan())
                 .thenComparingInt(
                     message ->
@@ -71,6 +84,12 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     return 0;
   }
 
+  /** True for a message without which the event that breaks a rule would not have come. */
+  private static boolean isCulprit(Timeline run, InFlight message) {
+    List<Integer> broken = run.trace().failure().map(run::indexOf).stream().toList();
+    return Origins.of(run, broken).get(run.indexOf(message.message()));
+  }
+
   /** True for what was heard, and was more than a polite answer. */
   private static boolean matters(Timeline run, InFlight message) {
     int start = run.indexOf(message.message());
@@ -89,10 +108,39 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
             && got.from() != got.to();
     int breaks = run.trace().failure().map(run::indexOf).map(run::firstOfStep).orElse(run.size());
     int last = Math.max(0, Math.min(arrives ? index - 1 : index, breaks - 1));
-    while (last > 0 && shown.at(last).waiting().stream().noneMatch(m -> matters(run, m))) {
-      last--;
-    }
-    return last == 0 ? index : run.lastOfStep(last);
+    // At a mistake, it is the message that brought that about.
+    Predicate<InFlight> culprit = message -> index >= breaks && isCulprit(run, message);
+    return Stream.of(culprit, message -> matters(run, message))
+        .flatMap(
+            wanted ->
+                steps(last, -1)
+                    .filter(i -> shown.at(i).waiting().stream().anyMatch(wanted))
+                    .limit(1))
+        .findFirst()
+        .orElse(index);
+  }
+
+  /**
+   * The nearest step before or after an event at which another message that matters is under way.
+   */
+  Optional<Integer> nextChoice(int index, int by, int asked) {
+    return steps(index, by)
+        .skip(1)
+        .filter(i -> !shown.at(i).waiting().isEmpty())
+        .filter(
+            i -> {
+              InFlight message = first(shown.at(i).waiting());
+              return message.message() != asked && matters(shown.timeline(), message);
+            })
+        .findFirst();
+  }
+
+  /** The last event of each step from one on, forwards if positive. */
+  private Stream<Integer> steps(int from, int by) {
+    Timeline run = shown.timeline();
+    return Stream.iterate(from, i -> i >= 0 && i < run.size(), i -> i + by)
+        .map(run::lastOfStep)
+        .distinct();
   }
 
   /** Where one stood when the last choice was made. */

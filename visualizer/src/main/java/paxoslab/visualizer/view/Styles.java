@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
 import java.util.Objects;
+import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
@@ -11,6 +12,7 @@ import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -51,7 +53,7 @@ final class Styles {
   static String of(Theme theme) {
     return """
     -ground: %s; -side: %s; -line: %s; -now: %s; -ink: %s; -second: %s; -third: %s; \
-    -broken: %s; -fx-base: -side; -fx-background: -ground; -fx-control-inner-background: -ground; \
+    -broken: %s; -kept: %s; -fx-base: -side; -fx-background: -ground; -fx-control-inner-background: -ground; \
     -fx-accent: -now; -fx-focus-color: -ink; -fx-faint-focus-color: transparent;\
     """
         .formatted(
@@ -62,7 +64,8 @@ final class Styles {
             web(theme.text()),
             web(theme.second()),
             web(theme.muted()),
-            web(theme.violation()));
+            web(theme.violation()),
+            web(theme.decided()));
   }
 
   private static String web(int argb) {
@@ -107,6 +110,23 @@ final class Styles {
     return button;
   }
 
+  /** Makes a box act as a button. A button's own text would not know how wide it may be. */
+  static <T extends Node> T clickable(T box, String name, Runnable action, String... styles) {
+    box.getStyleClass().addAll(styles);
+    box.setAccessibleRole(AccessibleRole.BUTTON);
+    box.setAccessibleText(name);
+    box.setFocusTraversable(true);
+    box.setOnMouseClicked(e -> action.run());
+    box.setOnKeyPressed(
+        key -> {
+          if (key.getCode() == KeyCode.ENTER) {
+            action.run();
+            key.consume();
+          }
+        });
+    return box;
+  }
+
   /** A line of a menu, with a capital letter. */
   static MenuItem item(String text, Runnable action) {
     return plainItem(capital(text), action);
@@ -128,6 +148,18 @@ final class Styles {
     StackPane disc = new StackPane(new Label(String.valueOf(number)));
     disc.getStyleClass().add("disc");
     return disc;
+  }
+
+  /** A line of a numbered list; 0 for one without a number. */
+  static HBox step(int number, String words) {
+    StackPane disc = disc(number);
+    disc.setVisible(number > 0);
+    // A number or a value stays with its word.
+    Label text = label(words.replaceAll(" (?=\\d|\"\\w{1,6}\")", "\u00a0"));
+    text.setWrapText(true); // In a low window its end is cut off.
+    HBox step = new HBox(disc, text);
+    step.getStyleClass().add("step");
+    return step;
   }
 
   /** Pushes what follows in a row to its end. */

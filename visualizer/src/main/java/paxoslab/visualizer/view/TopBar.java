@@ -117,7 +117,9 @@ final class TopBar extends HBox {
 
   /** Names the run that is on the screen; or the course, where one chooses what to open. */
   void show(@Nullable Header header) {
-    title.setText(header == null ? course : title(header));
+    // The id of a rule that is switched off says nothing; the headline has the rule in words.
+    title.setText(
+        header == null ? course : title(header).replaceFirst("(by hand without) .*", "$1 a rule"));
     about.setText(header == null ? "" : "seed " + header.seed() + ", " + nodes(header));
     Styles.shown(present, header != null);
     // One by hand needs no "what if".

@@ -55,7 +55,8 @@ class TwoClustersTest {
     assertThat(two.right(run).trace().findings()).isEmpty();
     // First that they do the same, then why they part.
     assertThat(told).hasSize(rule.rule().equals("quorum-before-accept") ? 1 : 2);
-    assertThat(two.deed(run, true)).isNotEqualTo(two.deed(run, false));
+    assertThat(two.with(run).verdict()).matches("Only \"[ab]\" is chosen|Nothing is chosen");
+    assertThat(two.without(run).verdict()).isEqualTo("Two values were chosen");
   }
 
   @Test

@@ -266,10 +266,15 @@ class WhatIfTest {
     assertThat(one.trace().failure()).as("p2's promise is a majority").isEmpty();
     Branch both = whatIf.play(one, findAfter(one, partsAt(one), "drop prepare 3 from p0 to p2"));
     assertThat(both.trace().failure().orElseThrow().rule()).isEqualTo("quorum-before-accept");
-    assertThat(whatIf.consequence(one).heading())
-        .isEqualTo("Without prepare 3 from p0 to p1, \"hello\" is still chosen");
-    assertThat(whatIf.consequence(both).heading())
-        .isEqualTo("Without prepare 3 from p0 to p2, a rule breaks");
+    assertThat(Consequence.of(one, whatIf.original().timeline()).heading())
+        .isEqualTo("If prepare 3 from p0 to p1 is lost, \"hello\" is chosen all the same");
+    assertThat(Consequence.of(both, one.timeline()).heading())
+        .startsWith("If prepare 3 from p0 to p2 is lost, a rule breaks: p0 ");
+    assertThat(Consequence.of(both, one.timeline()).before().title())
+        .isEqualTo("Before this choice");
+    Branch back = whatIf.play(both, findAfter(both, 0, "deliver prepare 3 from p0 to p2"));
+    assertThat(Consequence.of(back, both.timeline()).detail())
+        .containsPattern("The code is still wrong, at \\w+\\.java:\\d+\\.$");
   }
 
   private static Change drop(Branch branch, String to) {

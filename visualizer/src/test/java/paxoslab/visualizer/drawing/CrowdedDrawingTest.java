@@ -3,7 +3,6 @@ package paxoslab.visualizer.drawing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -44,7 +43,7 @@ class CrowdedDrawingTest {
               .findFirst()
               .orElseThrow();
       Axis axis = new Axis(timeline, timeline.selection().all(), Set.of());
-      Strip strip = new Strip(axis, axis.at(600), asked, false, Map.of());
+      Strip strip = new Strip(axis, axis.at(600), asked, false, List.of(), -1);
       assertThat(texts(run.drawLanes(frame, 600, Look.ALL.in(strip))))
           .contains("#" + instance)
           .doesNotContain("#" + (1 - instance));

@@ -35,7 +35,7 @@ class PauseTest {
             500_000);
     BitSet all = new BitSet();
     all.set(0, events.size());
-    return Pause.among(all, new Timeline(new Trace(header, List.of(), events, List.of())));
+    return Pause.among(all, new Timeline(new Trace(header, List.of(), events, List.of())), false);
   }
 
   @Test

@@ -11,6 +11,7 @@ import paxoslab.junit.ProjectRoot;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
+import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.playback.TraceFile;
 
@@ -59,6 +60,7 @@ class GalleryRunsTest {
             .orElseThrow();
     Branch branch = whatIf.play(original, lost);
     assertThat(branch.trace().failure().orElseThrow().rule()).isEqualTo("one-choice");
-    assertThat(whatIf.consequence(branch).heading()).endsWith("the same rule breaks");
+    assertThat(Consequence.of(branch, original.timeline()).heading())
+        .endsWith("the same mistake shows");
   }
 }

@@ -63,7 +63,6 @@ class BranchesTest {
   void theQuestionFollowsThePresentEvent() throws Exception {
     LabPane pane = opened(1);
     assertThat(said(pane).heading()).isEqualTo("What becomes of prepare 3 from p0 to p1?");
-    assertThat(said(pane).upper()).isEqualTo("As it ran");
     Toolkit.onScreen(() -> pane.player.goTo(17));
     assertThat(said(pane).heading()).as("what arrives next").contains("prepare 3 from p0 to p2");
     press(pane, KeyCode.TAB);
@@ -103,9 +102,10 @@ class BranchesTest {
     assertThat(branch.title()).isEqualTo("drop promise 3 from p1 to p0");
     assertThat(pane.run().timeline()).isSameAs(branch.timeline());
     assertThat(said(pane).heading())
-        .isEqualTo("Without promise 3 from p1 to p0, \"hello\" is still chosen");
-    assertThat(said(pane).detail()).isEqualTo("Both runs keep the rules.");
-    assertThat(said(pane).lower()).isEqualTo("What if it is lost: no rule breaks");
+        .isEqualTo("If promise 3 from p1 to p0 is lost, \"hello\" is chosen all the same");
+    assertThat(said(pane).detail()).isEqualTo("The answer of p2 is enough for p0. No rule breaks.");
+    assertThat(said(pane).upper().title()).isEqualTo("As it ran");
+    assertThat(said(pane).lower().title()).isEqualTo("What if it is lost");
     Toolkit.onScreen(() -> pane.branches().undo());
     assertThat(pane.run().timeline().trace().events()).isEqualTo(RUN.events());
     assertThat(said(pane).heading()).startsWith("What becomes of ");

@@ -49,7 +49,7 @@ class FirstMinuteTest {
         pane -> {
           pane.toggleStart();
           assertThat(focused(pane).getAccessibleText()).isEqualTo("Open One client adds");
-          Toolkit.layout(pane);
+          Toolkit.select(pane, "Play by hand");
           ChoiceBox<?> solution = (ChoiceBox<?>) pane.lookup("#live-solution");
           assertThat(solution.getValue())
               .isEqualTo(Branches.solutions().keySet().iterator().next());
@@ -117,7 +117,7 @@ class FirstMinuteTest {
   }
 
   @Test
-  void oneTaskDrawsAllRunsOfTheStartPage() throws Exception {
+  void oneTaskDrawsAllRunsOfTheFirstLab() throws Exception {
     List<Runnable> tasks = new ArrayList<>();
     Toolkit.inWindow(
         directory,
@@ -141,8 +141,7 @@ class FirstMinuteTest {
         directory,
         pane -> {
           pane.toggleStart();
-          assertThat(focused(pane)).isInstanceOf(Button.class);
-          ((Button) focused(pane)).fire();
+          Toolkit.press(focused(pane), KeyCode.ENTER);
           assertThat(pane.index()).as("where it broke").isEqualTo(FINDING);
         });
   }
@@ -195,7 +194,7 @@ class FirstMinuteTest {
         directory,
         pane -> {
           pane.toggleStart();
-          ((Button) focused(pane)).fire();
+          Toolkit.press(focused(pane), KeyCode.ENTER);
           Toolkit.layout(pane);
           assertThat(focused(pane)).isSameAs(pane.screens().slide);
           Toolkit.press(focused(pane), KeyCode.SPACE);

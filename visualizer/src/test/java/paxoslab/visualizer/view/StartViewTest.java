@@ -6,8 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import javafx.scene.Node;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.MenuButton;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,17 +49,15 @@ class StartViewTest {
           LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
           pane.toggleStart();
           Toolkit.layout(pane);
-          pane.lookupAll(".lab-title").forEach(title -> titles.add(((Labeled) title).getText()));
-          if (pane.lookup("#start-live") != null) {
-            titles.add("by hand");
-          }
+          pane.lookupAll(".labs .toggle-button")
+              .forEach(title -> titles.add(((Labeled) title).getText()));
         });
     return titles;
   }
 
   @Test
   void withoutACourseAllLabsAreThereByTheirNames() throws Exception {
-    assertThat(titles()).containsExactlyInAnyOrder("Paxos", "Raft", "by hand");
+    assertThat(titles()).containsExactly("Paxos", "Raft", "Play by hand");
   }
 
   @Test
@@ -67,22 +66,48 @@ class StartViewTest {
     assertThat(titles()).containsExactly("Raft");
   }
 
+  /** What the cards of the lab that is selected open. */
+  private static List<String> cards(LabPane pane) {
+    Toolkit.layout(pane);
+    return pane.lookupAll(".page .card").stream().map(Node::getAccessibleText).toList();
+  }
+
   @Test
-  void aMenuHasTheRunsOfALabThatHasMany() throws Exception {
+  void eachRunOfTheSelectedLabHasACard() throws Exception {
     Path gallery = root.resolve("labs/raft/gallery");
     for (int i = 0; i < 4; i++) {
       Files.copy(gallery.resolve("forgotten-vote.jsonl"), gallery.resolve(i + ".jsonl"));
     }
-    Files.writeString(root.resolve("course.json"), "{\"labs\": \"raft\"}");
     Toolkit.onScreen(
         () -> {
           LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
           pane.toggleStart();
-          Toolkit.layout(pane);
-          MenuButton all = (MenuButton) pane.lookup(".chapter .menu-button");
-          assertThat(all.getText()).startsWith("All 5");
-          all.getItems().get(4).fire();
+          assertThat(cards(pane)).containsExactly("Open One proposer");
+          Toolkit.select(pane, "Raft");
+          Toolkit.select(pane, "Raft");
+          assertThat(cards(pane)).hasSize(5).allMatch(card -> card.startsWith("Open A voter"));
+          Toolkit.press(pane.lookup(".page .card"), KeyCode.ENTER);
           assertThat(pane.starts()).isFalse();
+        });
+  }
+
+  @Test
+  void itBeginsAtTheLabOfTheLastLectureOrElseOfTheMistake() throws Exception {
+    Files.copy(root.resolve("labs/raft/gallery/forgotten-vote.jsonl"), root.resolve("T20.jsonl"));
+    Files.writeString(
+        root.resolve("results.json"),
+        """
+        {"lessons": [{"id": "T20", "title": "A voter crashes", "failure":
+          {"rule": "one-vote", "text": "s1 voted twice.", "trace": "T20.jsonl"}}]}
+        """);
+    Toolkit.onScreen(
+        () -> {
+          LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
+          pane.toggleStart();
+          assertThat(cards(pane)).singleElement().asString().startsWith("Open A voter");
+          pane.open(root.resolve("docs/gallery/01-one-proposer.jsonl"));
+          pane.toggleStart();
+          assertThat(cards(pane)).containsExactly("Open One proposer");
         });
   }
 }

@@ -7,6 +7,7 @@ import javafx.application.Platform;
 import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import paxoslab.junit.ProjectRoot;
@@ -83,6 +84,18 @@ final class Toolkit {
     pane.applyCss();
     pane.layout();
     pane.layout();
+  }
+
+  /** Selects a line of the start page's menu. */
+  static void select(LabPane pane, String title) {
+    layout(pane);
+    pane.lookupAll(".labs .toggle-button").stream()
+        .map(ToggleButton.class::cast)
+        .filter(entry -> entry.getText().equals(title))
+        .findFirst()
+        .orElseThrow()
+        .fire();
+    layout(pane);
   }
 
   static void press(Node target, KeyCode code) {

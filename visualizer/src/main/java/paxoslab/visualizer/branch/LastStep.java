@@ -1,0 +1,81 @@
+package paxoslab.visualizer.branch;
+
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.api.AcceptArgs;
+import paxoslab.api.AcceptReply;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Captions;
+import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.Round;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
+import paxoslab.wire.Messages;
+
+/** Says what came of the last step of a run by hand. */
+public final class LastStep {
+  private LastStep() {}
+
+  /** In a sentence or two; empty before the first step. */
+  public static String of(Branch run) {
+    Timeline timeline = run.timeline();
+    int first = run.parent().map(before -> before.timeline().size()).orElse(timeline.size());
+    return IntStream.range(first, timeline.size())
+        .filter(
+            i -> timeline.carries(i) != null && !(timeline.event(first) instanceof TraceEvent.Call))
+        .mapToObj(
+            i -> told(new Captions(timeline).at(i)) + count(timeline, i) + adopts(timeline, i))
+        .findFirst()
+        .orElseGet(() -> withoutMessage(run.change()));
+  }
+
+  /** A caption without the first of several receivers, and without the verb "choose". */
+  private static String told(String caption) {
+    return caption
+        .replaceFirst("( sends .*) to \\w+\\.$", "$1.")
+        .replaceFirst(" sends choose (.*)\\.$", " announces that $1 is chosen.")
+        .replaceFirst(" acknowledges choose (.*) from (\\w+)", " hears from $2 that $1 is chosen");
+  }
+
+  private static String withoutMessage(@Nullable Change change) {
+    return change == null
+        ? ""
+        : Evidence.asHeadline(plain(change.words()) + " " + change.fate()).strip() + ".";
+  }
+
+  /** How many have said yes, if a peer does so at an event. */
+  private static String count(Timeline run, int index) {
+    int yes = Messages.isYes(run.carries(index)) ? Round.agreed(index, run).size() : 0;
+    int all = run.peerLanes().size();
+    String deed = run.carries(index) instanceof AcceptReply ? "accepted" : "promised";
+    String majority = 2 * yes > all ? ": a majority" : "";
+    return yes == 0
+        ? ""
+        : " Now %d of %d %s %s%s.".formatted(yes, all, yes == 1 ? "has" : "have", deed, majority);
+  }
+
+  /** That a peer gives up its own value, if it asks for another one at an event. */
+  private static String adopts(Timeline run, int index) {
+    return run.carries(index) instanceof AcceptArgs accept
+        ? run.last(
+                index,
+                run.lane(index),
+                e ->
+                    e instanceof TraceEvent.Call call
+                        && call.op().equals("start")
+                        && call.seq() == accept.seq())
+            .map(start -> ((TraceEvent.Call) start).value())
+            .filter(own -> !own.equals(accept.v()))
+            .map(
+                own ->
+                    " It gives up its own %s, as a promise has reported that value."
+                        .formatted(run.words(own, Wording.LABEL_VALUE)))
+            .orElse("")
+        : "";
+  }
+
+  /** A step in a lecturer's words, rather than as a call. */
+  public static String plain(String step) {
+    return step.replaceFirst(" start\\(0, (.*)\\)", " proposes $1").replace(" for instance 0", "");
+  }
+}

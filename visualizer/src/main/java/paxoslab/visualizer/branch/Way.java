@@ -1,0 +1,192 @@
+package paxoslab.visualizer.branch;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.drawing.Times;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Timeline;
+
+/**
+ * How one of two runs gets from the place where they part to a milestone.
+ *
+ * @param parting the index of the first event that differs
+ * @param chosen the message about which somebody has decided; null for none
+ * @param choice what they have decided; null for the run without their choice
+ * @param goal null if the run doesn't get there
+ */
+record Way(
+    Timeline run,
+    int parting,
+    @Nullable Arrow chosen,
+    @Nullable Kind choice,
+    @Nullable Milestone goal) {
+  /** In virtual microseconds: what comes less early or late comes at the same time. */
+  private static final long NOTICED = 10_000;
+
+  private static final long MILLI = 1_000;
+
+  /** So many microseconds later than on another way it gets to the milestone; 0 if hardly. */
+  long delay(Way other) {
+    long later =
+        goal == null || other.goal == null
+            ? 0
+            : took(goal.index()) - other.took(other.goal.index());
+    return Math.abs(later) < NOTICED ? 0 : later;
+  }
+
+  /** Both runs count from the last event that they share, and in whole milliseconds. */
+  private long took(int index) {
+    long micros = run.time(index) - run.time(Math.max(0, parting - 1));
+    return MILLI * Math.max(1, Math.round((double) micros / MILLI));
+  }
+
+  /** The messages that arrive on it. */
+  private List<Arrow> messages() {
+    BitSet led = Origins.withReplies(run, goal == null ? List.of() : List.of(goal.index()));
+    return run.arrows().stream()
+        .filter(a -> a.isHeard() && !a.loopback() && a.end() >= parting && led.get(a.end()))
+        .toList();
+  }
+
+  boolean needsChosen() {
+    return chosen != null && messages().contains(chosen);
+  }
+
+  /** The message with which it goes on after a wait, if it is slower than another way. */
+  private Optional<Arrow> retry(Way other) {
+    return chosen == null || needsChosen() || delay(other) <= 0
+        ? Optional.empty()
+        : messages().stream()
+            .filter(this::followsWait)
+            .reduce((earlier, later) -> earlier.from() == asker(chosen) ? earlier : later);
+  }
+
+  /** The same request to another server, or that server's answer, if it does the job here. */
+  private Optional<Arrow> sibling(Way other) {
+    return chosen == null || needsChosen() || (!other.needsChosen() && choice == null)
+        ? Optional.empty()
+        : messages().stream()
+            .filter(one -> one.kind() == chosen.kind() && asked(one) == asked(chosen))
+            .filter(one -> one.from() != chosen.from() || one.to() != chosen.to())
+            .findFirst();
+  }
+
+  /** The step in which a request leaves, or the one that a reply answers. */
+  private int asked(Arrow message) {
+    int request =
+        run.run()
+            .request(run.event(message.start()))
+            .map(send -> run.indexOf(send.id()))
+            .orElse(message.start());
+    return run.column(request);
+  }
+
+  private static int asker(Arrow message) {
+    return message.kind() == Arrow.Kind.REQUEST ? message.from() : message.to();
+  }
+
+  /** True for a request that a timer or a timeout brings about, after the runs have parted. */
+  private boolean followsWait(Arrow message) {
+    int cause = run.indexOf(run.event(message.start()).cause());
+    while (cause >= 0 && run.event(cause) instanceof TraceEvent.Disk) {
+      cause = run.indexOf(run.event(cause).cause());
+    }
+    return cause >= parting
+        && (run.event(cause) instanceof TraceEvent.Timer
+            || run.event(cause) instanceof TraceEvent.Timeout);
+  }
+
+  /** Why it leads to the milestone at another time than another way, or at the same; or "". */
+  String reason(Way other) {
+    if (chosen == null || goal == null) {
+      return "";
+    } else if (needsChosen()) {
+      return delay(other) > 0 ? run.laneName(chosen.to()) + " has to wait for that message." : "";
+    }
+    Arrow retry = retry(other).orElse(null);
+    Arrow sibling = sibling(other).orElse(null);
+    if (retry != null) {
+      boolean again = retry.from() == asker(chosen) || run.isClient(retry.from());
+      return run.laneName(retry.from())
+          + (again ? " waits, and tries again." : " acts after a timeout.");
+    } else if (sibling != null) {
+      String peer = run.laneName(sibling.from() + sibling.to() - asker(sibling));
+      return "The answer of " + peer + " is enough for " + run.laneName(asker(chosen)) + ".";
+    } else if (other.isRefused() && delay(other) == 0 && goal.isSameAs(other.goal)) {
+      return "It makes no difference: " + run.laneName(chosen.to()) + " refuses it anyway.";
+    }
+    boolean needless = !other.needsChosen() && delay(other) == 0 && goal.isSameAs(other.goal);
+    return needless && choice != Kind.DELIVER ? "That doesn't depend on this message." : "";
+  }
+
+  private boolean isRefused() {
+    return chosen != null
+        && run.arrows().stream()
+            .anyMatch(
+                reply ->
+                    reply.rejected()
+                        && reply.from() == chosen.to()
+                        && asked(reply) == asked(chosen));
+  }
+
+  /** By their events: the choice, what happens in its place, and the milestone. */
+  Map<Integer, String> steps(Way other) {
+    Map<Integer, String> steps = new HashMap<>();
+    if (chosen != null) {
+      steps.put(chosen.start(), fate(chosen, choice));
+    }
+    // Each number needs a step of its own in the picture.
+    sibling(other)
+        .ifPresent(
+            one ->
+                steps.put(
+                    one.kind() == Arrow.Kind.REPLY ? one.start() : one.end(), fate(one, null)));
+    retry(other)
+        .ifPresent(
+            one ->
+                steps.put(
+                    one.start(),
+                    after(one.start()) + run.laneName(one.from()) + " sends " + label(one)));
+    if (goal != null) {
+      steps.keySet().removeIf(i -> i >= parting && run.column(i) == run.column(goal.index()));
+      steps.put(goal.index(), (delay(other) == 0 ? "" : after(goal.index())) + goal.step());
+    }
+    return steps;
+  }
+
+  private String label(Arrow message) {
+    return Offers.label(message, run);
+  }
+
+  private String after(int index) {
+    return "After " + Times.about(took(index)) + ", ";
+  }
+
+  private String fate(Arrow message, @Nullable Kind decided) {
+    String to = run.laneName(message.to());
+    String how =
+        decided == null
+            ? ""
+            : decided == Kind.DELAY
+                ? " a second later"
+                : decided == Kind.TWICE ? " twice" : " at once";
+    String end =
+        switch (message.outcome()) {
+          case DELIVERED -> "reaches " + to + how;
+          case LOST ->
+              decided == Kind.DELAY
+                  ? "can't reach " + to + " any more a second later"
+                  : "to " + to + " is lost";
+          case UNHEARD -> "comes when " + to + " no longer listens";
+          case IN_FLIGHT -> "is still on its way to " + to;
+        };
+    return label(message) + " from " + run.laneName(message.from()) + " " + end;
+  }
+}

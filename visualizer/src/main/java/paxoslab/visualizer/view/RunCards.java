@@ -1,0 +1,134 @@
+package paxoslab.visualizer.view;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import javafx.application.Platform;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import paxoslab.visualizer.drawing.Diagram;
+import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.Notes;
+import paxoslab.visualizer.playback.Slide;
+import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.TraceFile;
+
+/**
+ * Makes the cards that open a run: its picture, its title, and what it shows.
+ *
+ * @param background reads the runs
+ */
+record RunCards(Consumer<Path> open, Executor background) {
+  /** A picture's height, as a share of its card's width. */
+  private static final double HIGH = 0.265;
+
+  /** The lectures of a lab, each with the sentence with which it ends. */
+  List<Node> of(List<Path> runs) {
+    List<Node> cards = new ArrayList<>();
+    List<Runnable> readings = new ArrayList<>();
+    for (Path trace : runs) {
+      String title = Styles.capital(title(trace).replaceFirst("^A store: ", ""));
+      CanvasView picture = new CanvasView("A picture of " + title);
+      Label moral = Styles.text("", "second");
+      VBox words = new VBox(Styles.text(title, "name"), moral);
+      Pane card = runs.size() > Cards.FEW ? tile(picture, words) : banner(picture, words);
+      cards.add(Styles.clickable(card, "Open " + title, () -> open.accept(trace), "card"));
+      readings.add(() -> read(trace, picture, moral, true));
+    }
+    background.execute(() -> readings.forEach(Runnable::run));
+    return cards;
+  }
+
+  /** Pictures in a row are equally high, whatever the words below them need. */
+  private static Pane tile(CanvasView picture, VBox words) {
+    VBox card = new VBox(picture, words);
+    picture.prefHeightProperty().bind(card.widthProperty().multiply(HIGH));
+    return card;
+  }
+
+  /** Over the whole width, a picture has room for its words. */
+  private static Pane banner(CanvasView picture, VBox words) {
+    HBox card = new HBox(words, picture);
+    card.getStyleClass().add("banner");
+    words.getChildren().add(Styles.label("Open ▸", "primary"));
+    words.minWidthProperty().bind(card.widthProperty().multiply(HIGH));
+    words.setPrefWidth(0);
+    picture.prefHeightProperty().bind(words.minWidthProperty());
+    HBox.setHgrow(picture, Priority.ALWAYS);
+    return card;
+  }
+
+  Node of(Mistake mistake) {
+    CanvasView picture = new CanvasView("A picture of " + mistake.lesson());
+    Label verdict = Styles.text(mistake.text(), "verdict");
+    String lesson = "lesson \"" + plain(mistake.lesson()) + '"';
+    String where = mistake.where().isEmpty() ? "In " : "At " + mistake.where() + ", in ";
+    VBox words = new VBox(verdict, Styles.text(where + lesson, "second"));
+    words.setMaxHeight(Region.USE_PREF_SIZE);
+    HBox.setHgrow(words, Priority.ALWAYS);
+    Label go = Styles.label("See why ▸", "primary");
+    go.setMinWidth(Region.USE_PREF_SIZE);
+    HBox card = new HBox(picture, words, go);
+    card.setPrefWidth(0);
+    HBox.setHgrow(card, Priority.ALWAYS);
+    background.execute(() -> read(mistake.trace(), picture, verdict, false));
+    String name = "See what went wrong in " + mistake.lesson();
+    return Styles.clickable(card, name, () -> open.accept(mistake.trace()), "card", "mistake");
+  }
+
+  /** A run without a picture. */
+  Button row(Path trace, String text) {
+    Button row = Styles.button(Icon.PLAY, text, "Open " + trace, () -> open.accept(trace), "row");
+    row.setMinWidth(0);
+    return row;
+  }
+
+  /** Draws a run in small, and gives a label its lecture's last words, or else its headline. */
+  private static void read(Path trace, CanvasView picture, Label label, boolean lecture) {
+    try {
+      Timeline run = new Timeline(TraceFile.open(trace).trace(), lecture ? Notes.of(trace) : null);
+      Diagram diagram = RunScreen.of(run).diagram();
+      run.selection(); // This takes long, so the window's thread is spared it.
+      List<Slide> slides = Stops.of(run).slides(run);
+      String words =
+          slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(slides.size() - 1).sentence();
+      Platform.runLater(
+          () -> {
+            picture.paint(diagram::drawSmall);
+            if (!words.isEmpty()) {
+              label.setText(lecture ? lastSentence(words) : words);
+            }
+          });
+    } catch (IOException | RuntimeException e) {
+      // The card has a title all the same, and opening it says what is wrong.
+    }
+  }
+
+  private static String lastSentence(String words) {
+    return words.replaceFirst(".*[.!?] ", "").replaceFirst("(?<![.!?])$", ".");
+  }
+
+  /** The id of its lesson says nothing here. */
+  static String plain(String title) {
+    return title.replaceFirst("^[A-Z]\\d+ ", "");
+  }
+
+  /** The title that the trace gives itself; its name if it can't be read. */
+  static String title(Path trace) {
+    try {
+      return plain(TopBar.title(TraceFile.header(trace)));
+    } catch (IOException e) {
+      return Chapters.name(trace);
+    }
+  }
+}

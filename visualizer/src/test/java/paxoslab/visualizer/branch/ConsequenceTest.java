@@ -1,0 +1,91 @@
+package paxoslab.visualizer.branch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import paxoslab.junit.ProjectRoot;
+import paxoslab.trace.TraceReader;
+import paxoslab.visualizer.gallery.GalleryRuns;
+import paxoslab.visualizer.playback.ProofPoint;
+
+/** What-if names the first thing that a choice changes, and why. */
+class ConsequenceTest {
+  private static final Path ROOT = ProjectRoot.ofProcess();
+
+  private static Consequence of(String run, String change) throws Exception {
+    Path file = ROOT.resolve(run + ".jsonl");
+    WhatIf whatIf = GalleryRuns.whatIf(TraceReader.read(file).trace(), null, ROOT);
+    Branch original = whatIf.original();
+    return IntStream.range(0, original.timeline().size())
+        .boxed()
+        .flatMap(index -> original.changes(index).stream())
+        .filter(offered -> offered.text().equals(change))
+        .findFirst()
+        .map(offered -> Consequence.of(whatIf.play(original, offered), original.timeline()))
+        .orElseThrow();
+  }
+
+  private static List<String> steps(Tale tale) {
+    return tale.steps().stream().map(ProofPoint::words).toList();
+  }
+
+  @Test
+  void aLostRequestThatIsNeededCostsATimeout() throws Exception {
+    Consequence came = of("docs/gallery/02-adoption", "drop prepare 5 from p2 to p1");
+    assertThat(came.heading())
+        .isEqualTo("If prepare 5 from p2 to p1 is lost, p2 learns \"first\", but 530 ms later");
+    assertThat(came.detail()).isEqualTo("p2 waits, and tries again. No rule breaks.");
+    assertThat(steps(came.before()))
+        .containsExactly("Prepare 5 from p2 reaches p1", "After 4 ms, p2 learns \"first\"");
+    assertThat(steps(came.after()))
+        .containsExactly(
+            "Prepare 5 from p2 to p1 is lost",
+            "After 530 ms, p2 sends prepare 8",
+            "After 534 ms, p2 learns \"first\"");
+  }
+
+  @Test
+  void anotherValueIsNamed() throws Exception {
+    Consequence came = of("docs/gallery/02-adoption", "drop accept 3 \"first\" from p0 to p1");
+    assertThat(came.heading()).endsWith("is lost, \"second\" is chosen instead");
+    assertThat(steps(came.after()))
+        .last()
+        .asString()
+        .endsWith("\"second\" is chosen: p1 and p2 accepted it at ballot 5");
+  }
+
+  @Test
+  void anotherVoterMakesTheMajority() throws Exception {
+    Consequence came =
+        of("labs/raft/gallery/01-election", "drop the reply \"yes in term 1\" from s0 to s1");
+    assertThat(came.heading()).endsWith("is lost, s1 leads term 1 all the same");
+    assertThat(came.detail()).startsWith("The answer of s2 is enough for s1.");
+  }
+
+  @Test
+  void aFollowerGetsALostEntryLaterAndTheClientDoesNotWait() throws Exception {
+    Consequence came = of("labs/raft/gallery/02-one-word", "drop entry \"a\" from s0 to s2");
+    assertThat(came.heading()).matches(".*s2 gets \"a\" into its log, but \\d+ ms later");
+    assertThat(came.detail()).contains("c0 gets its answer without delay");
+  }
+
+  /** The copy moves later timeouts, so that the next election takes one term more. */
+  @Test
+  void whatRandomTimeoutsChangeLaterIsNotBlamedOnTheChoice() throws Exception {
+    Consequence came = of("labs/raft/gallery/06-repair", "deliver entry \"a\" from s0 to s2 twice");
+    assertThat(came.heading()).endsWith("s2 gets \"a\" into its log all the same");
+  }
+
+  @Test
+  void aMistakeThatNoLongerShowsKeepsItsProof() throws Exception {
+    Consequence came = of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0");
+    assertThat(came.heading()).endsWith("is lost, the mistake stays hidden");
+    assertThat(came.detail()).as("no line is to blame").endsWith("The code is still wrong.");
+    assertThat(came.before().verdict()).isEqualTo("Two values were chosen");
+    assertThat(came.before().steps()).hasSize(2);
+    assertThat(came.after().verdict()).isEqualTo("No rule breaks");
+  }
+}
