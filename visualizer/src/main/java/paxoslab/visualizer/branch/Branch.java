@@ -2,6 +2,7 @@ package paxoslab.visualizer.branch;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,6 +11,7 @@ import paxoslab.explore.LiveRun;
 import paxoslab.sim.Choices;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 
 /** A run of the tree: the one that was recorded, or one that parts from another by a change. */
@@ -19,6 +21,7 @@ public final class Branch {
   private final @Nullable Change change;
   private final Timeline timeline;
   private final Offers offers;
+  private @Nullable BitSet needed;
 
   /**
    * A run of the tree.
@@ -119,6 +122,19 @@ public final class Branch {
             Stream.ofNullable(moment.hold()))
         .filter(change -> !change.asItRan())
         .toList();
+  }
+
+  /** True if a message leads to the rule that it breaks, or else to something that it achieves. */
+  public boolean needs(InFlight message) {
+    if (needed == null) {
+      List<Integer> goals =
+          trace()
+              .failure()
+              .map(broken -> List.of(timeline.indexOf(broken)))
+              .orElseGet(() -> Milestone.of(timeline, 0).stream().map(Milestone::index).toList());
+      needed = Origins.withReplies(timeline, goals);
+    }
+    return needed.get(timeline.indexOf(message.message()));
   }
 
   /** True if a link is cut at its end. */

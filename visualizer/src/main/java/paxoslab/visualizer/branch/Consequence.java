@@ -32,6 +32,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   /** Of so many milestones after a choice one may have needed its message. */
   private static final int NEAR = 8;
 
+  private static final String SAME = "the same mistake shows";
+
   /**
    * That of the change that leads to a branch.
    *
@@ -55,6 +57,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     String detail = "";
     if (lower.broken()) {
       result = breaks(was, is, upper, lower);
+      boolean moved = result.equals(SAME) && !upper.verdict().contains(lower.verdict());
+      detail = moved ? "This time " + inSentence(lower.verdict()) + "." : "";
     } else if (broke != null) {
       result = "the mistake stays hidden";
       detail = hidden(broke, before);
@@ -88,10 +92,14 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     String verdict = lower.verdict();
     if (upper.verdict().contains(verdict)
         || before.equals(is.trace().failure().map(Finding::rule))) {
-      return "the same mistake shows";
+      return SAME;
     }
-    String rest = verdict.substring(0, 1).toLowerCase(Locale.ROOT) + verdict.substring(1);
-    return (before.isEmpty() ? "a rule breaks: " : "the mistake shows in another way: ") + rest;
+    return (before.isEmpty() ? "a rule breaks: " : "the mistake shows in another way: ")
+        + inSentence(verdict);
+  }
+
+  private static String inSentence(String verdict) {
+    return verdict.substring(0, 1).toLowerCase(Locale.ROOT) + verdict.substring(1);
   }
 
   /** Why a mistake doesn't show, and that it is there all the same. */

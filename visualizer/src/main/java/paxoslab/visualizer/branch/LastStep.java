@@ -30,7 +30,7 @@ public final class LastStep {
   }
 
   /** A caption without the first of several receivers, and without the verb "choose". */
-  private static String told(String caption) {
+  static String told(String caption) {
     return caption
         .replaceFirst("( sends .*) to \\w+\\.$", "$1.")
         .replaceFirst(" sends choose (.*)\\.$", " announces that $1 is chosen.")
@@ -55,7 +55,7 @@ public final class LastStep {
   }
 
   /** That a peer gives up its own value, if it asks for another one at an event. */
-  private static String adopts(Timeline run, int index) {
+  static String adopts(Timeline run, int index) {
     return run.carries(index) instanceof AcceptArgs accept
         ? run.last(
                 index,
@@ -68,7 +68,7 @@ public final class LastStep {
             .filter(own -> !own.equals(accept.v()))
             .map(
                 own ->
-                    " It gives up its own %s, as a promise has reported that value."
+                    " A promise has reported that value, so it gives up its own %s."
                         .formatted(run.words(own, Wording.LABEL_VALUE)))
             .orElse("")
         : "";

@@ -106,7 +106,12 @@ public record Milestone(String question, String words, String step, String never
     for (int i = 0; i < run.size(); i++) {
       Milestone found = null;
       if (run.event(i) instanceof Result result && result.isChosen() && result.value() != null) {
-        found = decision(run.words(result.value(), VALUE), instance(result.seq(), usual), "", i);
+        found =
+            decision(
+                run.words(result.value(), VALUE),
+                instance(result.seq(), usual),
+                ", says " + run.laneName(result.peer()),
+                i);
       } else if (run.event(i) instanceof TraceEvent.Reply reply
           && Messages.isYes(reply.msg())
           && run.requestOf(reply).orElse(null) instanceof AcceptArgs accept

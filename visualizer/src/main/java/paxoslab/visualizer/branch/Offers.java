@@ -58,9 +58,11 @@ final class Offers {
     String label = run.label(Objects.requireNonNull(run.carries(arrow.start())));
     boolean plain = arrow.kind() == Arrow.Kind.REQUEST || label.startsWith("promise");
     String quoted = label.contains("\"") ? label : '"' + label + '"';
-    // In a sentence, "chosen" would read as its verb, and "vote in term 1?" as its end.
-    boolean odd = label.matches("chosen .*|[^(]*[?:].*");
-    return !plain ? "the reply " + quoted : odd ? "the message " + quoted : label;
+    // In a sentence, "vote in term 1?" would read as its end, and "chosen" as its verb.
+    boolean odd = label.matches("[^(]*[?:].*");
+    String request =
+        odd ? "the message " + quoted : label.replaceFirst("^chosen ", "the decision ");
+    return plain ? request : "the reply " + quoted;
   }
 
   private String words(Arrow arrow) {

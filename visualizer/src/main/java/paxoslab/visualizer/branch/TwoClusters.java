@@ -15,6 +15,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.ProofPoint;
@@ -87,15 +88,24 @@ public final class TwoClusters {
   /** The cluster with the rule, once the two have parted. */
   public Tale with(Branch run) {
     FirstDifference parting = compared(run).parting();
-    Map<Integer, String> steps = new TreeMap<>(Map.of(parting.index(), parting.right()));
+    Timeline kept = right(run);
+    int at = parting.index();
+    // The rule may only hold a peer back: then the next event is somebody's next call.
+    boolean waits = at == kept.size() || kept.event(at) instanceof TraceEvent.Call;
+    Map<Integer, String> steps = new TreeMap<>();
+    if (waits) {
+      steps.put(at - 1, kept.laneName(kept.lane(at - 1)) + " waits for a majority");
+    } else {
+      steps.put(at, LastStep.told(parting.right()) + LastStep.adopts(kept, at));
+    }
     proof(run).stream()
-        .filter(step -> step.index() < parting.index())
+        .filter(step -> step.index() < at)
         .forEach(step -> steps.put(step.index(), step.words()));
     String verdict =
         run.trace().failure().isEmpty()
             ? "No rule breaks"
-            : Milestone.chosen(right(run)).map("Only "::concat).orElse("Nothing is chosen");
-    return Tale.of("With the rule", verdict, false, withDecisions(steps, right(run)));
+            : Milestone.chosen(kept).map("Only "::concat).orElse("Nothing is chosen");
+    return Tale.of("With the rule", verdict, false, withDecisions(steps, kept, at));
   }
 
   /** The same for the cluster without the rule. */
@@ -109,7 +119,10 @@ public final class TwoClusters {
     Optional<Finding> broken = run.trace().failure().or(() -> broken(run));
     String verdict = broken.map(one -> Evidence.of(one, run.timeline()).verdict()).orElse("");
     return Tale.of(
-        "Without the rule", verdict, broken.isPresent(), withDecisions(steps, run.timeline()));
+        "Without the rule",
+        verdict,
+        broken.isPresent(),
+        withDecisions(steps, run.timeline(), parting.index()));
   }
 
   /** The steps in which the rule breaks. */
@@ -120,10 +133,12 @@ public final class TwoClusters {
         .toList();
   }
 
-  /** Adds what is chosen: to the step in which that happens, or as one of its own. */
-  private static Map<Integer, String> withDecisions(Map<Integer, String> steps, Timeline run) {
-    // A request goes to all peers, and not only to the first.
-    steps.replaceAll((index, words) -> words.replaceFirst("(?: to p\\d)?\\.?$", ""));
+  /**
+   * Adds what is chosen: to the step after the parting that brings it about, or as one of its own.
+   */
+  private static Map<Integer, String> withDecisions(
+      Map<Integer, String> steps, Timeline run, int parting) {
+    steps.replaceAll((index, words) -> words.replaceFirst("\\.$", ""));
     for (Milestone chosen : Milestone.decisions(run, 0)) {
       int step =
           steps.keySet().stream()
@@ -131,7 +146,9 @@ public final class TwoClusters {
                   index -> index < run.size() && run.column(index) == run.column(chosen.index()))
               .findFirst()
               .orElse(chosen.index());
-      steps.merge(step, chosen.step(), (words, any) -> words + ", so " + chosen.words());
+      String so =
+          run.event(chosen.index()) instanceof TraceEvent.Reply ? ", so " + chosen.words() : "";
+      steps.merge(step, chosen.step(), (words, own) -> step < parting ? own : words + so);
     }
     return steps;
   }
@@ -144,7 +161,9 @@ public final class TwoClusters {
 
   /** Why the clusters part, once they do. */
   public String why(Branch run) {
-    return broken(run).map(Finding::text).orElseGet(() -> compared(run).parting().left());
+    return broken(run)
+        .map(finding -> Evidence.of(finding, run.timeline()).verdict())
+        .orElseGet(() -> compared(run).parting().left());
   }
 
   /**

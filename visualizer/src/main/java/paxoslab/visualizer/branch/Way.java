@@ -47,11 +47,11 @@ record Way(
     return MILLI * Math.max(1, Math.round((double) micros / MILLI));
   }
 
-  /** The messages that arrive on it. */
+  /** The messages that lead to the milestone. */
   private List<Arrow> messages() {
     BitSet led = Origins.withReplies(run, goal == null ? List.of() : List.of(goal.index()));
     return run.arrows().stream()
-        .filter(a -> a.isHeard() && !a.loopback() && a.end() >= parting && led.get(a.end()))
+        .filter(a -> a.isHeard() && !a.loopback() && led.get(a.end()))
         .toList();
   }
 
@@ -105,7 +105,9 @@ record Way(
 
   /** Why it leads to the milestone at another time than another way, or at the same; or "". */
   String reason(Way other) {
-    if (chosen == null || goal == null) {
+    if (goal == null && other.goal != null) {
+      return "The run ends %s after your choice.".formatted(Times.about(took(run.size() - 1)));
+    } else if (chosen == null || goal == null) {
       return "";
     } else if (needsChosen()) {
       return delay(other) > 0 ? run.laneName(chosen.to()) + " has to wait for that message." : "";

@@ -177,16 +177,31 @@ record Plan(
     TraceEvent event = timeline.event(index);
     // In a run of Paxos a call says what it is beside its sign.
     boolean call = event instanceof TraceEvent.Call && !timeline.hasClients();
-    if (look.parts()
-        && (index == Objects.requireNonNull(look.strip()).message()
-            || (focus().isEmpty() && event instanceof TraceEvent.Result))) {
-      return ""; // These have words of their own.
+    if (look.parts() && evidence().containsKey(index)) {
+      return inTale(index);
     }
     boolean says =
         stops == null
             ? evidence().containsKey(index)
             : stops.contains(index) && !call && !(event instanceof TraceEvent.Result);
     return says ? EventWords.inShort(event, timeline) : "";
+  }
+
+  /** The same for a step that is told beside the picture: what is sent there says most. */
+  private String inTale(int index) {
+    TraceEvent event = timeline.event(index);
+    Record sent = timeline.carries(index);
+    boolean chosen = index == Objects.requireNonNull(look.strip()).message();
+    if (chosen
+        || event instanceof TraceEvent.Call
+        || (focus().isEmpty() && event instanceof TraceEvent.Result)) {
+      return ""; // These have words of their own.
+    }
+    boolean tells =
+        event instanceof TraceEvent.Send || (focus().isEmpty() && timeline.bringsValue(index));
+    return sent != null && tells && !timeline.isClient(timeline.lane(index))
+        ? timeline.label(sent)
+        : EventWords.inShort(event, timeline);
   }
 
   /** The events that the picture is about now: they are bright, also while a class guesses. */
@@ -272,6 +287,12 @@ record Plan(
     }
     Map<Integer, Integer> numbers = new LinkedHashMap<>();
     marks.forEach(index -> numbers.put(index, look.named() ? numbers.size() + 1 : 0));
+    for (int sent : look.parts() ? marks : List.<Integer>of()) {
+      // A client's first request leaves where its bar begins.
+      timeline.operations().at(sent).stream()
+          .filter(one -> timeline.column(one.call()) == timeline.column(sent))
+          .forEach(one -> numbers.put(one.call(), marks.indexOf(sent) + 1));
+    }
     return numbers;
   }
 

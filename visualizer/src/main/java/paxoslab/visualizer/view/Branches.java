@@ -153,7 +153,7 @@ final class Branches {
       window.screens().back();
     } else if (session != null) {
       left = window.index();
-      show(session, session.shown(), session.isByHand() ? left : session.lastChoice(left));
+      show(session, session.shown(), session.isByHand() ? left : lastChoice(session));
     } else if (!canPlay(recorded.trace())) {
       window.say(NO_CODE + ".");
     } else if (window.watches() && work().isDone()) {
@@ -170,8 +170,12 @@ final class Branches {
         ready -> {
           Session begun = new Session(ready, null);
           int last = begun.shown().lastStep();
-          begun(begun, begun.isByHand() ? last : begun.lastChoice(window.index()));
+          begun(begun, begun.isByHand() ? last : lastChoice(begun));
         });
+  }
+
+  private int lastChoice(Session in) {
+    return in.lastChoice(window.index(), window.lecture().here() != null);
   }
 
   void begin(String solution, int peers) {
@@ -248,7 +252,10 @@ final class Branches {
     Objects.requireNonNull(session)
         .nextChoice(window.index(), by, asked)
         .ifPresentOrElse(
-            window.player::goTo,
+            index -> {
+              window.say("");
+              window.player.goTo(index);
+            },
             () -> window.say("There is no " + (by < 0 ? "earlier" : "later") + " message."));
   }
 

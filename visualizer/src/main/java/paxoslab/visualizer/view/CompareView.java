@@ -203,13 +203,20 @@ final class CompareView extends BorderPane {
   }
 
   private void draw(LanesView lanes, RunScreen screen, Excerpt excerpt, BitSet kept, Axis axis) {
-    int last = screen.timeline().lastOfStep(Math.max(0, kept.length() - 1));
-    int fork = other == null ? 0 : parting.index();
+    Timeline timeline = screen.timeline();
+    int broken = timeline.trace().failure().map(timeline::indexOf).orElse(0);
+    int last = timeline.lastOfStep(Math.max(broken, kept.length() - 1));
+    int fork = other == null ? 0 : Math.min(shared(run), shared(other));
     Strip strip = new Strip(axis, 0, excerpt.message(), false, List.of(), fork);
     lanes.strip(
         screen,
         last,
         Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit()).in(strip));
+  }
+
+  /** The index of the first event of the step in which a run parts from the other. */
+  private int shared(RunScreen screen) {
+    return screen.timeline().firstOfStep(Math.min(parting.index(), screen.timeline().size() - 1));
   }
 
   /** The events that are drawn of the open run and of the other one, and their places. */

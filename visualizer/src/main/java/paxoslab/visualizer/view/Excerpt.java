@@ -16,7 +16,7 @@ import paxoslab.visualizer.playback.Timeline;
  */
 record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
   /** Of the steps that two runs share, so many are drawn. */
-  private static final int SHARED = 14;
+  private static final int SHARED = 10;
 
   Excerpt {
     told = told.stream().filter(index -> index < run.size()).toList();
@@ -45,7 +45,8 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
     BitSet kept = until(isByHand() ? run.size() : parting - 1);
     for (Arrow arrow : run.arrows()) {
       boolean open = arrow.end() < 0 || (arrow.end() >= parting && !isByHand());
-      if (open && arrow.start() != message) {
+      boolean news = isByHand() && arrow.start() >= parting - 1 && !arrow.loopback();
+      if (open && arrow.start() != message && !news) {
         kept.clear(arrow.start()); // It has no part in what differs, unless it leads there.
         kept.clear(Math.max(arrow.start(), arrow.end()));
       }

@@ -13,7 +13,6 @@ import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
-import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -61,10 +60,9 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     Comparator<InFlight> order =
         isByHand()
             ? Comparator.comparing(message -> -delayed(message))
-            : Comparator.<InFlight, Boolean>comparing(
-                    message -> isCulprit(shown.timeline(), message))
-                .thenComparing(message -> matters(shown.timeline(), message))
+            : Comparator.<InFlight, Boolean>comparing(message -> matters(shown.timeline(), message))
                 .thenComparing(message -> message.ends().get(0).asItRan())
+                .thenComparing(shown::needs)
                 .thenComparingInt(
                     message ->
                         shown.timeline().column(shown.timeline().indexOf(message.message())));
@@ -84,12 +82,6 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     return 0;
   }
 
-  /** True for a message without which the event that breaks a rule would not have come. */
-  private static boolean isCulprit(Timeline run, InFlight message) {
-    List<Integer> broken = run.trace().failure().map(run::indexOf).stream().toList();
-    return Origins.of(run, broken).get(run.indexOf(message.message()));
-  }
-
   /** True for what was heard, and was more than a polite answer. */
   private static boolean matters(Timeline run, InFlight message) {
     int start = run.indexOf(message.message());
@@ -98,8 +90,12 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
             .anyMatch(arrow -> arrow.start() == start && arrow.isHeard());
   }
 
-  /** The last event before a rule breaks, and up to a given one, at which one can choose. */
-  int lastChoice(int index) {
+  /**
+   * The last event before a rule breaks, and up to a given one, at which one can choose.
+   *
+   * @param stop true at a stop of a lecture: there, as at a mistake, nobody has picked a message
+   */
+  int lastChoice(int index, boolean stop) {
     Timeline run = shown.timeline();
     // Where a request has just arrived, that is the one to ask about.
     boolean arrives =
@@ -108,39 +104,30 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
             && got.from() != got.to();
     int breaks = run.trace().failure().map(run::indexOf).map(run::firstOfStep).orElse(run.size());
     int last = Math.max(0, Math.min(arrives ? index - 1 : index, breaks - 1));
-    // At a mistake, it is the message that brought that about.
-    Predicate<InFlight> culprit = message -> index >= breaks && isCulprit(run, message);
-    return Stream.of(culprit, message -> matters(run, message))
-        .flatMap(
-            wanted ->
-                steps(last, -1)
-                    .filter(i -> shown.at(i).waiting().stream().anyMatch(wanted))
-                    .limit(1))
-        .findFirst()
+    return nearest(last, -1, message -> (stop || index >= breaks) && shown.needs(message))
+        .or(() -> nearest(last, -1, message -> true))
         .orElse(index);
   }
 
-  /**
-   * The nearest step before or after an event at which another message that matters is under way.
-   */
+  /** The nearest step before or after an event at which another message is asked about. */
   Optional<Integer> nextChoice(int index, int by, int asked) {
-    return steps(index, by)
-        .skip(1)
-        .filter(i -> !shown.at(i).waiting().isEmpty())
-        .filter(
-            i -> {
-              InFlight message = first(shown.at(i).waiting());
-              return message.message() != asked && matters(shown.timeline(), message);
-            })
-        .findFirst();
+    return nearest(index, by, message -> message.message() != asked);
   }
 
-  /** The last event of each step from one on, forwards if positive. */
-  private Stream<Integer> steps(int from, int by) {
+  /** The end of the first step, forwards if positive, at which a message that matters is asked about. */
+  private Optional<Integer> nearest(int from, int by, Predicate<InFlight> wanted) {
     Timeline run = shown.timeline();
     return Stream.iterate(from, i -> i >= 0 && i < run.size(), i -> i + by)
         .map(run::lastOfStep)
-        .distinct();
+        .distinct()
+        .filter(
+            i ->
+                Optional.of(shown.at(i).waiting())
+                    .filter(waiting -> !waiting.isEmpty())
+                    .map(this::first)
+                    .filter(wanted.and(message -> matters(run, message)))
+                    .isPresent())
+        .findFirst();
   }
 
   /** Where one stood when the last choice was made. */

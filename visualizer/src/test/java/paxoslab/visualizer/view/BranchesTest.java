@@ -71,6 +71,19 @@ class BranchesTest {
     assertThat(pane.screens().compares()).isFalse();
   }
 
+  @Test
+  void anArrowKeyLeadsToAnotherMessageAtOnce() throws Exception {
+    LabPane pane = opened(17);
+    String asked = said(pane).heading();
+    press(pane, KeyCode.RIGHT);
+    assertThat(said(pane).heading()).startsWith("What becomes of").isNotEqualTo(asked);
+    for (int times = 0; times < 5; times++) {
+      press(pane, KeyCode.LEFT);
+    }
+    assertThat(said(pane).heading()).isEqualTo("What becomes of prepare 3 from p0 to p1?");
+    assertThat(pane.notice.text()).isEqualTo("There is no earlier message.");
+  }
+
   /** The gallery's third run has notes, which say what broke and number its proof. */
   @Test
   void afterWhatIfARunStillHasItsNotesAndOneCanAskAgain() throws Exception {
