@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveRun;
 import paxoslab.sim.Choices;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -124,17 +126,25 @@ public final class Branch {
         .toList();
   }
 
-  /** True if a message leads to the rule that it breaks, or else to something that it achieves. */
+  /**
+   * True if a message leads to the rule that the run breaks, or else to what its servers achieve:
+   * that teaches more than what anybody is told of it.
+   */
   public boolean needs(InFlight message) {
     if (needed == null) {
-      List<Integer> goals =
-          trace()
-              .failure()
-              .map(broken -> List.of(timeline.indexOf(broken)))
-              .orElseGet(() -> Milestone.of(timeline, 0).stream().map(Milestone::index).toList());
-      needed = Origins.withReplies(timeline, goals);
+      List<Integer> all = Milestone.of(timeline, 0).stream().map(Milestone::index).toList();
+      List<Integer> own =
+          all.stream().filter(i -> !(timeline.event(i) instanceof TraceEvent.Result)).toList();
+      List<Integer> broken = trace().failure().map(timeline::indexOf).stream().toList();
+      needed =
+          Origins.withReplies(timeline, !broken.isEmpty() ? broken : own.isEmpty() ? all : own);
     }
-    return needed.get(timeline.indexOf(message.message()));
+    boolean inner = !timeline.isClient(message.from()) && !timeline.isClient(message.to());
+    int sent = timeline.indexOf(message.message());
+    BitSet led = needed;
+    return (inner || timeline.peerLanes().size() == 1)
+        && timeline.arrows().underway(sent).stream()
+            .anyMatch(a -> a.start() == sent && a.isHeard() && led.get(a.end()));
   }
 
   /** True if a link is cut at its end. */

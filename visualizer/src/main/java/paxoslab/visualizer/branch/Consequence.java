@@ -16,7 +16,9 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -37,21 +39,27 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   /**
    * That of the change that leads to a branch.
    *
-   * @param was the run {@link Branch#before} it, with the notes that it may have
+   * @param noted the run {@link Branch#before} it, with the notes that it may have
    */
-  public static Consequence of(Branch branch, Timeline was) {
+  public static Consequence of(Branch branch, Timeline noted) {
     Change change = Objects.requireNonNull(branch.change());
     Timeline is = branch.timeline();
+    // The same mistake is told in the same words in both runs, and a branch has no notes.
+    Timeline was = rule(is).equals(rule(noted)) ? branch.before().timeline() : noted;
     FirstDifference first = FirstDifference.of(was, is);
     Pair pair = new Pair(was, is, first.index(), change, new HashMap<>());
     String question = pair.question();
     Way before = pair.way(was, question);
     Way after = pair.way(is, question);
     Finding broke = was.trace().failure().orElse(null);
-    boolean kept = broke == null && is.trace().failure().isEmpty();
     String title = branch.before().number() == 0 ? "As it ran" : "Before this choice";
-    Tale upper = tale(title, before, after, kept);
-    Tale lower = tale(change.title(), after, before, kept);
+    Tale upper = before.tale(title, after, List.of());
+    // The steps of a mistake that both runs share have the same numbers in both.
+    List<ProofPoint> shared =
+        upper.steps().stream()
+            .filter(step -> upper.broken() && step.index() < first.index())
+            .toList();
+    Tale lower = after.tale(change.title(), before, shared);
 
     String result;
     String detail = "";
@@ -66,7 +74,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       result = first.same() ? "nothing changes" : result(before, after);
       boolean harmless = change.kind() == Change.Kind.TWICE && after.delay(before) == 0;
       String reason = harmless ? "The copy does no harm." : after.reason(before);
-      detail = reason + pair.unharmed(question) + " No rule breaks.";
+      detail = reason + pair.unharmed(question);
     }
     if (first.same()) {
       detail =
@@ -78,24 +86,19 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         Evidence.asHeadline(change.condition() + result), detail.strip(), upper, lower);
   }
 
-  private static Tale tale(String title, Way way, Way other, boolean bothKept) {
-    return way.run()
-        .trace()
-        .failure()
-        .map(broken -> Tale.of(title, broken, way.run()))
-        .orElseGet(() -> Tale.of(title, bothKept ? "" : "No rule breaks", false, way.steps(other)));
-  }
-
   /** Two rules tell that two values are chosen, whether or not peers have learned them. */
   private static String breaks(Timeline was, Timeline is, Tale upper, Tale lower) {
-    Optional<String> before = was.trace().failure().map(Finding::rule);
+    Optional<String> before = rule(was);
     String verdict = lower.verdict();
-    if (upper.verdict().contains(verdict)
-        || before.equals(is.trace().failure().map(Finding::rule))) {
+    if (upper.verdict().contains(verdict) || before.equals(rule(is))) {
       return SAME;
     }
     return (before.isEmpty() ? "a rule breaks: " : "the mistake shows in another way: ")
         + inSentence(verdict);
+  }
+
+  private static Optional<String> rule(Timeline run) {
+    return run.trace().failure().map(Finding::rule);
   }
 
   private static String inSentence(String verdict) {
@@ -150,9 +153,9 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     }
 
     /**
-     * The question that tells the runs apart best: the first whose answer needed the message, or
-     * else the next one; but if that has the same answer, a later one that hasn't. Who leads later
-     * says nothing, as it depends on random timeouts.
+     * The question that tells the runs apart best: the first with another value for its answer;
+     * else the first that needed the message, or the next. Who leads much later says nothing, as it
+     * depends on random timeouts.
      */
     String question() {
       Optional<String> next =
@@ -160,13 +163,13 @@ public record Consequence(String heading, String detail, Tale before, Tale after
               .flatMap(some -> some)
               .map(Milestone::question)
               .findFirst();
-      Stream<String> later =
+      Stream<String> other =
           ahead(was).stream()
               .filter(one -> was.isPaxos() || was.isClient(was.lane(one.index())))
               .filter(
                   one -> in(ahead(is), one.question()).filter(o -> !one.isSameAs(o)).isPresent())
               .map(Milestone::question);
-      return next.filter(this::differs).or(later::findFirst).or(() -> next).orElse("");
+      return other.findFirst().or(() -> next).orElse("");
     }
 
     private Stream<Milestone> needing(Timeline run) {
@@ -180,12 +183,18 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       return goal == null || !goal.isSameAs(after.goal()) || after.delay(before) != 0;
     }
 
-    /** That a client's next operation isn't held up, in a sentence; or "". */
+    /** What stays as it was although the answer to a question changes, in a sentence; or "". */
     String unharmed(String question) {
+      Optional<String> chosen = Milestone.chosen(is).filter(any -> is.isPaxosAlone());
+      if (!differs(question) || question.startsWith(Milestone.CHOSEN)) {
+        return "";
+      } else if (chosen.isPresent() && chosen.equals(Milestone.chosen(was))) {
+        return " In both runs, " + chosen.get() + ".";
+      }
       return ahead(was).stream()
           .filter(one -> was.isClient(was.lane(one.index())))
           .limit(1)
-          .filter(one -> differs(question) && !differs(one.question()))
+          .filter(one -> !differs(one.question()))
           .map(one -> " " + was.laneName(was.lane(one.index())) + " gets its answer without delay.")
           .collect(Collectors.joining());
     }

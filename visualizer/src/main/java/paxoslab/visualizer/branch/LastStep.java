@@ -1,10 +1,11 @@
 package paxoslab.visualizer.branch;
 
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.AcceptReply;
-import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Call;
 import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Round;
@@ -20,11 +21,14 @@ public final class LastStep {
   public static String of(Branch run) {
     Timeline timeline = run.timeline();
     int first = run.parent().map(before -> before.timeline().size()).orElse(timeline.size());
+    String adopted =
+        IntStream.range(first, timeline.size())
+            .mapToObj(i -> adopts(timeline, i))
+            .distinct()
+            .collect(Collectors.joining());
     return IntStream.range(first, timeline.size())
-        .filter(
-            i -> timeline.carries(i) != null && !(timeline.event(first) instanceof TraceEvent.Call))
-        .mapToObj(
-            i -> told(new Captions(timeline).at(i)) + count(timeline, i) + adopts(timeline, i))
+        .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))
+        .mapToObj(i -> told(new Captions(timeline).at(i)) + count(timeline, i) + adopted)
         .findFirst()
         .orElseGet(() -> withoutMessage(run.change()));
   }
@@ -56,22 +60,24 @@ public final class LastStep {
 
   /** That a peer gives up its own value, if it asks for another one at an event. */
   static String adopts(Timeline run, int index) {
-    return run.carries(index) instanceof AcceptArgs accept
-        ? run.last(
-                index,
-                run.lane(index),
-                e ->
-                    e instanceof TraceEvent.Call call
-                        && call.op().equals("start")
-                        && call.seq() == accept.seq())
-            .map(start -> ((TraceEvent.Call) start).value())
-            .filter(own -> !own.equals(accept.v()))
-            .map(
-                own ->
-                    " A promise has reported that value, so it gives up its own %s."
-                        .formatted(run.words(own, Wording.LABEL_VALUE)))
-            .orElse("")
-        : "";
+    if (!(run.carries(index) instanceof AcceptArgs accept)) {
+      return "";
+    }
+    int peer = run.lane(index);
+    return run.last(
+            index,
+            peer,
+            e -> e instanceof Call call && call.value() != null && call.seq() == accept.seq())
+        .map(start -> ((Call) start).value())
+        .filter(own -> !own.equals(accept.v()))
+        .map(
+            own ->
+                " %s gives up its %s for %s, which a promise has reported."
+                    .formatted(
+                        run.laneName(peer),
+                        run.words(own, Wording.LABEL_VALUE),
+                        run.words(accept.v(), Wording.LABEL_VALUE)))
+        .orElse("");
   }
 
   /** A step in a lecturer's words, rather than as a call. */

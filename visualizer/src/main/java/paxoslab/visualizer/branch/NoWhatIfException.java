@@ -4,7 +4,7 @@ package paxoslab.visualizer.branch;
 public final class NoWhatIfException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  NoWhatIfException(String message) {
+  public NoWhatIfException(String message) {
     super(message);
   }
 

@@ -4,10 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.ProofPoint;
-import paxoslab.visualizer.playback.Timeline;
 
 /**
  * One of two runs in a few words, which stand beside its picture.
@@ -17,11 +15,6 @@ import paxoslab.visualizer.playback.Timeline;
  */
 public record Tale(String title, String verdict, boolean broken, List<ProofPoint> steps) {
   public static final Tale NONE = new Tale("", "", false, List.of());
-
-  /** Of a run that breaks a rule. */
-  static Tale of(String title, Finding broken, Timeline run) {
-    return new Tale(title, Evidence.of(broken, run).verdict(), true, ProofPoint.of(broken, run));
-  }
 
   /** With the words for some events by their indexes. */
   static Tale of(String title, String verdict, boolean broken, Map<Integer, String> events) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
 import paxoslab.host.CarrierPool;
@@ -18,6 +19,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -96,8 +98,12 @@ public final class TwoClusters {
     if (waits) {
       steps.put(at - 1, kept.laneName(kept.lane(at - 1)) + " waits for a majority");
     } else {
-      steps.put(at, LastStep.told(parting.right()) + LastStep.adopts(kept, at));
+      steps.put(at, LastStep.told(parting.right()));
     }
+    IntStream.range(at, kept.size())
+        .filter(i -> !LastStep.adopts(kept, i).isEmpty())
+        .findFirst()
+        .ifPresent(i -> steps.put(i, LastStep.adopts(kept, i).strip()));
     proof(run).stream()
         .filter(step -> step.index() < at)
         .forEach(step -> steps.put(step.index(), step.words()));
@@ -192,9 +198,9 @@ public final class TwoClusters {
         : Optional.of(title(rule.steps().get(done)));
   }
 
-  /** How far the prepared schedule has come, such as {@code Step 3 of 8}. */
+  /** How far the prepared schedule has come, such as {@code Next, step 3 of 8}. */
   public String progress(Branch run) {
-    return "Step %d of %d".formatted(lastPrepared(run).depth() + 1, rule.steps().size());
+    return "Next, step %d of %d".formatted(lastPrepared(run).depth() + 1, rule.steps().size());
   }
 
   private Branch lastPrepared(Branch run) {

@@ -6,11 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.drawing.Times;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -94,9 +98,9 @@ record Way(
 
   /** True for a request that a timer or a timeout brings about, after the runs have parted. */
   private boolean followsWait(Arrow message) {
-    int cause = run.indexOf(run.event(message.start()).cause());
+    int cause = run.cause(message.start());
     while (cause >= 0 && run.event(cause) instanceof TraceEvent.Disk) {
-      cause = run.indexOf(run.event(cause).cause());
+      cause = run.cause(cause);
     }
     return cause >= parting
         && (run.event(cause) instanceof TraceEvent.Timer
@@ -114,13 +118,20 @@ record Way(
     }
     Arrow retry = retry(other).orElse(null);
     Arrow sibling = sibling(other).orElse(null);
-    if (retry != null) {
-      boolean again = retry.from() == asker(chosen) || run.isClient(retry.from());
-      return run.laneName(retry.from())
-          + (again ? " waits, and tries again." : " acts after a timeout.");
+    int asker = asker(chosen);
+    int crash =
+        run.last(goal.index(), asker, TraceEvent.Kill.class::isInstance)
+            .map(kill -> run.indexOf(kill.id()))
+            .orElse(-1);
+    if (retry != null && (retry.from() == asker || run.isClient(retry.from()))) {
+      return run.laneName(retry.from()) + " waits, and tries again.";
+    } else if (crash >= parting && other.needsChosen()) {
+      return run.laneName(asker) + " crashes before it can try again.";
+    } else if (retry != null) {
+      return run.laneName(retry.from()) + " acts after a timeout.";
     } else if (sibling != null) {
       String peer = run.laneName(sibling.from() + sibling.to() - asker(sibling));
-      return "The answer of " + peer + " is enough for " + run.laneName(asker(chosen)) + ".";
+      return "The answer of " + peer + " is enough for " + run.laneName(asker) + ".";
     } else if (other.isRefused() && delay(other) == 0 && goal.isSameAs(other.goal)) {
       return "It makes no difference: " + run.laneName(chosen.to()) + " refuses it anyway.";
     }
@@ -138,12 +149,35 @@ record Way(
                         && asked(reply) == asked(chosen));
   }
 
-  /** By their events: the choice, what happens in its place, and the milestone. */
-  Map<Integer, String> steps(Way other) {
-    Map<Integer, String> steps = new HashMap<>();
-    if (chosen != null) {
+  /**
+   * Tells the choice; and the proof of a broken rule, or else the way to the milestone.
+   *
+   * @param shared earlier steps to begin with, unless it has a proof of its own
+   */
+  Tale tale(String title, Way other, List<ProofPoint> shared) {
+    Finding broken = run.trace().failure().orElse(null);
+    Map<Integer, String> steps = broken == null ? toGoal(other) : new HashMap<>();
+    for (ProofPoint step : broken == null ? shared : ProofPoint.of(broken, run)) {
+      // A lecture's steps may go on where the one before ended, which the choice now follows.
+      String who = run.laneName(Math.max(0, run.lane(step.index())));
+      String words =
+          step.words()
+              .replaceFirst("^but then", who + " then")
+              .replaceFirst("\\. The rule: .*", "");
+      steps.merge(step.index(), words, (first, second) -> first + ". " + second);
+    }
+    if (chosen != null
+        && steps.keySet().stream()
+            .noneMatch(i -> i != chosen.start() && run.column(i) == run.column(chosen.start()))) {
       steps.put(chosen.start(), fate(chosen, choice));
     }
+    String verdict = broken == null ? "No rule breaks" : Evidence.of(broken, run).verdict();
+    return Tale.of(title, verdict, broken != null, steps);
+  }
+
+  /** By their events: what happens in the chosen message's place, and the milestone. */
+  private Map<Integer, String> toGoal(Way other) {
+    Map<Integer, String> steps = new HashMap<>();
     // Each number needs a step of its own in the picture.
     sibling(other)
         .ifPresent(
@@ -155,7 +189,11 @@ record Way(
             one ->
                 steps.put(
                     one.start(),
-                    after(one.start()) + run.laneName(one.from()) + " sends " + label(one)));
+                    after(one.start())
+                        + run.laneName(one.from())
+                        + " sends "
+                        + label(one)
+                        + (run.isClient(one.from()) ? " to " + run.laneName(one.to()) : "")));
     if (goal != null) {
       steps.keySet().removeIf(i -> i >= parting && run.column(i) == run.column(goal.index()));
       steps.put(goal.index(), (delay(other) == 0 ? "" : after(goal.index())) + goal.step());
@@ -173,12 +211,13 @@ record Way(
 
   private String fate(Arrow message, @Nullable Kind decided) {
     String to = run.laneName(message.to());
+    boolean twice =
+        run.arrows().stream()
+            .anyMatch(a -> a.start() == message.start() && a.copy() && a.isHeard());
     String how =
-        decided == null
-            ? ""
-            : decided == Kind.DELAY
-                ? " a second later"
-                : decided == Kind.TWICE ? " twice" : " at once";
+        decided == Kind.DELAY
+            ? " a second later"
+            : decided == Kind.DELIVER ? " at once" : twice ? " twice" : "";
     String end =
         switch (message.outcome()) {
           case DELIVERED -> "reaches " + to + how;

@@ -40,7 +40,7 @@ final class ArrowWords extends Marks {
               : lost(arrow);
     }
     if (arrow.copy()) {
-      return "a copy of " + text.replaceFirst(" #\\d+$", "");
+      return plan.look().parts() ? "the copy" : "a copy of " + text.replaceFirst(" #\\d+$", "");
     }
     if (!plan.number(arrow).isEmpty()) {
       return plan.number(arrow);

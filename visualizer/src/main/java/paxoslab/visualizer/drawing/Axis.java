@@ -20,6 +20,9 @@ public final class Axis {
   /** The width of a step that consists of an answer on which nobody acts. */
   private static final double IDLE = 0.4;
 
+  /** That of a step that is dimmed: no message is drawn shorter. */
+  private static final double DIM = 0.6;
+
   /** Before a run that begins with a call there is room for its word. */
   private static final double LEAD = 1;
 
@@ -61,8 +64,8 @@ public final class Axis {
     this.timeline = timeline;
     this.middles = new double[timeline.columnCount()];
     for (int i = kept.nextSetBit(0); i >= 0; i = kept.nextSetBit(i + 1)) {
-      boolean idle = timeline.isIdle(i) || (lit != null && !lit.get(i));
-      double wide = marked.contains(i) ? MARKED : idle ? IDLE : 1;
+      boolean dim = lit != null && !lit.get(i);
+      double wide = marked.contains(i) ? MARKED : timeline.isIdle(i) ? IDLE : dim ? DIM : 1;
       middles[timeline.column(i)] = Math.max(middles[timeline.column(i)], wide);
     }
     int first = kept.nextSetBit(0);
@@ -87,7 +90,7 @@ public final class Axis {
     // Where some events are dimmed, the wait that follows them is what it is about.
     this.pauses =
         Pause.among(kept, timeline, lit != null).stream()
-            .filter(pause -> lit == null || lit.get(pause.after()))
+            .filter(pause -> lit == null || lit.previousSetBit(pause.before()) >= 0)
             .toList();
   }
 

@@ -44,7 +44,7 @@ final class Legend extends Marks {
     // Where Paxos is folded, its decisions have signs.
     boolean decided =
         timeline.foldsPaxos() || drawn.stream().anyMatch(arrow -> arrow.phase() == Phase.DECIDE);
-    if (timeline.hasClients()) {
+    if (timeline.hasClients() && timeline.roles().time().isEmpty()) {
       line(phases || decided ? "client's" : "message", theme.phase(Phase.STORE), 0);
     }
     if (phases) {
@@ -69,8 +69,7 @@ final class Legend extends Marks {
       line("on its way", theme.second(), 4);
     }
     if (!timeline.table().log().isEmpty()) {
-      entries.add(
-          new Entry("log: each entry with its " + time + ", filled once committed", 0, at -> {}));
+      entries.add(new Entry("log: " + time + " and entry, filled if committed", 0, at -> {}));
     } else if (Holdings.areVotes(timeline) && plan.acceptors().manyInstances()) {
       entries.add(
           new Entry("#" + plan.lastInstance() + ": instance " + plan.lastInstance(), 0, at -> {}));

@@ -17,6 +17,7 @@ import paxoslab.visualizer.playback.Acceptors;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -197,11 +198,15 @@ record Plan(
         || (focus().isEmpty() && event instanceof TraceEvent.Result)) {
       return ""; // These have words of their own.
     }
+    boolean leads = timeline.roles().begins(timeline).anyMatch(i -> i == index);
     boolean tells =
-        event instanceof TraceEvent.Send || (focus().isEmpty() && timeline.bringsValue(index));
-    return sent != null && tells && !timeline.isClient(timeline.lane(index))
-        ? timeline.label(sent)
-        : EventWords.inShort(event, timeline);
+        (event instanceof TraceEvent.Send && !leads && !timeline.isClient(timeline.lane(index)))
+            || (focus().isEmpty() && timeline.bringsValue(index));
+    return Milestone.decisions(timeline, acceptors().instance(index)).stream()
+        .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
+        .map(Milestone::words)
+        .findFirst()
+        .orElse(sent != null && tells ? timeline.label(sent) : EventWords.inShort(event, timeline));
   }
 
   /** The events that the picture is about now: they are bright, also while a class guesses. */

@@ -2,18 +2,19 @@ package paxoslab.visualizer.gallery;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import paxoslab.junit.LessonMethod;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.Solution;
-import paxoslab.store.Assignment;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.branch.NoWhatIfException;
 import paxoslab.visualizer.branch.Scenario;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.playback.TraceFile;
 
 /** The runs of the gallery, which don't say who played them. */
 public final class GalleryRuns {
@@ -25,20 +26,19 @@ public final class GalleryRuns {
    */
   public static WhatIf whatIf(Trace trace, @Nullable String solution, Path root)
       throws NoWhatIfException {
+    Header header = trace.header();
+    if (solution == null && header.solution() == null && Labs.names(root).contains(header.lab())) {
+      return scripted(trace, Labs.find(header, root), root);
+    }
     Exhibit exhibit =
         Exhibit.ALL.stream()
             .filter(one -> Recorder.isPossible(root))
-            .filter(one -> one.name().startsWith(trace.header().scenario() + "-"))
-            .filter(one -> one.title().equals(trace.header().title()))
+            .filter(one -> one.name().startsWith(header.scenario() + "-"))
+            .filter(one -> one.title().equals(header.title()))
             .findFirst()
             .orElse(null);
     if (exhibit == null || solution != null) {
-      LessonMethod scene = scene(trace.header(), root);
-      if (scene == null || solution != null) {
-        return WhatIf.of(trace, solution, root);
-      }
-      Solution servers = new Assignment(null, scene.lab()).solution(InstalledLab.REFERENCE, root);
-      return WhatIf.of(trace, servers, Scenario.of(scene, servers));
+      return WhatIf.of(trace, solution, root);
     }
     try {
       Solution peers = new Recorder(root).solution(exhibit);
@@ -54,13 +54,24 @@ public final class GalleryRuns {
     }
   }
 
-  /** The scene of a lab that a run was recorded from; null if a lesson was, or it isn't here. */
-  private static @Nullable LessonMethod scene(Header header, Path root) {
-    return !Labs.names(root).contains(header.lab())
-        ? null
-        : LessonMethod.withScenes(Labs.find(header, root)).stream()
-            .filter(lesson -> lesson.isScene() && lesson.id().equals(header.scenario()))
-            .findFirst()
-            .orElse(null);
+  /** A run of a lab's gallery, with the lesson and the fault of its script. */
+  private static WhatIf scripted(Trace trace, InstalledLab lab, Path root)
+      throws NoWhatIfException {
+    Shelf shelf = Shelf.of(lab, root);
+    try {
+      for (Path file : shelf.scriptFiles()) {
+        Path run = shelf.run(Shelf.name(file));
+        if (Files.isRegularFile(run) && TraceFile.header(run).equals(trace.header())) {
+          Script script = Script.read(file);
+          LessonMethod lesson = new ScriptedRuns(root, any -> {}).lesson(script.lesson(), lab);
+          Solution servers = new ScriptPlayer(root, any -> {}).solution(script.fault(), lesson);
+          return WhatIf.of(trace, servers, Scenario.of(lesson, servers));
+        }
+      }
+      throw new NoWhatIfException(
+          "This lecture is only a recording, so it can't go on otherwise. \"What if\" works in the runs of your own tests.");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -99,7 +99,7 @@ record ScriptPlayer(Path root, Consumer<String> progress) {
   }
 
   /** The staff's solution, with a fault unless its name is empty. */
-  private Solution solution(String fault, LessonMethod lesson) {
+  Solution solution(String fault, LessonMethod lesson) {
     InstalledLab lab = lesson.lab();
     Assignment assignment =
         lab == null ? Assignment.of(Part.of(lesson)) : new Assignment(null, lab);

@@ -83,7 +83,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
   }
 
   /** The lesson with this id: of a lab, or for null of Paxos, the project or any lab. */
-  private LessonMethod lesson(String id, @Nullable InstalledLab lab) {
+  LessonMethod lesson(String id, @Nullable InstalledLab lab) {
     List<LessonMethod> all =
         new ArrayList<>(lab == null ? Part.all() : LessonMethod.withScenes(lab));
     if (lab == null) {

@@ -19,12 +19,12 @@ import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.LastStep;
-import paxoslab.visualizer.branch.Milestone;
 import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.drawing.Strip.End;
 import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.view.CompareView.Words;
 
@@ -151,7 +151,7 @@ final class Asking {
                   : two.part(shown)
                       ? "Without the rule, " + two.why(shown)
                       : shown.number() == 0 ? OPENING : LastStep.of(shown);
-      String same = " One picture shows both clusters until they differ.";
+      String same = shown.number() == 0 ? " Both share a picture until they differ." : "";
       return two.part(shown) && message == null
           ? new Words(LastStep.plain(heading), two.rule(), two.with(shown), two.without(shown))
           : new Words(LastStep.plain(heading), two.rule() + (two.part(shown) ? WITHOUT : same));
@@ -167,9 +167,9 @@ final class Asking {
       String asks = news ? chosen + "! " + question : question;
       String heading =
           broken != null ? verdict : !end ? run.caption() : message == null ? idle : asks;
-      String known = chosen.isEmpty() || heading.contains(chosen) ? "" : chosen + ". ";
-      String detail = known + LastStep.of(shown) + " " + String.join(" ", moment.fixed());
-      return new Words(heading, detail.strip());
+      String detail = (LastStep.of(shown) + " " + String.join(" ", moment.fixed())).strip();
+      return new Words(
+          heading, ((heading + detail).contains(chosen) ? "" : chosen + ". ") + detail);
     }
     if (message == null && end && shown.change() != null) {
       Consequence came = Consequence.of(shown, view.compared().timeline());

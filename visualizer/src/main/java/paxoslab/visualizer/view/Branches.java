@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,7 @@ import paxoslab.visualizer.branch.NoWhatIfException;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.branch.WithoutRule;
+import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -38,9 +40,6 @@ import paxoslab.visualizer.playback.Timeline;
 final class Branches {
   /** The solution that is played by hand unless somebody names another. */
   static final String USUAL = "skeleton";
-
-  static final String NO_CODE =
-      "\"What if\" needs the code that played a run, and this run doesn't name it";
 
   private final Opener opener;
   final LabPane window;
@@ -132,16 +131,9 @@ final class Branches {
 
   /** The runs of a lab's gallery name no code, so only the staff's solution can play them on. */
   static boolean canPlay(Header header) {
-    return !isOfALabsGallery(header) || SolutionFinder.hasDurable(ProjectRoot.ofProcess());
-  }
-
-  private static boolean isOfALabsGallery(Header header) {
-    return !header.lab().isEmpty() && header.solution() == null;
-  }
-
-  /** The staff's solution doesn't make the mistake that such a run may show. */
-  private static boolean canPlay(Trace run) {
-    return canPlay(run.header()) && !(isOfALabsGallery(run.header()) && run.failure().isPresent());
+    return header.lab().isEmpty()
+        || header.solution() != null
+        || SolutionFinder.hasDurable(ProjectRoot.ofProcess());
   }
 
   /** Asks what could happen otherwise at the present event; or leaves that. */
@@ -154,8 +146,6 @@ final class Branches {
     } else if (session != null) {
       left = window.index();
       show(session, session.shown(), session.isByHand() ? left : lastChoice(session));
-    } else if (!canPlay(recorded.trace())) {
-      window.say(NO_CODE + ".");
     } else if (window.watches() && work().isDone()) {
       open();
     }
@@ -175,7 +165,10 @@ final class Branches {
   }
 
   private int lastChoice(Session in) {
-    return in.lastChoice(window.index(), window.lecture().here() != null);
+    Lecture lecture = window.lecture();
+    BitSet seen =
+        lecture.here() == null ? null : Look.ALL.lecture(lecture.all(), null, recorded).kept();
+    return in.lastChoice(window.index(), seen == null ? new BitSet() : seen);
   }
 
   void begin(String solution, int peers) {

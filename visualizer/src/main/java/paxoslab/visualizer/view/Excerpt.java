@@ -3,6 +3,8 @@ package paxoslab.visualizer.view;
 import java.util.BitSet;
 import java.util.List;
 import paxoslab.explore.LiveRun;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
@@ -17,6 +19,9 @@ import paxoslab.visualizer.playback.Timeline;
 record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
   /** Of the steps that two runs share, so many are drawn. */
   private static final int SHARED = 10;
+
+  /** So many steps, times the lanes, can be told apart. */
+  private static final int ROOM = 120;
 
   Excerpt {
     told = told.stream().filter(index -> index < run.size()).toList();
@@ -42,49 +47,67 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
 
   /** The last steps before the runs part, and what leads to the events that are told. */
   BitSet around() {
-    BitSet kept = until(isByHand() ? run.size() : parting - 1);
-    for (Arrow arrow : run.arrows()) {
-      boolean open = arrow.end() < 0 || (arrow.end() >= parting && !isByHand());
-      boolean news = isByHand() && arrow.start() >= parting - 1 && !arrow.loopback();
-      if (open && arrow.start() != message && !news) {
-        kept.clear(arrow.start()); // It has no part in what differs, unless it leads there.
-        kept.clear(Math.max(arrow.start(), arrow.end()));
-      }
-    }
-    int[] steps = kept.get(0, parting).stream().map(run::firstOfStep).distinct().toArray();
+    int[] steps =
+        until(parting - 1).get(0, parting).stream().map(run::firstOfStep).distinct().toArray();
     int first = steps.length > SHARED && !isByHand() ? steps[steps.length - SHARED] : 0;
-    kept.clear(0, first);
-    BitSet led = run.selection().only(told);
-    if (run.trace().failure().isEmpty() || isByHand()) {
-      BitSet way = Origins.withReplies(run, told);
-      // What a peer of Paxos tells itself needs no arrow, nor what a store's servers agree on.
-      way.and(run.isPaxos() ? led : way);
-      way.clear(0, first);
-      led = way;
-    }
-    kept.or(led);
+    BitSet kept = way();
+    kept.clear(0, run.trace().failure().isEmpty() ? first : 0);
     kept.or(run.selection().needed(told));
-    int last = kept.length();
-    run.roles().begins(run).filter(i -> i >= parting && i < last).forEach(kept::set);
-    int heard =
-        run.arrows().stream()
-            .filter(a -> a.start() == message)
-            .mapToInt(Arrow::end)
-            .max()
-            .orElse(-1);
+    BitSet all = isByHand() ? until(run.size()) : run.selection().all();
+    int end = isByHand() ? run.size() : Math.max(parting, kept.length());
+    // A crash that follows closely is seen in both runs.
+    int last =
+        all.stream()
+            .filter(i -> i >= end)
+            .limit(Look.STEPS)
+            .filter(i -> run.event(i) instanceof TraceEvent.Kill)
+            .map(i -> i + 1)
+            .findFirst()
+            .orElse(end);
+    // A server's term or log would change without a cause, so there all that matters is drawn.
+    boolean few =
+        all.get(parting, last).stream().map(run::column).distinct().count() * run.laneNames().size()
+            <= ROOM;
+    all.stream()
+        .filter(
+            i -> i >= first && (i < parting || (i < last && few && (isByHand() || !run.isPaxos()))))
+        .forEach(kept::set);
+    // Nor shall a client get its answer before anybody else has its entry.
+    List<Integer> answers =
+        kept.stream()
+            .filter(
+                i -> i >= parting && run.event(i) instanceof TraceEvent.Result && !run.isPaxos())
+            .boxed()
+            .toList();
+    Origins.withReplies(run, answers).stream().filter(i -> i >= first).forEach(kept::set);
+    kept.set(Math.max(end, last - 1), last);
     for (Arrow arrow : run.arrows()) {
-      boolean refuses = arrow.rejected() && run.indexOf(run.event(arrow.start()).cause()) == heard;
-      if (arrow.start() == message || refuses || (arrow.isHeard() && led.get(arrow.end()))) {
+      boolean refuses =
+          arrow.rejected() && run.sent(Math.max(0, run.cause(arrow.start()))) == message;
+      if (arrow.start() == message || (refuses && message >= 0)) {
         arrow.addTo(kept);
       }
     }
     return kept;
   }
 
-  /** The events that aren't dimmed: those after the parting, those told, and what brings them. */
+  /** What leads to the events that are told. */
+  private BitSet way() {
+    BitSet few = run.selection().only(told);
+    BitSet way =
+        run.trace().failure().isEmpty() || isByHand() ? Origins.withReplies(run, told) : few;
+    // What a peer of Paxos tells itself needs no arrow, nor what a store's servers agree on.
+    way.and(run.isPaxos() ? few : way);
+    return way;
+  }
+
+  /** The events that aren't dimmed: those told, and what leads to them after the parting. */
   BitSet lit() {
     BitSet lit = new BitSet();
-    lit.set(parting < run.size() ? run.firstOfStep(parting) : run.size(), run.size());
+    if (parting < run.size()) {
+      lit.set(run.firstOfStep(parting), run.size());
+      lit.and(isByHand() ? lit : way());
+    }
     told.stream()
         .filter(index -> index != message)
         .forEach(index -> lit.set(run.firstOfStep(index), index + 1));

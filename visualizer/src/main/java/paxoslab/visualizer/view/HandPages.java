@@ -22,7 +22,7 @@ final class HandPages {
   private static final List<String> STEPS =
       List.of(
           "Let a peer propose a value.",
-          "Decide about each message: it arrives, is lost, comes later or comes twice.",
+          "Decide about each message: whether it arrives, is lost or comes later.",
           "Try to get two different values chosen. With correct peers, nobody can.");
 
   private HandPages() {}

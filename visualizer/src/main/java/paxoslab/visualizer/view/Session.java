@@ -1,9 +1,11 @@
 package paxoslab.visualizer.view;
 
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,9 @@ import paxoslab.visualizer.playback.Timeline;
  * @param shown the one of them that is on the screen
  */
 record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
+  /** In virtual microseconds: a lecture has left behind what was sent earlier. */
+  private static final long RECENT = 100_000;
+
   Session(WhatIf tree, @Nullable TwoClusters two) {
     this(tree, two, tree.original());
   }
@@ -93,9 +98,10 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   /**
    * The last event before a rule breaks, and up to a given one, at which one can choose.
    *
-   * @param stop true at a stop of a lecture: there, as at a mistake, nobody has picked a message
+   * @param lecture at a stop of one, the events of its picture; else none. There, as at a mistake,
+   *     nobody has picked a message, so it is one that the run needs
    */
-  int lastChoice(int index, boolean stop) {
+  int lastChoice(int index, BitSet lecture) {
     Timeline run = shown.timeline();
     // Where a request has just arrived, that is the one to ask about.
     boolean arrives =
@@ -104,7 +110,9 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
             && got.from() != got.to();
     int breaks = run.trace().failure().map(run::indexOf).map(run::firstOfStep).orElse(run.size());
     int last = Math.max(0, Math.min(arrives ? index - 1 : index, breaks - 1));
-    return nearest(last, -1, message -> (stop || index >= breaks) && shown.needs(message))
+    long recent = run.time(last) - RECENT;
+    IntPredicate seen = sent -> index >= breaks || (lecture.get(sent) && run.time(sent) > recent);
+    return nearest(last, -1, one -> seen.test(run.indexOf(one.message())) && shown.needs(one))
         .or(() -> nearest(last, -1, message -> true))
         .orElse(index);
   }
@@ -114,7 +122,10 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     return nearest(index, by, message -> message.message() != asked);
   }
 
-  /** The end of the first step, forwards if positive, at which a message that matters is asked about. */
+  /**
+   * The end of the first step, forwards if positive, at which a message that matters is asked
+   * about.
+   */
   private Optional<Integer> nearest(int from, int by, Predicate<InFlight> wanted) {
     Timeline run = shown.timeline();
     return Stream.iterate(from, i -> i >= 0 && i < run.size(), i -> i + by)

@@ -37,7 +37,8 @@ class ConsequenceTest {
     Consequence came = of("docs/gallery/02-adoption", "drop prepare 5 from p2 to p1");
     assertThat(came.heading())
         .isEqualTo("If prepare 5 from p2 to p1 is lost, p2 learns \"first\", but 530 ms later");
-    assertThat(came.detail()).isEqualTo("p2 waits, and tries again. No rule breaks.");
+    assertThat(came.detail())
+        .isEqualTo("p2 waits, and tries again. In both runs, \"first\" is chosen.");
     assertThat(steps(came.before()))
         .containsExactly("Prepare 5 from p2 reaches p1", "After 4 ms, p2 learns \"first\"");
     assertThat(steps(came.after()))
@@ -85,7 +86,7 @@ class ConsequenceTest {
     assertThat(came.heading()).endsWith("is lost, the mistake stays hidden");
     assertThat(came.detail()).as("no line is to blame").endsWith("The code is still wrong.");
     assertThat(came.before().verdict()).isEqualTo("Two values were chosen");
-    assertThat(came.before().steps()).hasSize(2);
+    assertThat(came.before().steps()).hasSize(3);
     assertThat(came.after().verdict()).isEqualTo("No rule breaks");
   }
 }

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Consequence;
@@ -46,6 +48,19 @@ class GalleryRunsTest {
     }
     Branch other = whatIf.play(original, original.changes(asked).get(0));
     assertThat(other.trace().events()).isNotEqualTo(original.trace().events());
+  }
+
+  @Test
+  void aLabsLectureOnAMistakeGoesOnWithTheFaultOfItsScript() throws Exception {
+    Trace shown = TraceReader.read(ROOT.resolve("labs/counter/gallery/late-copy.jsonl")).trace();
+    assertThat(GalleryRuns.whatIf(shown, null, ROOT).original().trace().failure()).isPresent();
+  }
+
+  @Test
+  void aLabsLectureWithoutAScriptSaysThatItIsOnlyARecording() throws Exception {
+    Trace shown = TraceReader.read(ROOT.resolve("labs/backup/gallery/split-brain.jsonl")).trace();
+    assertThatThrownBy(() -> GalleryRuns.whatIf(shown, null, ROOT))
+        .hasMessageStartingWith("This lecture is only a recording");
   }
 
   /** Nobody learns of both values there, so no peer contradicts another. */

@@ -1,4 +1,4 @@
-package paxoslab.visualizer.branch;
+package paxoslab.visualizer.playback;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,8 +14,6 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Result;
-import paxoslab.visualizer.playback.ClientOperation;
-import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
@@ -31,7 +29,9 @@ import paxoslab.wire.Value;
  */
 public record Milestone(String question, String words, String step, String never, int index) {
   private static final int VALUE = 20;
-  private static final String CHOSEN = " is chosen";
+
+  /** The question of what is chosen in an instance begins with these words. */
+  public static final String CHOSEN = " is chosen";
 
   private Milestone(String question, String words, String never, int index) {
     this(question, words, words, never, index);
@@ -42,7 +42,7 @@ public record Milestone(String question, String words, String step, String never
    *
    * @param usual the instance that needs no name
    */
-  static List<Milestone> of(Timeline run, int usual) {
+  public static List<Milestone> of(Timeline run, int usual) {
     List<Milestone> all = new ArrayList<>();
     if (run.isPaxosAlone()) {
       all.addAll(decisions(run, usual));
@@ -78,7 +78,7 @@ public record Milestone(String question, String words, String step, String never
     return List.copyOf(first.values());
   }
 
-  boolean isSameAs(@Nullable Milestone other) {
+  public boolean isSameAs(@Nullable Milestone other) {
     return other != null && words.equals(other.words);
   }
 
@@ -100,7 +100,7 @@ public record Milestone(String question, String words, String step, String never
   }
 
   /** Where a majority has accepted a value for the first time, or else a peer reports it. */
-  static List<Milestone> decisions(Timeline run, int usual) {
+  public static List<Milestone> decisions(Timeline run, int usual) {
     Map<AcceptArgs, Set<String>> voters = new HashMap<>();
     Map<String, Milestone> chosen = new LinkedHashMap<>();
     for (int i = 0; i < run.size(); i++) {
