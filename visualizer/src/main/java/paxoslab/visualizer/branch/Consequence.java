@@ -1,14 +1,10 @@
 package paxoslab.visualizer.branch;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.Times;
@@ -47,26 +43,30 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     // The same mistake is told in the same words in both runs, and a branch has no notes.
     Timeline was = rule(is).equals(rule(noted)) ? branch.before().timeline() : noted;
     FirstDifference first = FirstDifference.of(was, is);
-    Pair pair = new Pair(was, is, first.index(), change, new HashMap<>());
-    String question = pair.question();
-    Way before = pair.way(was, question);
-    Way after = pair.way(is, question);
+    int parting = first.index();
+    int sent = is.indexOf(change.message());
+    int instance = sent < 0 ? 0 : is.acceptors().instance(sent);
+    // After the runs have parted, an index means another event in each.
+    Way old = Way.of(was, parting, sent < parting ? sent : -1, null, instance);
+    Way fresh = Way.of(is, parting, sent, change.kind(), instance);
+    String question = question(old, fresh);
+    Way before = old.to(question);
+    Way after = fresh.to(question);
     Finding broke = was.trace().failure().orElse(null);
     String title = branch.before().number() == 0 ? "As it ran" : "Before this choice";
     Tale upper = before.tale(title, after, List.of());
     // The steps of a mistake that both runs share have the same numbers in both.
     List<ProofPoint> shared =
-        upper.steps().stream()
-            .filter(step -> upper.broken() && step.index() < first.index())
-            .toList();
+        upper.steps().stream().filter(step -> upper.broken() && step.index() < parting).toList();
     Tale lower = after.tale(change.title(), before, shared);
 
     String result;
-    String detail = "";
+    String detail;
     if (lower.broken()) {
       result = breaks(was, is, upper, lower);
       boolean moved = result.equals(SAME) && !upper.verdict().contains(lower.verdict());
-      detail = moved ? "This time " + inSentence(lower.verdict()) + "." : "";
+      String early = first.same() ? "The rule breaks before your choice makes a difference." : "";
+      detail = moved ? "This time " + inSentence(lower.verdict()) + "." : early;
     } else if (broke != null) {
       result = "the mistake stays hidden";
       detail = hidden(broke, before);
@@ -74,13 +74,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       result = first.same() ? "nothing changes" : result(before, after);
       boolean harmless = change.kind() == Change.Kind.TWICE && after.delay(before) == 0;
       String reason = harmless ? "The copy does no harm." : after.reason(before);
-      detail = reason + pair.unharmed(question);
-    }
-    if (first.same()) {
-      detail =
-          lower.broken()
-              ? "The rule breaks before your choice makes a difference."
-              : "Both runs have the same events.";
+      detail = reason + (after.endsLike(before) ? "" : unharmed(before, after, question));
     }
     return new Consequence(
         Evidence.asHeadline(change.condition() + result), detail.strip(), upper, lower);
@@ -139,82 +133,43 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     return is.words() + (later == 0 ? " all the same" : ", but " + when);
   }
 
-  /** Two runs that part at an event, because of a change. */
-  private record Pair(
-      Timeline was, Timeline is, int parting, Change change, Map<Timeline, List<Milestone>> known) {
-    /** The milestones of a run from there on. */
-    private List<Milestone> ahead(Timeline run) {
-      int sent = is.indexOf(change.message());
-      int instance = sent < 0 ? 0 : is.acceptors().instance(sent);
-      return known.computeIfAbsent(
-          run,
-          any ->
-              Milestone.of(run, instance).stream().filter(one -> one.index() >= parting).toList());
-    }
+  /**
+   * The question that tells two runs apart best: the first with another value for its answer; else
+   * the first that needed the message, or the next. Who leads much later says nothing, as it
+   * depends on random timeouts.
+   */
+  private static String question(Way was, Way is) {
+    Stream<Milestone> other =
+        was.ahead().stream()
+            .filter(one -> was.run().isPaxos() || isAnswer(one, was.run()))
+            .filter(one -> is.to(one.question()).goal() != null)
+            .filter(one -> !one.isSameAs(is.to(one.question()).goal()));
+    return Stream.of(other, needing(was), needing(is), was.ahead().stream(), is.ahead().stream())
+        .flatMap(some -> some.map(Milestone::question))
+        .findFirst()
+        .orElse("");
+  }
 
-    /**
-     * The question that tells the runs apart best: the first with another value for its answer;
-     * else the first that needed the message, or the next. Who leads much later says nothing, as it
-     * depends on random timeouts.
-     */
-    String question() {
-      Optional<String> next =
-          Stream.of(needing(was), needing(is), ahead(was).stream(), ahead(is).stream())
-              .flatMap(some -> some)
-              .map(Milestone::question)
-              .findFirst();
-      Stream<String> other =
-          ahead(was).stream()
-              .filter(one -> was.isPaxos() || was.isClient(was.lane(one.index())))
-              .filter(
-                  one -> in(ahead(is), one.question()).filter(o -> !one.isSameAs(o)).isPresent())
-              .map(Milestone::question);
-      return other.findFirst().or(() -> next).orElse("");
-    }
+  private static boolean isAnswer(Milestone one, Timeline run) {
+    return run.isClient(run.lane(one.index()));
+  }
 
-    private Stream<Milestone> needing(Timeline run) {
-      return ahead(run).stream().limit(NEAR).filter(one -> way(run, one.question()).needsChosen());
-    }
+  private static Stream<Milestone> needing(Way way) {
+    return way.ahead().stream().limit(NEAR).filter(one -> way.to(one.question()).needsChosen());
+  }
 
-    private boolean differs(String question) {
-      Way before = way(was, question);
-      Way after = way(is, question);
-      Milestone goal = before.goal();
-      return goal == null || !goal.isSameAs(after.goal()) || after.delay(before) != 0;
+  /** What stays as it was although the answer to a question changes, in a sentence; or "". */
+  private static String unharmed(Way was, Way is, String question) {
+    Timeline run = was.run();
+    Optional<String> chosen = Milestone.chosen(run).filter(any -> run.isPaxosAlone());
+    if (chosen.isPresent() && chosen.equals(Milestone.chosen(is.run()))) {
+      return question.startsWith(Milestone.CHOSEN) ? "" : " In both runs, " + chosen.get() + ".";
     }
-
-    /** What stays as it was although the answer to a question changes, in a sentence; or "". */
-    String unharmed(String question) {
-      Optional<String> chosen = Milestone.chosen(is).filter(any -> is.isPaxosAlone());
-      if (!differs(question) || question.startsWith(Milestone.CHOSEN)) {
-        return "";
-      } else if (chosen.isPresent() && chosen.equals(Milestone.chosen(was))) {
-        return " In both runs, " + chosen.get() + ".";
-      }
-      return ahead(was).stream()
-          .filter(one -> was.isClient(was.lane(one.index())))
-          .limit(1)
-          .filter(one -> !differs(one.question()))
-          .map(one -> " " + was.laneName(was.lane(one.index())) + " gets its answer without delay.")
-          .collect(Collectors.joining());
-    }
-
-    private static Optional<Milestone> in(List<Milestone> all, String question) {
-      return all.stream().filter(one -> one.question().equals(question)).findFirst();
-    }
-
-    Way way(Timeline run, String question) {
-      Change.Kind choice = run == is ? change.kind() : null;
-      return new Way(run, parting, chosen(run), choice, in(ahead(run), question).orElse(null));
-    }
-
-    /** After the runs have parted, an id means another event in each. */
-    private @Nullable Arrow chosen(Timeline run) {
-      int sent = run.indexOf(change.message());
-      return run.arrows().stream()
-          .filter(arrow -> arrow.start() == sent && !arrow.copy() && (run == is || sent < parting))
-          .findFirst()
-          .orElse(null);
-    }
+    return was.ahead().stream()
+        .filter(one -> isAnswer(one, run))
+        .findFirst()
+        .filter(one -> is.to(one.question()).endsLike(was.to(one.question())))
+        .map(one -> " " + run.laneName(run.lane(one.index())) + " gets its answer without delay.")
+        .orElse("");
   }
 }

@@ -111,7 +111,8 @@ public final class TwoClusters {
         run.trace().failure().isEmpty()
             ? "No rule breaks"
             : Milestone.chosen(kept).map("Only "::concat).orElse("Nothing is chosen");
-    return Tale.of("With the rule", verdict, false, withDecisions(steps, kept, at));
+    addDecisions(steps, kept, at);
+    return Tale.of("With the rule", verdict, false, steps);
   }
 
   /** The same for the cluster without the rule. */
@@ -124,11 +125,8 @@ public final class TwoClusters {
     }
     Optional<Finding> broken = run.trace().failure().or(() -> broken(run));
     String verdict = broken.map(one -> Evidence.of(one, run.timeline()).verdict()).orElse("");
-    return Tale.of(
-        "Without the rule",
-        verdict,
-        broken.isPresent(),
-        withDecisions(steps, run.timeline(), parting.index()));
+    addDecisions(steps, run.timeline(), parting.index());
+    return Tale.of("Without the rule", verdict, broken.isPresent(), steps);
   }
 
   /** The steps in which the rule breaks. */
@@ -139,11 +137,8 @@ public final class TwoClusters {
         .toList();
   }
 
-  /**
-   * Adds what is chosen: to the step after the parting that brings it about, or as one of its own.
-   */
-  private static Map<Integer, String> withDecisions(
-      Map<Integer, String> steps, Timeline run, int parting) {
+  /** Adds what is chosen: to the step that brings it about, or as one of its own. */
+  private static void addDecisions(Map<Integer, String> steps, Timeline run, int parting) {
     steps.replaceAll((index, words) -> words.replaceFirst("\\.$", ""));
     for (Milestone chosen : Milestone.decisions(run, 0)) {
       int step =
@@ -156,20 +151,12 @@ public final class TwoClusters {
           run.event(chosen.index()) instanceof TraceEvent.Reply ? ", so " + chosen.words() : "";
       steps.merge(step, chosen.step(), (words, own) -> step < parting ? own : words + so);
     }
-    return steps;
   }
 
   private Optional<Finding> broken(Branch run) {
     return run.trace().findings().stream()
         .filter(finding -> finding.rule().equals(rule.rule()))
         .findFirst();
-  }
-
-  /** Why the clusters part, once they do. */
-  public String why(Branch run) {
-    return broken(run)
-        .map(finding -> Evidence.of(finding, run.timeline()).verdict())
-        .orElseGet(() -> compared(run).parting().left());
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -23,18 +24,45 @@ import paxoslab.visualizer.playback.Timeline;
  * @param parting the index of the first event that differs
  * @param chosen the message about which somebody has decided; null for none
  * @param choice what they have decided; null for the run without their choice
- * @param goal null if the run doesn't get there
+ * @param ahead its milestones from the parting on
+ * @param goal the one that it is about; null if the run doesn't get there
  */
 record Way(
     Timeline run,
     int parting,
     @Nullable Arrow chosen,
     @Nullable Kind choice,
+    List<Milestone> ahead,
     @Nullable Milestone goal) {
   /** In virtual microseconds: what comes less early or late comes at the same time. */
   private static final long NOTICED = 10_000;
 
   private static final long MILLI = 1_000;
+
+  /**
+   * Without a goal yet.
+   *
+   * @param sent the index of the event at which the chosen message leaves; -1 for none
+   */
+  static Way of(Timeline run, int parting, int sent, @Nullable Kind choice, int instance) {
+    Arrow chosen =
+        run.arrows().stream().filter(a -> a.start() == sent && !a.copy()).findFirst().orElse(null);
+    List<Milestone> ahead =
+        Milestone.of(run, instance).stream().filter(one -> one.index() >= parting).toList();
+    return new Way(run, parting, chosen, choice, ahead, null);
+  }
+
+  /** The same to the milestone that answers a question. */
+  Way to(String question) {
+    Optional<Milestone> answer =
+        ahead.stream().filter(one -> one.question().equals(question)).findFirst();
+    return new Way(run, parting, chosen, choice, ahead, answer.orElse(null));
+  }
+
+  /** True if it gets to the same answer as another way, and as soon. */
+  boolean endsLike(Way other) {
+    return goal != null && goal.isSameAs(other.goal) && delay(other) == 0;
+  }
 
   /** So many microseconds later than on another way it gets to the milestone; 0 if hardly. */
   long delay(Way other) {
@@ -84,12 +112,9 @@ record Way(
 
   /** The step in which a request leaves, or the one that a reply answers. */
   private int asked(Arrow message) {
-    int request =
-        run.run()
-            .request(run.event(message.start()))
-            .map(send -> run.indexOf(send.id()))
-            .orElse(message.start());
-    return run.column(request);
+    boolean asks = message.kind() == Arrow.Kind.REQUEST;
+    return run.column(
+        asks ? message.start() : Math.max(0, run.sent(Math.max(0, run.cause(message.start())))));
   }
 
   private static int asker(Arrow message) {
@@ -119,34 +144,25 @@ record Way(
     Arrow retry = retry(other).orElse(null);
     Arrow sibling = sibling(other).orElse(null);
     int asker = asker(chosen);
-    int crash =
-        run.last(goal.index(), asker, TraceEvent.Kill.class::isInstance)
-            .map(kill -> run.indexOf(kill.id()))
-            .orElse(-1);
+    boolean crashes =
+        IntStream.range(parting, goal.index())
+            .anyMatch(i -> run.event(i) instanceof TraceEvent.Kill && run.lane(i) == asker);
     if (retry != null && (retry.from() == asker || run.isClient(retry.from()))) {
       return run.laneName(retry.from()) + " waits, and tries again.";
-    } else if (crash >= parting && other.needsChosen()) {
+    } else if (crashes && other.needsChosen()) {
       return run.laneName(asker) + " crashes before it can try again.";
     } else if (retry != null) {
       return run.laneName(retry.from()) + " acts after a timeout.";
     } else if (sibling != null) {
       String peer = run.laneName(sibling.from() + sibling.to() - asker(sibling));
       return "The answer of " + peer + " is enough for " + run.laneName(asker) + ".";
-    } else if (other.isRefused() && delay(other) == 0 && goal.isSameAs(other.goal)) {
-      return "It makes no difference: " + run.laneName(chosen.to()) + " refuses it anyway.";
+    } else if (!endsLike(other) || other.needsChosen() || choice == Kind.DELIVER) {
+      return "";
     }
-    boolean needless = !other.needsChosen() && delay(other) == 0 && goal.isSameAs(other.goal);
-    return needless && choice != Kind.DELIVER ? "That doesn't depend on this message." : "";
-  }
-
-  private boolean isRefused() {
-    return chosen != null
-        && run.arrows().stream()
-            .anyMatch(
-                reply ->
-                    reply.rejected()
-                        && reply.from() == chosen.to()
-                        && asked(reply) == asked(chosen));
+    String to = run.laneName(chosen.to());
+    return other.run.arrows().stream().anyMatch(a -> a.refuses(chosen.start(), other.run))
+        ? "It makes no difference: " + to + " refuses it anyway."
+        : "That doesn't depend on this message.";
   }
 
   /**
@@ -178,31 +194,23 @@ record Way(
   /** By their events: what happens in the chosen message's place, and the milestone. */
   private Map<Integer, String> toGoal(Way other) {
     Map<Integer, String> steps = new HashMap<>();
-    // Each number needs a step of its own in the picture.
-    sibling(other)
-        .ifPresent(
-            one ->
-                steps.put(
-                    one.kind() == Arrow.Kind.REPLY ? one.start() : one.end(), fate(one, null)));
-    retry(other)
-        .ifPresent(
-            one ->
-                steps.put(
-                    one.start(),
-                    after(one.start())
-                        + run.laneName(one.from())
-                        + " sends "
-                        + label(one)
-                        + (run.isClient(one.from()) ? " to " + run.laneName(one.to()) : "")));
+    Arrow sibling = sibling(other).orElse(null);
+    Arrow retry = retry(other).orElse(null);
+    if (sibling != null) {
+      // Each number needs a step of its own in the picture.
+      boolean answers = sibling.kind() == Arrow.Kind.REPLY;
+      steps.put(answers ? sibling.start() : sibling.end(), fate(sibling, null));
+    }
+    if (retry != null) {
+      String to = run.isClient(retry.from()) ? " to " + run.laneName(retry.to()) : "";
+      String sends = run.laneName(retry.from()) + " sends " + Offers.label(retry, run) + to;
+      steps.put(retry.start(), after(retry.start()) + sends);
+    }
     if (goal != null) {
       steps.keySet().removeIf(i -> i >= parting && run.column(i) == run.column(goal.index()));
       steps.put(goal.index(), (delay(other) == 0 ? "" : after(goal.index())) + goal.step());
     }
     return steps;
-  }
-
-  private String label(Arrow message) {
-    return Offers.label(message, run);
   }
 
   private String after(int index) {
@@ -228,6 +236,6 @@ record Way(
           case UNHEARD -> "comes when " + to + " no longer listens";
           case IN_FLIGHT -> "is still on its way to " + to;
         };
-    return label(message) + " from " + run.laneName(message.from()) + " " + end;
+    return Offers.label(message, run) + " from " + run.laneName(message.from()) + " " + end;
   }
 }

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
@@ -103,6 +104,23 @@ final class ArrowWords extends Marks {
         || text.equals("ok")
         || text.endsWith(" ok")
         || !(explains(arrow) || plan.inShort(arrow.start()).isEmpty());
+  }
+
+  /** While somebody chooses, the requests that led there are named where there is room. */
+  boolean isRecalled(Arrow arrow) {
+    Strip strip = plan.look().strip();
+    return strip != null && strip.open() && arrow.kind() == Kind.REQUEST && !arrow.loopback();
+  }
+
+  /** True for a message that is decided about, or told, and the same to others: it has its word. */
+  boolean isLikeChosen(Arrow arrow) {
+    Strip strip = plan.look().strip();
+    int sent = arrow.start();
+    return strip != null
+        && !arrow.copy()
+        && IntStream.rangeClosed(timeline.firstOfStep(sent), timeline.lastOfStep(sent))
+            .filter(i -> i == strip.message() || (plan.look().parts() && plan.topic().contains(i)))
+            .anyMatch(i -> Objects.equals(timeline.carries(i), timeline.carries(sent)));
   }
 
   /** True if the peer that tells a decision has the word at its sign. */

@@ -157,8 +157,7 @@ public final class Diagram {
     int last = Math.max(0, timeline.size() - 1);
     double scale = Math.max(SMALL, Math.min(size.width() / WIDE_STAMP, size.height() / HIGH_STAMP));
     boolean wordy = scale >= WORDY;
-    DrawingOptions frame =
-        new DrawingOptions(size.width(), size.height(), size.theme().onPanel(), scale);
+    DrawingOptions frame = new DrawingOptions(size.width(), size.height(), size.theme(), scale);
     Sketch sketch = new Sketch(frame, measure);
     double names = wordy ? LaneHeads.names(sketch, timeline) : 0;
     Box lanes = new Box(names, 0, frame.width() - names, frame.height()).grown(-BEFORE / 2);

@@ -67,13 +67,6 @@ public record Theme(
     return equals(DARK) ? LIGHT : DARK;
   }
 
-  /** The same for a picture on a card. */
-  Theme onPanel() {
-    return new Theme(
-        name, panel, panel, border, now, text, second, muted, lane, prepare, accept, decided,
-        reject, violation);
-  }
-
   public int phase(Phase phase) {
     return switch (phase) {
       case PREPARE -> prepare;

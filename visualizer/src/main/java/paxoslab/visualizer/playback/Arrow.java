@@ -57,6 +57,11 @@ public record Arrow(
     events.set(Math.max(start, end));
   }
 
+  /** True for a refusal of the request that leaves at an event. */
+  public boolean refuses(int request, Timeline run) {
+    return rejected && run.cause(start) >= 0 && run.sent(run.cause(start)) == request;
+  }
+
   public boolean isHeard() {
     return outcome == Outcome.DELIVERED;
   }

@@ -1,21 +1,24 @@
 package paxoslab.visualizer.playback;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Messages;
-import paxoslab.wire.Value;
 
 /**
  * Something that a run achieves: a value is chosen or learned, a server takes charge or gets an
@@ -29,6 +32,7 @@ import paxoslab.wire.Value;
  */
 public record Milestone(String question, String words, String step, String never, int index) {
   private static final int VALUE = 20;
+  private static final Pattern ADDS = Pattern.compile("adds (\".+\")");
 
   /** The question of what is chosen in an instance begins with these words. */
   public static final String CHOSEN = " is chosen";
@@ -43,55 +47,50 @@ public record Milestone(String question, String words, String step, String never
    * @param usual the instance that needs no name
    */
   public static List<Milestone> of(Timeline run, int usual) {
-    List<Milestone> all = new ArrayList<>();
-    if (run.isPaxosAlone()) {
-      all.addAll(decisions(run, usual));
-      all.addAll(learned(run, usual));
-    }
+    Map<String, Milestone> first = new LinkedHashMap<>();
     List<Integer> leads = run.roles().begins(run).boxed().toList();
-    for (int i = 0; i < leads.size(); i++) {
-      int lane = run.lane(leads.get(i));
-      String role = run.roles().at(leads.get(i), lane).words();
-      String words = run.laneName(lane) + (role.startsWith("leads") ? " " : " is ") + role;
-      all.add(new Milestone("leader " + i, words, "no new server is in charge", leads.get(i)));
-    }
-    all.addAll(entries(run));
-    run.operations().all().stream()
-        .filter(operation -> !operation.isPending())
-        .forEach(operation -> all.add(answer(operation, run)));
-    all.sort(Comparator.comparing(Milestone::index));
-    return all;
+    Stream<Milestone> decided =
+        run.isPaxosAlone() ? decisions(run, usual).stream() : Stream.empty();
+    Stream<Milestone> others =
+        IntStream.range(0, run.size())
+            .mapToObj(i -> leads.contains(i) ? leader(i, leads.indexOf(i), run) : at(i, run, usual))
+            .filter(Objects::nonNull);
+    Stream.concat(decided, others).forEach(one -> first.putIfAbsent(one.question, one));
+    return first.values().stream().sorted(Comparator.comparing(Milestone::index)).toList();
   }
 
-  /** Where a server has an entry in its log for the first time. */
-  private static List<Milestone> entries(Timeline run) {
-    Map<String, Milestone> first = new LinkedHashMap<>();
-    for (int i = 0; i < run.size() && !run.table().log().isEmpty(); i++) {
-      String told = run.table().told(i);
-      if (told.startsWith("adds ") && !told.endsWith("\"\"")) {
-        String entry = told.substring("adds ".length());
-        String server = run.laneName(run.lane(i));
-        String words = server + " gets " + entry + " into its log";
-        first.putIfAbsent(words, new Milestone(words, words, server + " lacks " + entry, i));
-      }
+  /** Leaders answer the same question if as many have led before them. */
+  private static Milestone leader(int index, int before, Timeline run) {
+    String role = run.roles().at(index, run.lane(index)).words();
+    String words = run.laneName(run.lane(index)) + (role.startsWith("leads") ? " " : " is ") + role;
+    return new Milestone("leader " + before, words, "no new server is in charge", index);
+  }
+
+  /** A client's answer, a peer that learns, or a new entry of a log; null for other events. */
+  private static @Nullable Milestone at(int index, Timeline run, int usual) {
+    String who = run.laneName(Math.max(0, run.lane(index)));
+    if (run.event(index) instanceof Result result && result.isStores()) {
+      int number = run.operations().at(index).map(ClientOperation::number).orElse(index);
+      String answer =
+          result.value() == null ? "its answer" : "the answer " + run.words(result.value(), VALUE);
+      return new Milestone(
+          who + "/" + number, who + " gets " + answer, who + " has no answer", index);
+    } else if (run.event(index) instanceof Result result
+        && result.isChosen()
+        && run.isPaxosAlone()) {
+      String where = instance(result.seq(), usual);
+      String words = who + " learns " + run.words(result.value(), VALUE) + where;
+      return new Milestone(who + where, words, who + " has learned nothing" + where, index);
     }
-    return List.copyOf(first.values());
+    Matcher adds = ADDS.matcher(run.table().log().isEmpty() ? "" : run.table().told(index));
+    String words = adds.matches() ? who + " gets " + adds.group(1) + " into its log" : "";
+    return words.isEmpty()
+        ? null
+        : new Milestone(words, words, who + " lacks " + adds.group(1), index);
   }
 
   public boolean isSameAs(@Nullable Milestone other) {
     return other != null && words.equals(other.words);
-  }
-
-  private static Milestone answer(ClientOperation operation, Timeline run) {
-    String client = run.laneName(operation.client());
-    Value value = ((Result) run.event(operation.result())).value();
-    return new Milestone(
-        client + "/" + operation.number(),
-        client
-            + " gets "
-            + (value == null ? "its answer" : "the answer " + run.words(value, VALUE)),
-        client + " has no answer",
-        operation.result());
   }
 
   /** What was chosen last in a run, such as {@code "a" is chosen}. */
@@ -104,50 +103,32 @@ public record Milestone(String question, String words, String step, String never
     Map<AcceptArgs, Set<String>> voters = new HashMap<>();
     Map<String, Milestone> chosen = new LinkedHashMap<>();
     for (int i = 0; i < run.size(); i++) {
-      Milestone found = null;
       if (run.event(i) instanceof Result result && result.isChosen() && result.value() != null) {
-        found =
-            decision(
-                run.words(result.value(), VALUE),
-                instance(result.seq(), usual),
-                ", says " + run.laneName(result.peer()),
-                i);
+        String value = run.words(result.value(), VALUE);
+        add(
+            chosen,
+            value,
+            instance(result.seq(), usual),
+            ", says " + run.laneName(result.peer()),
+            i);
       } else if (run.event(i) instanceof TraceEvent.Reply reply
           && Messages.isYes(reply.msg())
-          && run.requestOf(reply).orElse(null) instanceof AcceptArgs accept
-          && accept.v() instanceof Value value) {
+          && run.requestOf(reply).orElse(null) instanceof AcceptArgs accept) {
         Set<String> yes = voters.computeIfAbsent(accept, any -> new TreeSet<>());
         if (yes.add(run.laneName(reply.from())) && 2 * yes.size() > run.peerLanes().size()) {
           String how =
-              ": %s accepted it at ballot %d".formatted(Names.listed(List.copyOf(yes)), accept.n());
-          found = decision(run.words(value, VALUE), instance(accept.seq(), usual), how, i);
+              ": " + Names.listed(List.copyOf(yes)) + " accepted it at ballot " + accept.n();
+          add(chosen, run.words(accept.v(), VALUE), instance(accept.seq(), usual), how, i);
         }
-      }
-      if (found != null) {
-        chosen.putIfAbsent(found.words, found);
       }
     }
     return List.copyOf(chosen.values());
   }
 
-  private static Milestone decision(String value, String where, String how, int index) {
-    String words = value + CHOSEN + where;
-    return new Milestone(CHOSEN + where, words, words + how, "nothing" + CHOSEN + where, index);
-  }
-
-  private static List<Milestone> learned(Timeline run, int usual) {
-    Map<String, Milestone> first = new LinkedHashMap<>();
-    for (int i = 0; i < run.size(); i++) {
-      if (run.event(i) instanceof Result result && result.isChosen()) {
-        String peer = run.laneName(result.peer());
-        String where = instance(result.seq(), usual);
-        String words = peer + " learns " + run.words(result.value(), VALUE) + where;
-        String question = peer + "#" + result.seq();
-        first.putIfAbsent(
-            question, new Milestone(question, words, peer + " has learned nothing" + where, i));
-      }
-    }
-    return List.copyOf(first.values());
+  private static void add(Map<String, Milestone> all, String value, String in, String how, int at) {
+    String words = value + CHOSEN + in;
+    all.putIfAbsent(
+        words, new Milestone(CHOSEN + in, words, words + how, "nothing" + CHOSEN + in, at));
   }
 
   private static String instance(int seq, int usual) {

@@ -11,6 +11,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
+import paxoslab.explore.LiveStep;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
@@ -31,6 +32,8 @@ import paxoslab.visualizer.view.CompareView.Words;
 /** Asks what becomes of one message under way, and says what came of that. */
 final class Asking {
   private static final String OPENING = "Two clusters get the same messages, but one lacks a rule";
+  private static final String TOGETHER = " Both share a picture until they differ.";
+  private static final String PARTED = "The clusters do different things";
   private static final String WITHOUT = " The picture shows the cluster without it.";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
@@ -96,14 +99,9 @@ final class Asking {
           Boxes.of(
               Slide.of(run.timeline(), run.index(), Optional.of(broken)), branches.window, false));
     } else if (end && broken == null && now.isByHand()) {
-      HandTools.proposals(shown)
-          .forEach(
-              step ->
-                  boxes.add(
-                      offer(
-                          boxes.size() + 1,
-                          LastStep.plain(step.text()),
-                          () -> branches.play(step))));
+      for (LiveStep step : HandTools.proposals(shown)) {
+        boxes.add(offer(boxes.size() + 1, LastStep.plain(step.text()), () -> branches.play(step)));
+      }
     }
     view.tell(words, broken, boxes);
     branches.tools.show(shown, moment, message != null);
@@ -142,19 +140,17 @@ final class Asking {
     boolean end = run.index() >= shown.lastStep();
     String question = message == null ? "" : "What becomes of " + message.text() + "?";
     String verdict = broken == null ? "" : Evidence.of(broken, run.timeline()).verdict();
-    if (two != null) {
+    if (two != null && two.part(shown) && message == null) {
+      Tale without = two.without(shown);
       String heading =
-          broken != null
-              ? "Without the rule, " + verdict.toLowerCase(Locale.ROOT)
-              : message != null
-                  ? question
-                  : two.part(shown)
-                      ? "Without the rule, " + two.why(shown)
-                      : shown.number() == 0 ? OPENING : LastStep.of(shown);
-      String same = shown.number() == 0 ? " Both share a picture until they differ." : "";
-      return two.part(shown) && message == null
-          ? new Words(LastStep.plain(heading), two.rule(), two.with(shown), two.without(shown))
-          : new Words(LastStep.plain(heading), two.rule() + (two.part(shown) ? WITHOUT : same));
+          without.broken()
+              ? "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT)
+              : PARTED;
+      return new Words(heading, two.rule(), two.with(shown), without);
+    } else if (two != null) {
+      String told = shown.number() == 0 ? OPENING : LastStep.plain(LastStep.of(shown));
+      String which = two.part(shown) ? WITHOUT : shown.number() == 0 ? TOGETHER : "";
+      return new Words(message == null ? told : question, two.rule() + which);
     } else if (now.isByHand()) {
       String chosen = Milestone.chosen(run.timeline()).orElse("");
       String idle =
@@ -207,11 +203,13 @@ final class Asking {
     };
   }
 
+  /** Goes to where an earlier or a later message is under way. */
   private void move(int by) {
-    int before = asked;
-    asked = TraceEvent.NONE;
-    branches.askAboutNext(by, before);
-    asked = asked == TraceEvent.NONE ? before : asked;
+    Optional<Integer> next = branches.nextChoice(by, asked);
+    branches.window.say(
+        next.isPresent() ? "" : "There is no " + (by < 0 ? "earlier" : "later") + " message.");
+    asked = next.isPresent() ? TraceEvent.NONE : asked;
+    next.ifPresent(branches.window.player::goTo);
   }
 
   /** Asks about the next message under way, or about the one before. */

@@ -240,16 +240,9 @@ final class Branches {
     return action != null;
   }
 
-  /** Goes to where an earlier or a later message is under way. */
-  void askAboutNext(int by, int asked) {
-    Objects.requireNonNull(session)
-        .nextChoice(window.index(), by, asked)
-        .ifPresentOrElse(
-            index -> {
-              window.say("");
-              window.player.goTo(index);
-            },
-            () -> window.say("There is no " + (by < 0 ? "earlier" : "later") + " message."));
+  Optional<Integer> nextChoice(int by, int asked) {
+    return Objects.requireNonNull(session)
+        .nearest(window.index(), by, one -> one.message() != asked);
   }
 
   void askAboutAnother() {

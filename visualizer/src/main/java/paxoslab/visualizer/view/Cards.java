@@ -1,25 +1,25 @@
 package paxoslab.visualizer.view;
 
+import java.util.Collections;
 import java.util.List;
-import javafx.geometry.Orientation;
 import javafx.scene.Node;
-import javafx.scene.layout.Pane;
+import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 
 /** Cards in rows: the fewer they are, the more room each has. */
-final class Cards extends Pane {
+final class Cards extends GridPane {
   /** So few cards have a row each. */
   static final int FEW = 2;
 
-  private static final double GAP = 12;
-
-  /** A card needs so much of the width. */
-  private static final double NARROWEST = 235;
-
-  private static final int MOST = 3;
+  /** A narrower page has room for two cards in a row, and not for three. */
+  private static final double NARROW = 700;
 
   Cards(List<? extends Node> cards) {
+    getStyleClass().add("cards");
     getChildren().setAll(cards);
+    arrange(NARROW);
+    widthProperty().addListener((o, was, is) -> arrange(getWidth()));
   }
 
   /** A part of the start page: its title, what it is for, and what it offers. */
@@ -31,50 +31,14 @@ final class Cards extends Pane {
   }
 
   /** Four cards make a square. */
-  private int columns(double width) {
+  private void arrange(double width) {
     int count = getChildren().size();
-    return count <= FEW ? 1 : count == MOST + 1 || width < MOST * NARROWEST ? 2 : MOST;
-  }
-
-  /**
-   * Gives each card its place.
-   *
-   * @param moves false to measure only
-   * @return the height of all rows
-   */
-  private double arrange(double width, boolean moves) {
-    int columns = columns(width);
-    double wide = (width + GAP) / columns - GAP;
-    double y = 0;
-    for (int first = 0; first < getChildren().size(); first += columns) {
-      List<Node> row =
-          getChildren().subList(first, Math.min(getChildren().size(), first + columns));
-      double high = row.stream().mapToDouble(card -> card.prefHeight(wide)).max().orElse(0);
-      for (int i = 0; moves && i < row.size(); i++) {
-        row.get(i).resizeRelocate(Math.rint(i * (wide + GAP)), y, Math.ceil(wide), high);
-      }
-      y += high + GAP;
+    int columns = count <= FEW ? 1 : count == 4 || width < NARROW ? 2 : 3;
+    ColumnConstraints share = new ColumnConstraints();
+    share.setPercentWidth(100.0 / columns);
+    getColumnConstraints().setAll(Collections.nCopies(columns, share));
+    for (int i = 0; i < count; i++) {
+      setConstraints(getChildren().get(i), i % columns, i / columns);
     }
-    return y - GAP;
-  }
-
-  @Override
-  public Orientation getContentBias() {
-    return Orientation.HORIZONTAL;
-  }
-
-  @Override
-  protected double computeMinHeight(double width) {
-    return arrange(width, false);
-  }
-
-  @Override
-  protected double computePrefHeight(double width) {
-    return arrange(width, false);
-  }
-
-  @Override
-  protected void layoutChildren() {
-    arrange(getWidth(), true);
   }
 }

@@ -7,11 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.cli.LabContents;
 import paxoslab.cli.TaughtLabs;
 import paxoslab.course.CourseException;
 import paxoslab.junit.ProjectRoot;
+import paxoslab.visualizer.playback.TraceFile;
 
 /** The runs of a course, by its labs, in the order in which a class sees them. */
 final class Chapters {
@@ -36,26 +38,24 @@ final class Chapters {
    * of their mistake, else the first.
    */
   static String current(Map<String, List<Path>> labs, List<Path> recent, List<Mistake> mistakes) {
-    Stream<String> opened =
-        recent.stream()
-            .limit(1)
-            .flatMap(run -> labs.entrySet().stream().filter(lab -> has(lab.getValue(), run)))
-            .map(Map.Entry::getKey);
-    Stream<String> failed =
-        mistakes.stream()
-            .flatMap(mistake -> mistake.lab().stream())
-            .flatMap(
-                name -> labs(ProjectRoot.ofProcess()).stream().filter(l -> l.name().equals(name)))
-            .map(LabContents::title)
-            .filter(labs::containsKey);
-    return Stream.of(opened, failed, labs.keySet().stream())
-        .flatMap(titles -> titles)
+    Optional<String> failed = mistakes.stream().findFirst().map(one -> lab(one.trace()));
+    Predicate<List<Path>> opened =
+        runs ->
+            !recent.isEmpty()
+                && runs.stream().map(Chapters::normal).anyMatch(recent.get(0)::equals);
+    return Stream.of(opened, runs -> failed.equals(Optional.of(lab(runs.get(0)))), runs -> true)
+        .flatMap(wanted -> labs.entrySet().stream().filter(lab -> wanted.test(lab.getValue())))
+        .map(Map.Entry::getKey)
         .findFirst()
         .orElse("");
   }
 
-  private static boolean has(List<Path> runs, Path run) {
-    return runs.stream().map(Chapters::normal).anyMatch(normal(run)::equals);
+  private static String lab(Path trace) {
+    try {
+      return TraceFile.header(trace).lab();
+    } catch (IOException e) {
+      return ""; // Opening it says what is wrong.
+    }
   }
 
   private static List<LabContents> labs(Path root) {
@@ -72,7 +72,7 @@ final class Chapters {
   }
 
   static boolean holds(Path run, Path gallery) {
-    return has(all(gallery), run);
+    return all(gallery).contains(normal(run));
   }
 
   private static List<Path> all(Path gallery) {

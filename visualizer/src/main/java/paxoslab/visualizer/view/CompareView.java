@@ -4,7 +4,6 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
@@ -169,10 +168,8 @@ final class CompareView extends BorderPane {
     BitSet kept = excerpt.until(run.index());
     Axis axis = new Axis(timeline, kept, Set.copyOf(Evidence.of(timeline).steps().values()));
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
-    double length =
-        Math.max(
-            Math.max(axis.length(), LEAST),
-            ends.isEmpty() ? 0 : place + Math.max(FREE, 0.8 * place));
+    double free = ends.isEmpty() ? 0 : place + Math.max(FREE, 0.8 * place);
+    double length = Math.max(Math.max(axis.length(), LEAST), free);
 
     // Numbers in the picture need words that speak of them.
     Look look = proves ? Look.ALL : Look.ALL.marking(List.of());
@@ -208,10 +205,8 @@ final class CompareView extends BorderPane {
     int last = timeline.lastOfStep(Math.max(broken, kept.length() - 1));
     int fork = other == null ? 0 : Math.min(shared(run), shared(other));
     Strip strip = new Strip(axis, 0, excerpt.message(), false, List.of(), fork);
-    lanes.strip(
-        screen,
-        last,
-        Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit()).in(strip));
+    Look look = Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit());
+    lanes.strip(screen, last, look.in(strip));
   }
 
   /** The index of the first event of the step in which a run parts from the other. */
@@ -231,19 +226,16 @@ final class CompareView extends BorderPane {
     Timeline upper = compared().timeline();
     kept.or(others.get(0, parting.index()));
     others.or(kept.get(0, parting.index()));
-    Axis axis = new Axis(run.timeline(), kept, marked(said.lower()), wide);
-    Axis theirs = new Axis(upper, others, marked(said.upper()), wide);
+    Axis axis = new Axis(run.timeline(), kept, marked(said.lower(), said.upper()), wide);
+    Axis theirs = new Axis(upper, others, marked(said.upper(), said.lower()), wide);
     double length = Math.max(axis.length(), theirs.length()) + 1;
     return new Both(kept, axis.until(length), others, theirs.until(length));
   }
 
   /** The events with a number; before the runs part, those of either run. */
-  private Set<Integer> marked(Tale tale) {
+  private Set<Integer> marked(Tale tale, Tale other) {
     Set<Integer> marked = new HashSet<>(tale.events());
-    Stream.of(said.upper(), said.lower())
-        .flatMap(either -> either.events().stream())
-        .filter(index -> index < parting.index())
-        .forEach(marked::add);
+    other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);
     return marked;
   }
 

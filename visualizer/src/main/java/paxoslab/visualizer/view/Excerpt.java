@@ -81,13 +81,9 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
             .toList();
     Origins.withReplies(run, answers).stream().filter(i -> i >= first).forEach(kept::set);
     kept.set(Math.max(end, last - 1), last);
-    for (Arrow arrow : run.arrows()) {
-      boolean refuses =
-          arrow.rejected() && run.sent(Math.max(0, run.cause(arrow.start()))) == message;
-      if (arrow.start() == message || (refuses && message >= 0)) {
-        arrow.addTo(kept);
-      }
-    }
+    run.arrows().stream()
+        .filter(arrow -> message >= 0 && (arrow.start() == message || arrow.refuses(message, run)))
+        .forEach(arrow -> arrow.addTo(kept));
     return kept;
   }
 

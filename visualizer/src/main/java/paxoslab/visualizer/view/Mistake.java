@@ -11,9 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import paxoslab.visualizer.playback.TraceFile;
 
 /**
  * A rule that the last {@code ./lab test} found broken, with the trace of the first lesson that
@@ -56,15 +54,5 @@ record Mistake(String lesson, String text, String where, Path trace) {
   /** True for its trace, by the path that the list of the latest runs has. */
   boolean isAt(Path run) {
     return trace.toAbsolutePath().normalize().equals(run);
-  }
-
-  /** The name of its lab; empty if the trace can't be read. */
-  Optional<String> lab() {
-    try {
-      String lab = TraceFile.header(trace).lab();
-      return Optional.of(lab.isEmpty() ? "A" : lab);
-    } catch (IOException e) {
-      return Optional.empty(); // Opening it says what is wrong.
-    }
   }
 }

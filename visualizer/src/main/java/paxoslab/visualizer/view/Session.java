@@ -60,17 +60,16 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
 
   /** The message that a prepared schedule decides about, or else the most telling one. */
   InFlight first(List<InFlight> waiting) {
+    Timeline run = shown.timeline();
     String next = upcoming();
     // By hand the oldest comes first, unless it was put off.
     Comparator<InFlight> order =
         isByHand()
             ? Comparator.comparing(message -> -delayed(message))
-            : Comparator.<InFlight, Boolean>comparing(message -> matters(shown.timeline(), message))
+            : Comparator.<InFlight, Boolean>comparing(message -> matters(run, message))
                 .thenComparing(message -> message.ends().get(0).asItRan())
                 .thenComparing(shown::needs)
-                .thenComparingInt(
-                    message ->
-                        shown.timeline().column(shown.timeline().indexOf(message.message())));
+                .thenComparingInt(one -> run.column(run.indexOf(one.message())));
     return waiting.stream()
         .filter(message -> message.ends().stream().anyMatch(end -> end.text().equals(next)))
         .findFirst()
@@ -117,27 +116,14 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
         .orElse(index);
   }
 
-  /** The nearest step before or after an event at which another message is asked about. */
-  Optional<Integer> nextChoice(int index, int by, int asked) {
-    return nearest(index, by, message -> message.message() != asked);
-  }
-
-  /**
-   * The end of the first step, forwards if positive, at which a message that matters is asked
-   * about.
-   */
-  private Optional<Integer> nearest(int from, int by, Predicate<InFlight> wanted) {
+  /** The end of the next step, backwards if negative, that asks about a message that matters. */
+  Optional<Integer> nearest(int from, int by, Predicate<InFlight> wanted) {
     Timeline run = shown.timeline();
     return Stream.iterate(from, i -> i >= 0 && i < run.size(), i -> i + by)
         .map(run::lastOfStep)
         .distinct()
-        .filter(
-            i ->
-                Optional.of(shown.at(i).waiting())
-                    .filter(waiting -> !waiting.isEmpty())
-                    .map(this::first)
-                    .filter(wanted.and(message -> matters(run, message)))
-                    .isPresent())
+        .filter(i -> !shown.at(i).waiting().isEmpty())
+        .filter(i -> wanted.and(one -> matters(run, one)).test(first(shown.at(i).waiting())))
         .findFirst();
   }
 

@@ -46,7 +46,7 @@ class TwoClustersTest {
     for (Optional<Branch> next = two.next(run); next.isPresent(); next = two.next(run)) {
       assertThat(run.trace().failure()).as("only the last step breaks it").isEmpty();
       run = next.get();
-      told.add(two.part(run) ? two.why(run) : "");
+      told.add(two.part(run) && run.trace().failure().isEmpty() ? two.without(run).verdict() : "");
     }
     assertThat(run.depth()).isEqualTo(rule.steps().size()).isLessThan(10);
     assertThat(run.trace().failure().map(Finding::rule))
@@ -54,7 +54,7 @@ class TwoClustersTest {
         .hasValueSatisfying(broken -> assertThat(broken).isIn("one-choice", "agreement"));
     assertThat(two.right(run).trace().findings()).isEmpty();
     // First that they do the same, then why they part.
-    assertThat(told).hasSize(rule.rule().equals("quorum-before-accept") ? 1 : 2);
+    assertThat(told).hasSize(2);
     assertThat(two.with(run).verdict()).matches("Only \"[ab]\" is chosen|Nothing is chosen");
     assertThat(two.without(run).verdict()).isEqualTo("Two values were chosen");
   }
