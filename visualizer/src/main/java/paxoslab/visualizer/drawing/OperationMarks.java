@@ -217,11 +217,7 @@ final class OperationMarks extends Marks {
     double baseline = box.y() + box.height() / 2 + font.size() * 0.36;
     double room = box.width() - sketch.px(2 * PAD);
     ClientOperation by = held.by();
-    // Its client was told something else: no server may have had this value.
-    String should = "should be " + held.value();
-    boolean never = by != null && isWrong(by) && !object.name().isEmpty();
-    String text =
-        never && sketch.width(should, font) <= room ? should : fit(held.value(), font, room);
+    String text = fit(held.value(), font, room);
     sketch.words(box.x() + sketch.px(PAD), baseline, text, font, theme.text());
     if (by != null && isShown(by)) {
       Point from = new Point(box.x(), view.y(by.client()) + sketch.px(BAR) / 2);

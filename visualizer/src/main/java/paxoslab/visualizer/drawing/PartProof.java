@@ -50,7 +50,6 @@ final class PartProof extends Marks {
       red(from, new Point(from.x(), y), 0);
     } else {
       note(its.words(), view.x(its.index()), true, its.object(), its.group());
-      its.late().ifPresent(copy -> behind(copy, its.object()));
     }
     Move late = its.late().orElse(null);
     if (late != null) {
@@ -98,35 +97,6 @@ final class PartProof extends Marks {
     int client = ((Reply) timeline.event(index)).to();
     Point from = new Point(view.x(index), view.y(client) + sketch.px(20));
     red(from, view.at(index, timeline.lane(index)), 0);
-  }
-
-  /** A server that is behind still has the object, though its group has handed it over. */
-  private void behind(Move late, String object) {
-    double left = view.x(late.leaves()) - sketch.px(22);
-    double y = rows.y(object, late.from());
-    double half = rows.wide() / 2;
-    Box box = new Box(left, y - half, view.area().right() - left, 2 * half);
-    sketch.box(box, 0, theme.faint(theme.violation(), 0.25));
-    sketch.frame(box, 2, 0, theme.violation());
-    Font font = sketch.font(18, true);
-    String text = "%s: \"%s\"".formatted(timeline.laneName(lane(late)), late.values().get(object));
-    double x = left + sketch.px(44);
-    sketch.fitted(x, y + font.size() * 0.36, box.right() - x, text, font, theme.violation());
-  }
-
-  private int lane(Move move) {
-    return timeline.lane(move.leaves());
-  }
-
-  /** Names the server that hands parts over, where another one does so too. */
-  String giver(Move move) {
-    boolean twice =
-        difference.filter(its -> its.client() < 0).flatMap(Difference::late).isPresent();
-    return twice && parts.groupOf(lane(move)) == move.from()
-        ? move.words()
-            .replaceFirst(
-                "^" + parts.groups().get(move.from()).name() + "\\b", timeline.laneName(lane(move)))
-        : move.words();
   }
 
   /** An operation has one object, and asks another group for the other one in vain. */

@@ -10,10 +10,10 @@ import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * A long time between two steps that stand side by side, or after the last one.
+ * A long time between two steps that stand side by side.
  *
  * @param before the index of the last event before it
- * @param after the index of the first event after it; the number of events if none comes
+ * @param after the index of the first event after it
  */
 record Pause(int before, int after) {
   /** So many times as long as a usual step. */
@@ -62,9 +62,6 @@ record Pause(int before, int after) {
         all.clear();
       }
     }
-    if (steps.length > 0 && !Silence.of(timeline).isEmpty()) {
-      all.add(new Pause(steps[steps.length - 1], timeline.size()));
-    }
     return all;
   }
 
@@ -72,44 +69,18 @@ record Pause(int before, int after) {
     return timeline.time(after) - timeline.time(before);
   }
 
-  /** True if a client sends nothing more once no answer has come, though its operation is open. */
-  private boolean givesUp(Timeline timeline) {
-    int client = timeline.lane(after);
-    return timeline.event(after) instanceof TraceEvent.Timeout
-        && timeline.operations().all().stream()
-            .anyMatch(one -> one.client() == client && one.isPending() && one.call() <= before)
-        && IntStream.range(after, timeline.size())
-            .filter(i -> timeline.lane(i) == client)
-            .noneMatch(i -> timeline.event(i) instanceof TraceEvent.Send);
-  }
-
   /** True if a lesson's condition failed, such as how long its clients may wait. */
   private static boolean isSlow(Timeline timeline) {
     return timeline.trace().failure().filter(f -> f.rule().equals(Rules.LESSON.id())).isPresent();
   }
 
-  /** True if a server waits, in a lesson that failed, while the last client to be served does. */
-  boolean isLate(Timeline timeline) {
-    return after < timeline.size()
-        && isSlow(timeline)
-        && timeline.event(after) instanceof TraceEvent.Timer
-        && timeline
-            .operations()
-            .at(timeline.size() - 1)
-            .filter(one -> one.call() <= before && one.result() >= after)
-            .isPresent();
-  }
-
   /** Such as {@code p0 waits 660 ms}. */
   String words(Timeline timeline) {
-    if (after == timeline.size()) {
-      return "nothing more in " + Silence.of(timeline);
-    }
     TraceEvent next = timeline.event(after);
     String time = Times.about(micros(timeline));
-    // A server in charge sends heartbeats all the time: it neither waits nor tries.
+    // A server in charge sends heartbeats all the time: it waits only in a lesson that is slow.
     if (!(next instanceof TraceEvent.Timer || next instanceof TraceEvent.Timeout)
-        || (timeline.roles().at(before, next.peer()).leads() && !isLate(timeline))) {
+        || (timeline.roles().at(before, next.peer()).leads() && !isSlow(timeline))) {
       return time + PASS;
     }
     boolean tries =
@@ -117,8 +88,6 @@ record Pause(int before, int after) {
             .filter(i -> timeline.column(i) != timeline.column(before))
             .filter(i -> timeline.lane(i) == next.peer())
             .anyMatch(i -> timeline.event(i) instanceof TraceEvent.Send);
-    String waits =
-        timeline.laneName(next.peer()) + (tries ? " keeps trying for " : " waits ") + time;
-    return givesUp(timeline) ? waits + ", and never asks again" : waits;
+    return timeline.laneName(next.peer()) + (tries ? " keeps trying for " : " waits ") + time;
   }
 }

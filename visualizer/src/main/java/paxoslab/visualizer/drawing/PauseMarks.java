@@ -2,7 +2,6 @@ package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Mark.Font;
 
 /** Breaks the lanes where a long time passes, and says how long. */
@@ -42,15 +41,12 @@ final class PauseMarks extends Marks {
 
   private void draw(Pause pause) {
     double middle = (view.x(pause.before()) + view.x(pause.after())) / 2;
-    // A wait for an event that never came is the mistake itself, like one that is too long.
-    boolean last = pause.after() == timeline.size();
-    boolean wrong = last || pause.isLate(timeline);
-    Font font = wrong ? sketch.font(16, true) : sketch.font(FONT, false);
+    Font font = sketch.font(FONT, false);
     List<Point> places = new ArrayList<>();
     String words = pause.words(timeline);
-    int waits = last ? TraceEvent.NONE : timeline.lane(pause.after());
+    int waits = timeline.lane(pause.after());
     // Without a name they may stand at any break that no bar covers.
-    boolean any = waits < 0 || (words.endsWith(Pause.PASS) && isBarred(waits, pause));
+    boolean any = words.endsWith(Pause.PASS) && isBarred(waits, pause);
     for (int lane : view.lanes()) {
       double y = view.y(lane);
       sketch.box(cut(pause, lane, 8), 0, theme.ground());
@@ -64,10 +60,8 @@ final class PauseMarks extends Marks {
         places.addAll(beside(new Point(middle, y), font));
       }
     }
-    int ink = wrong ? theme.text() : theme.second();
-    double rank = wrong ? Labels.PROOF : RANK;
     if (plan.look().strip() == null || plan.look().lit() == null) {
-      plan.labels().near(places, words, font, ink, rank);
+      plan.labels().near(places, words, font, theme.second(), RANK);
     }
   }
 

@@ -1,13 +1,11 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.Optional;
-import java.util.regex.Pattern;
 import paxoslab.api.Fate;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.AcceptorState;
-import paxoslab.visualizer.playback.Timeline;
 
 /**
  * What stands beside a peer's name where the dashes of an empty acceptor would say that it holds
@@ -20,8 +18,7 @@ record RowWords(String text, int ink) {
     Finding kept =
         plan.focus().filter(f -> f.rule().equals(Rules.VALUES_RELEASED.id())).orElse(null);
     if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() == lane) {
-      return Optional.of(
-          new RowWords("still holds " + held(plan, kept, instance, lane), theme.violation()));
+      return Optional.of(new RowWords("still holds a value", theme.violation()));
     } else if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() < lane) {
       // The peers are searched in their order, and the first value that is found ends the run.
       return Optional.of(new RowWords("not checked", theme.muted()));
@@ -33,20 +30,6 @@ record RowWords(String text, int ink) {
     return silent && holds
         ? crash(plan, lane).map(its -> new RowWords(its + ", disk only", theme.muted()))
         : Optional.empty();
-  }
-
-  /** The value that the peer itself once reported as chosen, if the finding is about it. */
-  private static String held(Plan plan, Finding kept, int instance, int lane) {
-    Timeline timeline = plan.timeline();
-    boolean same = Pattern.compile("of instance " + instance + "\\b").matcher(kept.text()).find();
-    return timeline
-        .last(
-            plan.present(),
-            lane,
-            event -> event instanceof TraceEvent.Result r && r.isChosen() && r.seq() == instance)
-        .filter(event -> same)
-        .map(event -> timeline.words(((TraceEvent.Result) event).value(), LaneHeads.VALUE))
-        .orElse("it");
   }
 
   /** The fate of a peer that has lost its memory, in a few words; empty for all others. */

@@ -126,25 +126,6 @@ class LabPictureTest {
         .contains("opId 1", "sum 5", "reply lost", "opId 2", "sum 10");
   }
 
-  @Test
-  void aClientThatGivesUpIsSaidToDoSo(@TempDir Path folder) throws IOException {
-    Path gallery = ProjectRoot.ofProcess().resolve("labs/counter/gallery/late-copy.jsonl");
-    List<String> run = new ArrayList<>(List.of(Files.readAllLines(gallery).get(0)));
-    String asks = message("AddArgs", field("clientId", 0), field("opId", 1), field("by", 5));
-    run.add(event(0, 0, "call\",\"peer\":1,\"op\":\"add\",\"seq\":0,\"key\":\"\"," + value(5)));
-    run.add(event(1, 0, "send\",\"rpc\":0,\"from\":1,\"to\":0," + asks + ",\"cause\":0"));
-    run.add(event(2, 0, "drop\",\"why\":\"loss\",\"send\":1"));
-    run.add(event(3, 500, "timeout\",\"rpc\":0,\"peer\":1,\"send\":1"));
-    run.add(
-        "{\"kind\":\"finding\",\"rule\":\"progress\",\"severity\":\"bound\",\"at\":3,\"peer\":1,"
-            + "\"text\":\"c0's operation 1, add(5), is still not complete after 30 s of virtual"
-            + " time\",\"evidence\":[0,1,3]}");
-    Labs.use("counter", ProjectRoot.ofProcess());
-    Path file = Files.write(folder.resolve("gives-up.jsonl"), run);
-    assertThat(texts(draw(new Timeline(TraceFile.open(file).trace()))))
-        .contains("c0 waits 500 ms, and never asks again");
-  }
-
   private static String event(int id, int millis, String kindAndRest) {
     return "{\"id\":%d,\"t\":%d,\"kind\":\"%s}".formatted(id, 1000 * millis, kindAndRest);
   }
@@ -297,8 +278,7 @@ class LabPictureTest {
   @Test
   void anOlderCopyLeavesWhereTheShardWas(@TempDir Path folder) throws IOException {
     Drawing drawing = draw(new Timeline(ShardRuns.olderCopy(folder)));
-    assertThat(texts(drawing))
-        .contains("g1b: \"\"", "g1b hands over an older copy: \"\", not \"1\"");
+    assertThat(texts(drawing)).contains("g1b hands over an older copy: \"\", not \"1\"");
     List<Mark.Line> sent =
         drawing.marks(Mark.Line.class).stream()
             .filter(line -> line.ink() == THEME.violation() && line.dash() > 0)

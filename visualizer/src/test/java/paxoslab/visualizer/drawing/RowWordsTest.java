@@ -34,7 +34,7 @@ class RowWordsTest {
     assertThat(texts(run, last)).contains("forgotten").doesNotContain("not checked");
     assertThat(texts(kept(run, 1), last))
         .as("p0, p1 and p2")
-        .containsOnlyOnce("forgotten", "still holds \"x\"", "not checked")
+        .containsOnlyOnce("forgotten", "still holds a value", "not checked")
         .contains("promised");
     assertThat(texts(kept(run, 0), last))
         .as("no row has a promise")
