@@ -172,7 +172,7 @@ final class EventMarks extends Marks {
     boolean starts = e instanceof TraceEvent.Call;
     boolean now = i == plan.present() && !plan.look().isForClass();
     Set<Integer> stops = plan.look().stops();
-    boolean decides = chosen(e) && stops != null && (stops.contains(i) || isFirst(i));
+    boolean decides = chosen(e) && stops != null;
     boolean lives = e instanceof TraceEvent.Kill || e instanceof TraceEvent.Restart;
     boolean matters = evidence.contains(i) || starts || decides || lives;
     // That an election begins is seen by the term as well; who leads then says more.
@@ -196,14 +196,6 @@ final class EventMarks extends Marks {
       Side side = starts ? Side.LEFT : e instanceof TraceEvent.Restart ? Side.RIGHT : Side.MIDDLE;
       plan.labels().at(view.at(i, lane), sketch.px(sign), side, text, font, ink, rank);
     }
-  }
-
-  /** True where the first peer learns what is chosen in an instance. */
-  private boolean isFirst(int index) {
-    int instance = plan.acceptors().instance(index);
-    return IntStream.range(0, index)
-        .filter(i -> chosen(timeline.event(i)))
-        .noneMatch(i -> plan.acceptors().instance(i) == instance);
   }
 
   private String text(int i, TraceEvent e, boolean fully) {

@@ -1,13 +1,10 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -21,19 +18,8 @@ final class IdleClients {
 
   private final Timeline timeline;
 
-  /** By lane: those of which something proves a finding. */
-  private final Set<Integer> proving = new HashSet<>();
-
   IdleClients(Timeline timeline) {
     this.timeline = timeline;
-    for (Finding finding : timeline.trace().findings()) {
-      Stream.concat(
-              finding.evidence().stream().map(timeline::indexOf),
-              Stream.of(timeline.indexOf(finding)))
-          .filter(index -> index >= 0 && index < timeline.size())
-          .forEach(index -> proving.add(timeline.lane(index)));
-      proving.add(finding.peer());
-    }
   }
 
   /** The same view, with what may share a lane, or is hidden, sharing one. */
@@ -46,7 +32,7 @@ final class IdleClients {
   private BitSet idle(Viewport view, @Nullable BitSet shown) {
     BitSet idle = new BitSet();
     for (int lane = 0; lane < timeline.laneNames().size(); lane++) {
-      idle.set(lane, timeline.isClient(lane) && !proving.contains(lane));
+      idle.set(lane, timeline.isClient(lane));
     }
     // Bars count all events, and have no messages.
     BitSet some = view.dense() ? null : shown;

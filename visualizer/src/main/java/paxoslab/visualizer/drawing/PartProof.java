@@ -125,11 +125,9 @@ final class PartProof extends Marks {
     Font font = sketch.font(15, true);
     double wide = sketch.width(words, font);
     double x = Math.min(right ? at : at - wide, view.area().right() - wide - sketch.px(8));
-
     double y =
         rows.y(object, group) + rows.wide() / 2 + Math.min(1.15 * font.size(), rows.note() * 0.8);
     sketch.words(x, y, words, font, theme.violation());
-    Box room = new Box(x, y - font.size(), sketch.width(words, font), font.size() * 1.2);
-    plan.labels().reserve(room);
+    plan.labels().reserve(new Box(x, y - font.size(), wide, font.size() * 1.2));
   }
 }

@@ -45,8 +45,6 @@ final class PauseMarks extends Marks {
     List<Point> places = new ArrayList<>();
     String words = pause.words(timeline);
     int waits = timeline.lane(pause.after());
-    // Without a name they may stand at any break that no bar covers.
-    boolean any = words.endsWith(Pause.PASS) && isBarred(waits, pause);
     for (int lane : view.lanes()) {
       double y = view.y(lane);
       sketch.box(cut(pause, lane, 8), 0, theme.ground());
@@ -55,21 +53,14 @@ final class PauseMarks extends Marks {
         Point low = new Point(x - sketch.px(3), y + sketch.px(7));
         sketch.line(low, new Point(x + sketch.px(3), y - sketch.px(7)), 1.5, theme.muted());
       }
-      // On another lane the words would tell of the wrong peer.
-      if (any ? !isBarred(lane, pause) : lane == waits) {
-        places.addAll(beside(new Point(middle, y), font));
+      // On another lane words with a name would tell of the wrong peer.
+      if (lane == waits || words.endsWith(Pause.PASS)) {
+        places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
       }
     }
     if (plan.look().strip() == null || plan.look().lit() == null) {
       plan.labels().near(places, words, font, theme.second(), RANK);
     }
-  }
-
-  private boolean isBarred(int lane, Pause pause) {
-    return plan.hasBars()
-        && timeline.operations().all().stream()
-            .filter(one -> one.client() == lane && one.call() <= pause.before())
-            .anyMatch(one -> one.isPending() || one.result() >= pause.after());
   }
 
   /** Below and above a break, the nearest first, also a little aside. */

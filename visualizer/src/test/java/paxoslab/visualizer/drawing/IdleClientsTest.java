@@ -82,13 +82,6 @@ class IdleClientsTest {
   }
 
   @Test
-  void whoProvesAFindingKeepsALane() {
-    Timeline broken = new Timeline(run(false, true));
-    assertThat(texts(draw(broken, broken.size() - 1)))
-        .contains("c9", "c4", "18 more clients, idle here");
-  }
-
-  @Test
   void whoWaitsForAnAnswerIsNotCalledIdle() {
     Timeline waits = new Timeline(run(true, false));
     assertThat(texts(draw(waits, waits.size() - 1)))
