@@ -36,7 +36,7 @@ final class DenseMarks extends Marks {
             .map(counts -> IntStream.of(counts).sum())
             .reduce(1, Math::max);
     for (Bar bar : bars) {
-      for (int lane = 0; lane < bar.counts.length; lane++) {
+      for (int lane : view.lanes()) {
         draw(bar, lane, view.laneHeight() * 0.6 / most);
       }
     }
@@ -45,13 +45,11 @@ final class DenseMarks extends Marks {
   private List<Bar> bars() {
     List<Bar> bars = new ArrayList<>();
     double width = sketch.px(BAR);
+    int last = plan.look().endsNow() ? plan.present() + 1 : timeline.size();
     int end = view.first();
     for (double x = view.area().x(); x < view.area().right(); x += width) {
       int first = end;
-      end = Math.max(first, view.firstAt(x + width));
-      if (plan.look().endsNow()) {
-        end = Math.max(first, Math.min(end, plan.present() + 1));
-      }
+      end = Math.max(first, Math.min(view.firstAt(x + width), last));
       int[][] counts = new int[timeline.laneNames().size()][LOST + 1];
       for (int i = first; i < end; i++) {
         int lane = timeline.lane(i);
@@ -73,9 +71,6 @@ final class DenseMarks extends Marks {
   }
 
   private void draw(Bar bar, int lane, double unit) {
-    if (view.isFolded(lane)) {
-      return;
-    }
     int[] counts = bar.counts[lane];
     double y = view.y(lane);
     boolean past = bar.first <= plan.present();

@@ -21,8 +21,6 @@ final class Framing {
   private static final double NARROWEST = 0.55;
 
   private final Timeline timeline;
-
-  private final IdleClients idle;
   private final WordRoom room;
 
   private final Map<DrawingOptions.Spacing, Axis> axes =
@@ -30,8 +28,6 @@ final class Framing {
 
   Framing(Timeline timeline, TextMeasure measure) {
     this.timeline = timeline;
-
-    this.idle = new IdleClients(timeline);
     this.room = new WordRoom(timeline, measure);
   }
 
@@ -57,7 +53,7 @@ final class Framing {
       // Of two runs, a lane has the same place in both.
       LaneOrder plain = LaneOrder.plain(timeline.laneNames().size());
       double least = look.parts() ? 0 : NARROWEST;
-      return idle.fold(whole(view, frame, least).ordered(plain), frame.hidden(), null);
+      return IdleClients.fold(whole(view, frame, least).ordered(plain), frame.hidden(), null);
     }
     Axis axis =
         look.kept() == null
@@ -68,14 +64,12 @@ final class Framing {
         Viewport.of(timeline, axis, lanes, frame.scale(), axis.at(present), frame.zoom());
     if (look.isForClass() && look.kept() != null) {
       view = room.in(view.whole(), look.kept());
-      return idle.fold(view, frame.hidden(), look.kept());
+      return IdleClients.fold(view, frame.hidden(), look.kept());
     }
     view = room.in(whole(view, frame, NARROWER), shown(present, look));
     boolean ends = look.kept() == null ? look.endsNow() : view.leastZoom() < 1;
-    return idle.fold(
-        timeline.size() > 0 && ends ? view.endingAt(present) : view,
-        frame.hidden(),
-        shown(present, look));
+    view = timeline.size() > 0 && ends ? view.endingAt(present) : view;
+    return IdleClients.fold(view, frame.hidden(), shown(present, look));
   }
 
   private Axis axis(DrawingOptions.Spacing spacing) {
@@ -133,13 +127,9 @@ final class Framing {
   /** All events that prove a mistake, if it shows at this one, or this is one of them. */
   Set<Integer> proof(int present) {
     return Evidence.about(timeline, present)
-        .map(
-            finding -> {
-              Evidence proof = Evidence.of(finding, timeline);
-              boolean part =
-                  timeline.indexOf(finding) == present || proof.steps().containsValue(present);
-              return part ? proof.numbers().keySet() : Set.<Integer>of();
-            })
+        .filter(
+            finding -> timeline.indexOf(finding) == present || numbered(present).contains(present))
+        .map(finding -> Evidence.of(finding, timeline).numbers().keySet())
         .orElse(Set.of());
   }
 }

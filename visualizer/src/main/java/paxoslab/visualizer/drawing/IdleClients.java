@@ -16,20 +16,17 @@ final class IdleClients {
   /** Nobody misses so few. */
   private static final int FEW = 2;
 
-  private final Timeline timeline;
-
-  IdleClients(Timeline timeline) {
-    this.timeline = timeline;
-  }
+  private IdleClients() {}
 
   /** The same view, with what may share a lane, or is hidden, sharing one. */
-  Viewport fold(Viewport view, Set<Integer> hidden, @Nullable BitSet shown) {
-    BitSet folded = timeline.hasClients() ? idle(view, shown) : new BitSet();
+  static Viewport fold(Viewport view, Set<Integer> hidden, @Nullable BitSet shown) {
+    BitSet folded = view.timeline().hasClients() ? idle(view, shown) : new BitSet();
     hidden.forEach(folded::set);
     return folded.isEmpty() ? view : view.folding(folded);
   }
 
-  private BitSet idle(Viewport view, @Nullable BitSet shown) {
+  private static BitSet idle(Viewport view, @Nullable BitSet shown) {
+    Timeline timeline = view.timeline();
     BitSet idle = new BitSet();
     for (int lane = 0; lane < timeline.laneNames().size(); lane++) {
       idle.set(lane, timeline.isClient(lane));

@@ -101,18 +101,16 @@ final class PartProof extends Marks {
 
   /** An operation has one object, and asks another group for the other one in vain. */
   private void await(Wait wait) {
-    wait.operation().objects().stream()
-        .filter(its -> !its.equals(wait.object()) && parts.objects().contains(its))
-        .findFirst()
-        .ifPresent(
-            has -> {
-              double x = view.x(wait.index());
-              double from = rows.y(has, wait.from());
-              double to = rows.y(wait.object(), wait.to());
-              double half = Math.signum(to - from) * rows.wide() / 2;
-              red(new Point(x, from + half), new Point(x, to - half), 0);
-              note(words.await(wait), x - sketch.px(10), false, has, wait.from());
-            });
+    for (String has : wait.operation().objects()) {
+      if (!has.equals(wait.object()) && parts.objects().contains(has)) {
+        double x = view.x(wait.index());
+        double from = rows.y(has, wait.from());
+        double to = rows.y(wait.object(), wait.to());
+        double half = Math.signum(to - from) * rows.wide() / 2;
+        red(new Point(x, from + half), new Point(x, to - half), 0);
+        note(words.await(wait), x - sketch.px(10), false, has, wait.from());
+      }
+    }
   }
 
   private void red(Point from, Point tip, double dash) {

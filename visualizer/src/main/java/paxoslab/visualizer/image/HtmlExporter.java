@@ -112,14 +112,6 @@ final class HtmlExporter {
     this.height = Math.max(LEAST, WIDE * options.height() / options.width()) * more;
   }
 
-  /** A lecture shows nothing that comes later, as that would answer its questions. */
-  private Look look(int step) {
-    Note note = stops.notes().get(indexes.get(step));
-    return stops.notes().isEmpty()
-        ? Look.ALL
-        : Look.ALL.asking(asks.contains(step)).lecture(stops, note, timeline);
-  }
-
   /**
    * The page's text.
    *
@@ -138,7 +130,11 @@ final class HtmlExporter {
       Note note = stops.notes().get(index);
       boolean waits = asks.contains(step);
       int present = waits ? index : Stops.shown(note, index, timeline);
-      Look look = look(step);
+      // A lecture shows nothing that comes later, as that would answer its questions.
+      Look look =
+          stops.notes().isEmpty()
+              ? Look.ALL
+              : Look.ALL.asking(waits).lecture(stops, note, timeline);
       lanes.add(numbers(width, height, frame -> diagram.drawLanes(frame, present, look)));
       columns.add(numbers(NARROW, TALL, frame -> diagram.drawColumns(frame, present, look)));
       Slide slide = Slide.at(timeline, index, note, waits);

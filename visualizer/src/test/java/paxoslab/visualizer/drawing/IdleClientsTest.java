@@ -23,20 +23,17 @@ class IdleClientsTest {
   /** The client that asks once more in the end. */
   private static final int LATE = SERVERS + 4;
 
-  private final Timeline run = new Timeline(run(false, false));
+  private final Timeline run = new Timeline(run(false));
 
   /**
    * A run of 400 events.
    *
    * @param waits whether one client gets no answer
-   * @param broken whether a rule breaks in the end, as what c9 did in the beginning proves
    */
-  private static Trace run(boolean waits, boolean broken) {
+  private static Trace run(boolean waits) {
     TraceBuilder b = TraceBuilder.store("M00", "Many clients", SERVERS, CLIENTS);
-    int proof = -1;
     for (int client = SERVERS; client < SERVERS + CLIENTS; client++) {
       int asked = b.after(1_000).asks(client, "put", 0, "k", "a");
-      proof = client == SERVERS + 9 ? asked : proof;
       if (!waits || client != SERVERS + 6) {
         b.after(1_000).completes(client, "put", 0, null, asked);
       }
@@ -51,10 +48,7 @@ class IdleClientsTest {
             .completes(LATE, "get", 1 + i, "a", b.after(1_000).asks(LATE, "get", 1 + i, "k", null));
       }
     }
-    int end = b.after(1_000).asks(LATE, "get", 1_000, "k", null);
-    if (broken) {
-      b.finding("kv-linearizable", end, LATE, "broken", List.of(proof, end));
-    }
+    b.after(1_000).asks(LATE, "get", 1_000, "k", null);
     return b.build();
   }
 
@@ -83,7 +77,7 @@ class IdleClientsTest {
 
   @Test
   void whoWaitsForAnAnswerIsNotCalledIdle() {
-    Timeline waits = new Timeline(run(true, false));
+    Timeline waits = new Timeline(run(true));
     assertThat(texts(draw(waits, waits.size() - 1)))
         .contains("19 more clients, 1 of them waiting here");
   }
