@@ -48,12 +48,11 @@ final class Framing {
   private Viewport viewOfLanes(DrawingOptions frame, Box lanes, int present, Look look) {
     Strip strip = look.strip();
     if (strip != null) {
-      Viewport view =
-          Viewport.of(timeline, strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
-      // Of two runs, a lane has the same place in both.
-      LaneOrder plain = LaneOrder.plain(timeline.laneNames().size());
-      double least = look.parts() ? 0 : NARROWEST;
-      return IdleClients.fold(whole(view, frame, least).ordered(plain), frame.hidden(), null);
+      Viewport view = strip(frame, lanes, strip);
+      // Two runs have no room for a row of idle clients that says nothing.
+      boolean empty = !view.folded().isEmpty() && IdleClients.words(view, frame.hidden()).isEmpty();
+      double high = lanes.height() + Viewport.THIN * frame.scale();
+      return empty ? strip(frame, new Box(lanes.x(), lanes.y(), lanes.width(), high), strip) : view;
     }
     Axis axis =
         look.kept() == null
@@ -70,6 +69,15 @@ final class Framing {
     boolean ends = look.kept() == null ? look.endsNow() : view.leastZoom() < 1;
     view = timeline.size() > 0 && ends ? view.endingAt(present) : view;
     return IdleClients.fold(view, frame.hidden(), shown(present, look));
+  }
+
+  /** Of two runs, a lane has the same place in both. */
+  private Viewport strip(DrawingOptions frame, Box lanes, Strip strip) {
+    Viewport view =
+        Viewport.of(timeline, strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
+    view = whole(view, frame, strip.parting() < 0 ? NARROWEST : 0);
+    return IdleClients.fold(
+        view.ordered(LaneOrder.plain(timeline.laneNames().size())), frame.hidden(), null);
   }
 
   private Axis axis(DrawingOptions.Spacing spacing) {

@@ -10,10 +10,10 @@ import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * A long time between two steps that stand side by side.
+ * A long time between two steps that stand side by side, or after the last one.
  *
  * @param before the index of the last event before it
- * @param after the index of the first event after it
+ * @param after the index of the first event after it; the number of events if none comes
  */
 record Pause(int before, int after) {
   /** So many times as long as a usual step. */
@@ -62,6 +62,9 @@ record Pause(int before, int after) {
         all.clear();
       }
     }
+    if (steps.length > 0 && !Silence.of(timeline).isEmpty()) {
+      all.add(new Pause(steps[steps.length - 1], timeline.size()));
+    }
     return all;
   }
 
@@ -76,6 +79,9 @@ record Pause(int before, int after) {
 
   /** Such as {@code p0 waits 660 ms}. */
   String words(Timeline timeline) {
+    if (after == timeline.size()) {
+      return "nothing more in " + Silence.of(timeline);
+    }
     TraceEvent next = timeline.event(after);
     String time = Times.about(micros(timeline));
     // A server in charge sends heartbeats all the time: it waits only in a lesson that is slow.

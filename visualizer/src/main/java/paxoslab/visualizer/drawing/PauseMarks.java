@@ -41,10 +41,12 @@ final class PauseMarks extends Marks {
 
   private void draw(Pause pause) {
     double middle = (view.x(pause.before()) + view.x(pause.after())) / 2;
-    Font font = sketch.font(FONT, false);
+    // A wait for an event that never came is the mistake itself.
+    boolean last = pause.after() == timeline.size();
+    Font font = sketch.font(last ? 16 : FONT, last);
     List<Point> places = new ArrayList<>();
     String words = pause.words(timeline);
-    int waits = timeline.lane(pause.after());
+    int waits = last ? -1 : timeline.lane(pause.after());
     for (int lane : view.lanes()) {
       double y = view.y(lane);
       sketch.box(cut(pause, lane, 8), 0, theme.ground());
@@ -54,12 +56,18 @@ final class PauseMarks extends Marks {
         sketch.line(low, new Point(x + sketch.px(3), y - sketch.px(7)), 1.5, theme.muted());
       }
       // On another lane words with a name would tell of the wrong peer.
-      if (lane == waits || words.endsWith(Pause.PASS)) {
+      if (lane == waits || last || words.endsWith(Pause.PASS)) {
         places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
       }
     }
     if (plan.look().strip() == null || plan.look().lit() == null) {
-      plan.labels().near(places, words, font, theme.second(), RANK);
+      plan.labels()
+          .near(
+              places,
+              words,
+              font,
+              last ? theme.text() : theme.second(),
+              last ? Labels.PROOF : RANK);
     }
   }
 

@@ -61,8 +61,7 @@ public record Milestone(String question, String words, String step, String never
 
   /** Leaders answer the same question if as many have led before them. */
   private static Milestone leader(int index, int before, Timeline run) {
-    String role = run.roles().at(index, run.lane(index)).words();
-    String words = run.laneName(run.lane(index)) + (role.startsWith("leads") ? " " : " is ") + role;
+    String words = run.roles().at(index, run.lane(index)).of(run.laneName(run.lane(index)));
     return new Milestone("leader " + before, words, "no new server is in charge", index);
   }
 

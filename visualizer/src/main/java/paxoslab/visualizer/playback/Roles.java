@@ -31,6 +31,11 @@ public final class Roles {
   public record Role(String words, String time, int number) {
     static final Role NONE = new Role("", "", -1);
 
+    /** The same with the server's name, as a sentence. */
+    public String of(String server) {
+      return server + (words.startsWith("leads") ? " " : " is ") + words;
+    }
+
     /** True if the server is in charge. */
     public boolean leads() {
       return !words.isEmpty();

@@ -321,6 +321,20 @@ class DiagramTest {
   }
 
   @Test
+  void whatNeverCameIsMissedAtTheEndOfItsRun() {
+    TraceBuilder b = new TraceBuilder("A03", "Both are needed", 2);
+    int start = b.start(0, 0, "alone");
+    int sent = b.send(0, 1, new PrepareArgs(0, 2), start);
+    b.after(1_000).start(1, 1, "both");
+    String late = "instance 0 is still undecided after 30 s of virtual time: p0 sent prepare 2";
+    b.finding("decides-after-heal", sent, 0, late, List.of(sent));
+    Trace run = b.build();
+    Timeline timeline = new Timeline(run);
+    assertThat(timeline.indexOf(run.findings().get(0))).isEqualTo(run.events().size() - 1);
+    assertThat(texts(draw(run, run.events().size() - 1))).contains("nothing more in 30 s");
+  }
+
+  @Test
   void aCutSaysWhoIsAloneAndWhereItHeals() throws IOException {
     assertThat(texts(draw(gallery("07-partition"), 90))).contains("p0 is cut off", "healed");
   }
