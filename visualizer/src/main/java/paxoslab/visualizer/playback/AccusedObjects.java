@@ -87,20 +87,18 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
    */
   Map<String, String> valuesIn(@Nullable Value told, ToIntFunction<String> part) {
     Map<String, String> found = new HashMap<>();
-    Roles.records(
-        told,
-        record -> {
-          List<String> texts = Charge.texts(record);
-          if (texts.size() > 1 && all.contains(texts.get(0))) {
-            found.merge(texts.get(0), texts.get(texts.size() - 1), (a, b) -> a.isEmpty() ? b : a);
-          }
-          List<Value> fields = record.fields().stream().map(Value.Field::value).toList();
-          if (record != told && fields.stream().anyMatch(Value.Sequence.class::isInstance)) {
-            all.stream()
-                .filter(its -> fields.contains(new Value.Scalar(part.applyAsInt(its))))
-                .forEach(its -> found.putIfAbsent(its, ""));
-          }
-        });
+    for (Value.Struct record : Records.within(told, Value.Struct.class).toList()) {
+      List<String> texts = Records.texts(record);
+      if (texts.size() > 1 && all.contains(texts.get(0))) {
+        found.merge(texts.get(0), texts.get(texts.size() - 1), (a, b) -> a.isEmpty() ? b : a);
+      }
+      List<Value> fields = record.fields().stream().map(Value.Field::value).toList();
+      if (record != told && fields.stream().anyMatch(Value.Sequence.class::isInstance)) {
+        all.stream()
+            .filter(its -> fields.contains(new Value.Scalar(part.applyAsInt(its))))
+            .forEach(its -> found.putIfAbsent(its, ""));
+      }
+    }
     return found;
   }
 }

@@ -22,10 +22,10 @@ public record Asked(String clientId, long opId, ClientOperation operation) {
 
   /** The client and operation that a record of another lab names. */
   static Optional<Id> id(Value.Struct record) {
-    Value client = Charge.part(record, "clientId");
+    Value client = Records.part(record, "clientId");
     String name = client instanceof Value.Text text ? text.text() : String.valueOf(client);
     return client != null
-            && Charge.part(record, "opId") instanceof Value.Scalar scalar
+            && Records.part(record, "opId") instanceof Value.Scalar scalar
             && scalar.boxed() instanceof Number number
         ? Optional.of(new Id(name, number.longValue()))
         : Optional.empty();

@@ -1,13 +1,11 @@
 package paxoslab.visualizer.playback;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Sentences;
 import paxoslab.wire.Value;
@@ -62,14 +60,15 @@ final class Charge {
       sentences.computeIfAbsent(type, any -> guess(type, record));
     }
     Sentence sentence = sentences.getOrDefault(type, Optional.empty()).orElse(null);
-    if (sentence != null && part(record, sentence.who()) instanceof Value.Text who) {
-      return number(record, sentence.number())
+    if (sentence != null && Records.part(record, sentence.who()) instanceof Value.Text who) {
+      return Records.number(record, sentence.number())
           .map(n -> new Told(who.text(), sentence.words(), sentence.time(), n));
     }
     // A candidate's request has the term, too.
     return sentences.values().stream()
         .flatMap(Optional::stream)
-        .flatMap(s -> number(record, s.time()).map(n -> new Told("", "", s.time(), n)).stream())
+        .map(Sentence::time)
+        .flatMap(time -> Records.number(record, time).map(n -> new Told("", "", time, n)).stream())
         .findFirst();
   }
 
@@ -84,7 +83,7 @@ final class Charge {
         word = leader.group(1);
       } else if (number.isEmpty()
           && WHEN.matcher(field.name()).matches()
-          && number(record, field.name()).isPresent()) {
+          && Records.number(record, field.name()).isPresent()) {
         number = field.name();
       }
     }
@@ -93,27 +92,5 @@ final class Charge {
     return who.isEmpty() || number.isEmpty()
         ? Optional.empty()
         : Optional.of(new Sentence(who, word + " of " + time, time, number));
-  }
-
-  static Optional<Integer> number(Value.Struct record, String name) {
-    return part(record, name) instanceof Value.Scalar scalar && scalar.boxed() instanceof Number n
-        ? Optional.of(n.intValue())
-        : Optional.empty();
-  }
-
-  /** The texts in a record, such as a key and a value. */
-  static List<String> texts(Value.Struct record) {
-    return record.fields().stream()
-        .filter(field -> field.value() instanceof Value.Text)
-        .map(field -> ((Value.Text) field.value()).text())
-        .toList();
-  }
-
-  static @Nullable Value part(Value.Struct record, String name) {
-    return record.fields().stream()
-        .filter(field -> field.name().equals(name))
-        .map(Value.Field::value)
-        .findFirst()
-        .orElse(null);
   }
 }

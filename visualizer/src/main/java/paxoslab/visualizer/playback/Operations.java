@@ -172,13 +172,15 @@ public final class Operations {
     if (id.isPresent()) {
       return byId.getOrDefault(id.get(), Set.of()).stream().findFirst();
     }
-    Set<String> texts = new LinkedHashSet<>();
-    Set<Long> numbers = new LinkedHashSet<>();
-    leaves(value, texts, numbers);
+    List<String> texts =
+        Records.within(value, Value.Text.class).map(Value.Text::text).distinct().toList();
+    List<Value.Scalar> scalars = Records.within(value, Value.Scalar.class).distinct().toList();
     Set<Asked> found = new LinkedHashSet<>();
     for (String text : texts) {
-      for (long number : numbers) {
-        found.addAll(byId.getOrDefault(new Asked.Id(text, number), Set.of()));
+      for (Value.Scalar scalar : scalars) {
+        if (scalar.boxed() instanceof Number number) {
+          found.addAll(byId.getOrDefault(new Asked.Id(text, number.longValue()), Set.of()));
+        }
       }
     }
     if (found.size() < 2) {
@@ -191,18 +193,6 @@ public final class Operations {
             .filter(a -> a.operation().isRead() || texts.contains(a.operation().written()))
             .reduce((a, b) -> b);
     return handled(call).filter(found::contains).or(() -> last);
-  }
-
-  private static void leaves(Value value, Set<String> texts, Set<Long> numbers) {
-    if (value instanceof Value.Text text) {
-      texts.add(text.text());
-    } else if (value instanceof Value.Scalar scalar && scalar.boxed() instanceof Number number) {
-      numbers.add(number.longValue());
-    } else if (value instanceof Value.Struct struct) {
-      struct.fields().forEach(field -> leaves(field.value(), texts, numbers));
-    } else if (value instanceof Value.Sequence sequence) {
-      sequence.items().forEach(item -> leaves(item, texts, numbers));
-    }
   }
 
   /** The client's request that a server handled when it did something, back through its waits. */

@@ -176,7 +176,7 @@ public final class PartHistory {
     Offer asked =
         given
             ? new Offer(sent, request.body(), request)
-            : new Offer(index, Roles.body(reply.msg()), request);
+            : new Offer(index, Records.body(reply.msg()), request);
     Offer offer = given ? offers.getOrDefault(target, asked) : asked;
     int arrives = given ? index : heard(reply);
     if (arrives < timeline.size()) {
@@ -201,7 +201,8 @@ public final class PartHistory {
             .filter(part -> part < owners.length && owners[part] != target.to())
             .toList();
     Set<Asked.Id> finished = new HashSet<>();
-    Roles.records(offer.told(), record -> Asked.id(record).ifPresent(finished::add));
+    Records.within(offer.told(), Value.Struct.class)
+        .forEach(its -> Asked.id(its).ifPresent(finished::add));
     String words = Words.of(offer.request().body()).orElse("");
     Map<String, String> carried = topic.valuesIn(offer.told(), this::part);
     if (moved.isEmpty()) {
@@ -229,7 +230,7 @@ public final class PartHistory {
 
   private void effect(int index, TraceEvent.Reply reply, LabRequest request) {
     Asked.Id id = Asked.id(request.body()).orElse(null);
-    List<String> texts = Charge.texts(request.body());
+    List<String> texts = Records.texts(request.body());
     ClientOperation operation =
         timeline.operations().at(index).or(() -> halfDone(index, reply, id, texts)).orElse(null);
     boolean writes = texts.size() > 1 && objects().contains(texts.get(0));
@@ -279,7 +280,7 @@ public final class PartHistory {
 
   /** Another group refuses what a client's operation needs of it. */
   private void await(int index, TraceEvent.Reply reply, LabRequest request) {
-    List<String> texts = Charge.texts(request.body());
+    List<String> texts = Records.texts(request.body());
     int from = groupOf(reply.to());
     ClientOperation operation =
         Asked.id(request.body()).flatMap(timeline.operations()::named).orElse(null);
@@ -314,7 +315,7 @@ public final class PartHistory {
   }
 
   private boolean isAbout(LabRequest request, String its) {
-    return Charge.texts(request.body()).indexOf(its) == 0
+    return Records.texts(request.body()).indexOf(its) == 0
         || target(request).filter(target -> target.parts().contains(part(its))).isPresent();
   }
 

@@ -4,12 +4,9 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.LabReply;
-import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
 /**
@@ -51,7 +48,7 @@ public final class Roles {
       int sent = timeline.carries(own) != null ? own : timeline.indexOf(timeline.event(i).send());
       boolean told = !(Timeline.isOnTheWay(timeline.event(i)) || timeline.isClient(lane));
       if (lane >= 0 && sent >= 0 && told && !(timeline.event(i) instanceof TraceEvent.Timeout)) {
-        see(i, lane, timeline.laneName(lane), body(timeline.carries(sent)));
+        see(i, lane, timeline.laneName(lane), Records.body(timeline.carries(sent)));
       } else if (timeline.event(i) instanceof TraceEvent.Kill) {
         set(i, lane, Role.NONE);
       }
@@ -78,39 +75,22 @@ public final class Roles {
     return timeouts;
   }
 
-  static @Nullable Value body(@Nullable Record message) {
-    return message instanceof LabRequest request
-        ? request.body()
-        : message instanceof LabReply reply ? reply.body() : null;
-  }
-
   private void see(int index, int lane, String name, @Nullable Value message) {
-    records(
-        message,
-        record -> {
-          Charge.Told told = charge.told(record).orElse(null);
-          int known = at(index, lane).number();
-          if (told != null
-              && (told.number() > known || (told.number() == known && !told.who().isEmpty()))) {
-            String words = told.who().equals(name) ? told.words() + " " + told.number() : "";
-            set(index, lane, new Role(words, told.time(), told.number()));
-          }
-        });
+    for (Value.Struct record : Records.within(message, Value.Struct.class).toList()) {
+      Charge.Told told = charge.told(record).orElse(null);
+      int known = at(index, lane).number();
+      if (told != null
+          && (told.number() > known || (told.number() == known && !told.who().isEmpty()))) {
+        String words = told.who().equals(name) ? told.words() + " " + told.number() : "";
+        set(index, lane, new Role(words, told.time(), told.number()));
+      }
+    }
   }
 
   private void set(int index, int lane, Role role) {
     ChangingValue<Role> known = roles.computeIfAbsent(lane, any -> new ChangingValue<>(Role.NONE));
     changes.set(index, changes.get(index) || !known.at(index).equals(role));
     known.add(index, role);
-  }
-
-  static void records(@Nullable Value value, Consumer<Value.Struct> each) {
-    if (value instanceof Value.Struct struct) {
-      each.accept(struct);
-      struct.fields().forEach(field -> records(field.value(), each));
-    } else if (value instanceof Value.Sequence sequence) {
-      sequence.items().forEach(item -> records(item, each));
-    }
   }
 
   /** What the run's servers count: {@code view} or {@code term}; "" if nothing. */

@@ -3,11 +3,11 @@ package paxoslab.visualizer.playback;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
@@ -114,8 +114,8 @@ public final class ServerLog {
     if (!(value instanceof Value.Struct record)) {
       return new Entry(value instanceof Value.Text t ? t.text() : Brief.of(value), -1, value);
     }
-    String text = Charge.texts(record).stream().findFirst().orElseGet(() -> Brief.of(record));
-    return new Entry(text, Charge.number(record, time).orElse(-1), value);
+    String text = Records.texts(record).stream().findFirst().orElseGet(() -> Brief.of(record));
+    return new Entry(text, Records.number(record, time).orElse(-1), value);
   }
 
   /** So many of the entries that a server has right after an event are only in its snapshot. */
@@ -149,17 +149,13 @@ public final class ServerLog {
     int dropped = snapshot.orElse(inSnapshot(index, lane));
     List<Entry> all = at(index, lane);
     List<Value> known = all.stream().skip(dropped).map(Entry::value).toList();
-    Roles.records(
-        written,
-        record -> {
-          for (Value.Field field : record.fields()) {
-            if (field.value() instanceof Value.Sequence kept && isOther(kept.items(), known)) {
-              Stream<Entry> rest = kept.items().stream().map(this::entry);
-              log(lane).add(index, Stream.concat(all.stream().limit(dropped), rest).toList());
-              keeps.set(index);
-            }
-          }
-        });
+    for (Value.Sequence kept : Records.within(written, Value.Sequence.class).toList()) {
+      if (isOther(kept.items(), known)) {
+        Stream<Entry> rest = kept.items().stream().map(this::entry);
+        log(lane).add(index, Stream.concat(all.stream().limit(dropped), rest).toList());
+        keeps.set(index);
+      }
+    }
   }
 
   /** True for two logs that differ in an entry, and not only in their length. */
@@ -179,8 +175,10 @@ public final class ServerLog {
 
   /** After a crash a server has only the entries that are on its disk. */
   void crash(int index, int lane, List<Disks.Entry> disk) {
-    Set<Value> kept = new HashSet<>();
-    disk.forEach(entry -> Roles.records(entry.safe(), kept::add));
+    Set<Value> kept =
+        disk.stream()
+            .flatMap(entry -> Records.within(entry.safe(), Value.Struct.class))
+            .collect(Collectors.toSet());
     int dropped = inSnapshot(index, lane);
     Stream<Entry> rest = at(index, lane).stream().skip(dropped);
     cut(index, lane, dropped + (int) rest.takeWhile(e -> kept.contains(e.value())).count());

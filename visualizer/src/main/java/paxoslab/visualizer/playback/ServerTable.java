@@ -164,28 +164,29 @@ public final class ServerTable {
 
   /** How many entries the snapshot in a value stands for; empty if it holds none. */
   private Optional<Integer> inSnapshot(@Nullable Value written) {
-    List<Integer> counts = new ArrayList<>();
-    Roles.records(
-        written,
-        record ->
-            Charge.number(record, snapshots.getOrDefault(Value.shortType(record.type()), ""))
-                .ifPresent(counts::add));
-    return counts.stream().max(Integer::compare);
+    return Records.within(written, Value.Struct.class)
+        .flatMap(
+            its ->
+                Records.number(its, snapshots.getOrDefault(Value.shortType(its.type()), ""))
+                    .stream())
+        .max(Integer::compare);
   }
 
   /** The number of entries that come before those of a message; 0 if it has none. */
   private int before(@Nullable Record message) {
     Column column = column(message);
-    return column != null && column.place() < 0 && Roles.body(message) instanceof Value.Struct told
-        ? Math.max(0, Charge.number(told, column.with()).orElse(0))
+    return column != null
+            && column.place() < 0
+            && Records.body(message) instanceof Value.Struct told
+        ? Math.max(0, Records.number(told, column.with()).orElse(0))
         : 0;
   }
 
   private int entries(@Nullable Record message) {
     Column column = column(message);
     return column != null
-            && Roles.body(message) instanceof Value.Struct told
-            && Charge.part(told, column.part()) instanceof Value.Sequence entries
+            && Records.body(message) instanceof Value.Struct told
+            && Records.part(told, column.part()) instanceof Value.Sequence entries
         ? entries.items().size()
         : 0;
   }
@@ -218,7 +219,7 @@ public final class ServerTable {
   }
 
   private @Nullable Column column(@Nullable Record message) {
-    return Roles.body(message) instanceof Value.Struct record
+    return Records.body(message) instanceof Value.Struct record
         ? columns.get(Value.shortType(record.type()))
         : null;
   }
@@ -232,17 +233,17 @@ public final class ServerTable {
     Column column = column(message);
     if (column == null
         || timeline.isClient(lane)
-        || !(Roles.body(message) instanceof Value.Struct record)) {
+        || !(Records.body(message) instanceof Value.Struct record)) {
       return;
     }
-    Value told = Charge.part(record, column.part());
-    int with = Charge.number(record, column.with()).orElse(Integer.MAX_VALUE);
+    Value told = Records.part(record, column.part());
+    int with = Records.number(record, column.with()).orElse(Integer.MAX_VALUE);
     if (column.place() >= 0) {
       String text = told instanceof Value.Text name ? name.text() : String.valueOf(told);
       cell(lane, column.place()).add(index, new Cell(text, with));
     } else if (told instanceof Value.Sequence entries) {
       log.put(index, lane, source, with, entries.items());
-      Charge.number(record, column.committed())
+      Records.number(record, column.committed())
           .ifPresent(count -> log.commit(index, lane, count, lane == source));
     }
   }
