@@ -1,11 +1,11 @@
 package paxoslab.visualizer.playback;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,8 +25,8 @@ public final class ServerLog {
   /** The indexes of the events at which a server commits an entry that it didn't hear to be so. */
   private final BitSet decides = new BitSet();
 
-  /** The indexes of the events at which a server was sent other entries than it has since. */
-  private final BitSet keeps = new BitSet();
+  /** By the index of an event at which a server ignores other entries than its own, the words. */
+  private final Map<Integer, String> keeps = new HashMap<>();
 
   /**
    * An entry of a log.
@@ -140,32 +140,20 @@ public final class ServerLog {
     snapshot(lane).add(index, Math.max(0, count));
   }
 
-  /**
-   * A server writes its log, which holds other entries than it was sent.
-   *
-   * @param snapshot how many entries its snapshot stands for then; empty if it writes none
-   */
-  void keep(int index, int lane, Value written, Optional<Integer> snapshot) {
-    int dropped = snapshot.orElse(inSnapshot(index, lane));
-    List<Entry> all = at(index, lane);
-    List<Value> known = all.stream().skip(dropped).map(Entry::value).toList();
-    for (Value.Sequence kept : Records.within(written, Value.Sequence.class).toList()) {
-      if (isOther(kept.items(), known)) {
-        Stream<Entry> rest = kept.items().stream().map(this::entry);
-        log(lane).add(index, Stream.concat(all.stream().limit(dropped), rest).toList());
-        keeps.set(index);
-      }
-    }
+  /** A server keeps its log, although what it is sent at an event replaces a part of that. */
+  void keep(int index, int lane) {
+    int place = unchanged(index, lane);
+    List<Entry> own = at(index - 1, lane);
+    String sent = at(index, lane).get(place).text();
+    keeps.put(index, "keeps \"%s\", not \"%s\"".formatted(own.get(place).text(), sent));
+    log(lane).add(index, own);
   }
 
-  /** True for two logs that differ in an entry, and not only in their length. */
-  private static boolean isOther(List<Value> kept, List<Value> known) {
-    int both = Math.min(kept.size(), known.size());
-    return both > 0
-        && kept.get(0) instanceof Value.Struct entry
-        && known.get(0) instanceof Value.Struct other
-        && entry.type().equals(other.type())
-        && !kept.subList(0, both).equals(known.subList(0, both));
+  /** How many of a server's first entries are the same before and after an event. */
+  int unchanged(int index, int lane) {
+    List<Entry> before = at(index - 1, lane);
+    int differs = Arrays.mismatch(before.toArray(), at(index, lane).toArray());
+    return differs < 0 ? before.size() : differs;
   }
 
   /** A server deletes all entries but so many. */
@@ -227,13 +215,10 @@ public final class ServerLog {
     if (inSnapshot(index, lane) != inSnapshot(index - 1, lane)) {
       return "snapshot up to " + inSnapshot(index, lane);
     }
-    if (keeps.get(index) && now.equals(before)) {
-      return "keeps \"" + now.get(now.size() - 1).text() + '"';
+    if (keeps.containsKey(index)) {
+      return keeps.get(index);
     }
-    int same = 0;
-    while (same < Math.min(before.size(), now.size()) && before.get(same).equals(now.get(same))) {
-      same++;
-    }
+    int same = unchanged(index, lane);
     int count = Math.min(now.size(), committed(lane).at(index));
     boolean commits = decides.get(index) && count > 0;
     if (same < before.size() && same == now.size()) {

@@ -110,22 +110,10 @@ public final class ServerTable {
       tell(index, send.from(), send.from(), (Record) send.msg());
     } else if (event instanceof TraceEvent.Deliver got && !isRefused(index)) {
       // It may answer a client before it answers the server from which it has the entries.
-      Record request = timeline.carries(timeline.indexOf(got.send()));
+      Record request = timeline.carries(timeline.sent(index));
       if (isLog(request)) {
         tell(index, got.to(), got.from(), request);
-        // It may keep what it had: then its disk tells.
-        IntStream.range(index, timeline.size())
-            .mapToObj(timeline::event)
-            .takeWhile(later -> later.t() == got.t())
-            .filter(later -> later instanceof TraceEvent.Disk && later.cause() == got.id())
-            .map(later -> ((TraceEvent.Disk) later).value())
-            .filter(Objects::nonNull)
-            .reduce((earlier, later) -> later)
-            .ifPresent(kept -> log.keep(index, got.to(), kept, inSnapshot(kept)));
-        int count = before(request) + entries(request);
-        if (isCut(index, got, count)) {
-          log.cut(index, got.to(), count);
-        }
+        correct(index, got, before(request) + entries(request));
       }
     } else if (event instanceof TraceEvent.Reply reply && Wording.ok(reply.msg())) {
       Record asked = timeline.requestOf(reply).map(Record.class::cast).orElse(null);
@@ -192,19 +180,32 @@ public final class ServerTable {
   }
 
   /**
-   * True if a server deletes the entries after the first few, although the message that it gets
-   * from its leader doesn't say so: it refuses the next one that continues them.
+   * A server may say yes to entries, and do something else with its log: keep its own in their
+   * place, or delete those behind them. Then it refuses the next message that continues them.
+   *
+   * @param count the number of the last entry that it is sent
    */
-  private boolean isCut(int index, TraceEvent.Deliver got, int count) {
+  private void correct(int index, TraceEvent.Deliver got, int count) {
+    int same = log.unchanged(index, got.to());
+    boolean replaces = same < log.at(index - 1, got.to()).size();
+    if (replaces && lacksMore(index, got, same)) {
+      log.keep(index, got.to());
+    } else if (lacksMore(index, got, count)) {
+      log.cut(index, got.to(), count);
+    }
+  }
+
+  /** True if a server next denies that it has more than so many of its leader's entries. */
+  private boolean lacksMore(int index, TraceEvent.Deliver got, int count) {
     List<ServerLog.Entry> own = log.at(index, got.to());
     List<ServerLog.Entry> leaders = log.at(index, got.from());
     Roles roles = timeline.roles();
     for (int i = index + 1; i < timeline.size() && count < own.size(); i++) {
       if (timeline.event(i) instanceof TraceEvent.Deliver next && next.to() == got.to()) {
-        int before = before(timeline.carries(timeline.indexOf(next.send())));
+        int before = before(timeline.carries(timeline.sent(i)));
         if (!roles.at(i, got.to()).equals(roles.at(index, got.to()))) {
           return false;
-        } else if (before > count) {
+        } else if (before > count && next.from() == got.from()) {
           return before <= Math.min(own.size(), leaders.size())
               && own.subList(0, before).equals(leaders.subList(0, before))
               && isRefused(i);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.junit.ProjectRoot;
@@ -58,6 +59,17 @@ class ServerTableTest {
     int late = answer(heartbeat, true);
     answer(send(1), ok);
     assertThat(log().told(late, 0)).isEqualTo(told);
+  }
+
+  @Test
+  void aServerThatRefusesToContinueAnotherEntryHasKeptItsOwn() {
+    answer(send(0, ENTRY), true);
+    Value other =
+        new Value.Struct("Entry", List.of(part("term", 2), part("word", new Value.Text("b"))));
+    int ignored = answer(send(0, other), true);
+    answer(send(1), false);
+    assertThat(log().told(ignored, 0)).isEqualTo("keeps \"a\", not \"b\"");
+    assertThat(log().at(ignored, 0)).extracting(ServerLog.Entry::text).containsExactly("a");
   }
 
   @ParameterizedTest
