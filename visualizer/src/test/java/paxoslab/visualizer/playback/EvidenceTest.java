@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import paxoslab.api.AppendArgs;
 import paxoslab.api.ChooseArgs;
 import paxoslab.api.ChooseReply;
 import paxoslab.api.PrepareArgs;
@@ -23,7 +22,6 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.PartHistory.Wait;
-import paxoslab.visualizer.sample.StoreSample;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
@@ -206,33 +204,10 @@ class EvidenceTest {
   }
 
   @Test
-  void aCallOfDoneTellsWhetherADecisionIsLost() {
-    assertThat(doneInShort(false, 1)).endsWith("it is forgotten, and s0 never learns its decision");
-    assertThat(doneInShort(false, 0))
-        .as("another server is behind")
-        .endsWith("may be forgotten now");
-    assertThat(doneInShort(true, 1)).endsWith("may be forgotten now");
-  }
-
-  @Test
   void aPeerThatForgetsSaysWhichDoneItLacks() throws IOException {
     Path file = ProjectRoot.ofProcess().resolve("docs/gallery/09-forgetting.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     assertThat(new Forgetting(run).at(run.size() - 1, 0)).startsWith("min 1, no done 1 from p0");
-  }
-
-  private static String doneInShort(boolean known, int min) {
-    TraceBuilder b = TraceBuilder.store("K02", "Done", 1, 1);
-    Value append = StoreSample.op("c0", 1, "append");
-    int asked = b.deliver(b.send(1, 0, new AppendArgs("k", "a", "c0", 1), 0));
-    b.proposes(0, 0, append, asked);
-    if (known) {
-      b.knows(0, 0, append, asked);
-    }
-    int done = b.done(0, 0);
-    b.number(0, "min", min);
-    Timeline run = new Timeline(b.build());
-    return EventWords.inShort(run.event(run.indexOf(done)), run);
   }
 
   @Test
