@@ -4,8 +4,6 @@ import java.util.regex.Pattern;
 import paxoslab.diagnose.Verdict;
 import paxoslab.history.OperationText;
 import paxoslab.trace.Finding;
-import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Brief;
 
 /** Says a finding's sentence, which is written for a terminal, in the words of a picture. */
 final class FindingText {
@@ -49,15 +47,6 @@ final class FindingText {
 
   static String of(Finding finding, Timeline timeline) {
     String text = LOST.matcher(finding.text()).replaceFirst(NOT_AGAIN);
-    for (int id : finding.evidence()) {
-      if (timeline.message(id).orElse(null) instanceof TraceEvent.Disk disk
-          && disk.name() != null
-          && disk.value() != null) {
-        // As the table says what a disk holds.
-        String kept = Wording.kept(disk.name(), disk.value(), Integer.MAX_VALUE);
-        text = text.replace(disk.name() + " = " + Brief.of(disk.value()), '"' + kept + '"');
-      }
-    }
     return inPicture(OPERATION.matcher(text).replaceFirst("$1 "), timeline);
   }
 
@@ -73,11 +62,6 @@ final class FindingText {
     for (ClientOperation one : timeline.operations().all()) {
       if (!one.words().isEmpty()) {
         text = text.replace(OperationText.call(ObjectHistory.asked(timeline, one)), one.words());
-      }
-      // The name of a second object is no text, either.
-      for (String object : one.objects()) {
-        String quoted = "%s(%s, \"%s\")".formatted(one.op(), one.key(), object);
-        text = object.equals(one.key()) ? text : text.replace(quoted, one.words());
       }
     }
     return text;

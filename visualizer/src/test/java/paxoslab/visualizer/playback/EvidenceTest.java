@@ -157,7 +157,7 @@ class EvidenceTest {
     int asked = 201;
     int answered = 715;
     String text =
-        "c0's operation 2, swap(a, \"b\"), is still not complete after 30 s of virtual time: c0's"
+        "c0's operation 2, swap(\"a\", \"b\"), is still not complete after 30 s of virtual time: c0's"
             + " swap and c1's swap keep being refused; they may wait for each other";
     List<Integer> both = List.of(asked, answered);
     Finding finding = new Finding("progress", Severity.BOUND, answered, 9, text, both, null);
