@@ -52,29 +52,20 @@ public record Difference(
     int group = parts.groupOf(reply.from());
     String object = parts.object();
     int part = parts.part(object);
-    Move last =
+    Optional<Move> last =
         Stream.concat(parts.moves().stream(), parts.copies().stream())
             .filter(move -> move.to() == group && move.parts().contains(part))
             .filter(move -> move.arrives() < index)
-            .max(Comparator.comparing(Move::arrives))
-            .orElse(null);
-    PartHistory.Effect effect = latest(parts, index).orElse(null);
-    boolean got =
-        last != null
-            && effect != null
-            && last.arrives() > effect.index()
-            && !effect.value().equals(value);
-    int since = last != null && got ? last.arrives() : index;
-    Optional<Move> late =
-        Optional.ofNullable(last).filter(its -> got && parts.copies().contains(its));
+            .max(Comparator.comparing(Move::arrives));
+    // A move is to blame if it came after the last change, and the answer isn't what that made.
+    PartHistory.Effect effect = parts.latest(object, index - 1).orElse(null);
+    Optional<Move> blamed =
+        last.filter(
+            move ->
+                effect != null && move.arrives() > effect.index() && !effect.value().equals(value));
+    int since = blamed.map(Move::arrives).orElse(index);
+    Optional<Move> late = blamed.filter(parts.copies()::contains);
     return new Difference(index, group, client, object, value, since, late, "");
-  }
-
-  /** The last change of the object before an event. */
-  private static Optional<PartHistory.Effect> latest(PartHistory parts, int index) {
-    return parts.effects().stream()
-        .filter(effect -> effect.object().equals(parts.object()) && effect.index() < index)
-        .reduce((earlier, later) -> later);
   }
 
   /** A server may hand over an older value, also once another one has handed over the latest. */
@@ -82,29 +73,31 @@ public record Difference(
       TraceEvent.Send send, Timeline run, PartHistory parts) {
     int index = run.indexOf(send.id());
     String object = parts.object();
-    String value = latest(parts, index).map(PartHistory.Effect::value).orElse("");
-    return Stream.concat(parts.copies().stream(), parts.moves().stream())
-        .filter(move -> move.leaves() == index)
-        .filter(move -> !move.values().getOrDefault(object, value).equals(value))
-        .findFirst()
-        .map(
-            move -> {
-              String old = move.values().getOrDefault(object, value);
-              String words =
-                  "%s hands over an older copy: \"%s\", not \"%s\""
-                      .formatted(run.laneName(send.from()), old, value);
-              if (parts.copies().contains(move)) {
-                return new Difference(
-                    index, move.to(), -1, object, value, index, Optional.of(move), words);
-              }
-              int since =
-                  parts.moves(parts.part(object)).stream()
-                      .mapToInt(Move::arrives)
-                      .filter(arrived -> arrived < index)
-                      .max()
-                      .orElse(index);
-              return new Difference(
-                  index, move.from(), -1, object, old, since, Optional.empty(), words);
-            });
+    String value = parts.value(object, index - 1);
+    Move move =
+        Stream.concat(parts.copies().stream(), parts.moves().stream())
+            .filter(
+                its ->
+                    its.leaves() == index
+                        && !its.values().getOrDefault(object, value).equals(value))
+            .findFirst()
+            .orElse(null);
+    if (move == null) {
+      return Optional.empty();
+    }
+    String old = move.values().getOrDefault(object, value);
+    String words =
+        "%s hands over an older copy: \"%s\", not \"%s\""
+            .formatted(run.laneName(send.from()), old, value);
+    int since =
+        parts.moves(parts.part(object)).stream()
+            .mapToInt(Move::arrives)
+            .filter(arrived -> arrived < index)
+            .max()
+            .orElse(index);
+    return Optional.of(
+        parts.copies().contains(move)
+            ? new Difference(index, move.to(), -1, object, value, index, Optional.of(move), words)
+            : new Difference(index, move.from(), -1, object, old, since, Optional.empty(), words));
   }
 }

@@ -360,6 +360,18 @@ public final class PartHistory {
     return effects;
   }
 
+  /** The last change of an object up to an event. */
+  Optional<Effect> latest(String object, int index) {
+    return effects.stream()
+        .filter(effect -> effect.object().equals(object) && effect.index() <= index)
+        .reduce((earlier, later) -> later);
+  }
+
+  /** The value that the operations up to an event have given an object. */
+  String value(String object, int index) {
+    return latest(object, index).map(Effect::value).orElse("");
+  }
+
   public List<Wait> waits() {
     return waits;
   }

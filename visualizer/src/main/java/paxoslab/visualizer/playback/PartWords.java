@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import paxoslab.diagnose.Names;
 import paxoslab.diagnose.StoreText;
 import paxoslab.visualizer.playback.PartHistory.Effect;
@@ -39,47 +38,20 @@ public final class PartWords {
     parts.moves(parts.part(parts.object())).stream()
         .filter(move -> move.arrives() < timeline.size())
         .forEach(move -> steps.put(move.arrives(), new Step(hands(move), lost(move), sent(move))));
-    Stream<Effect> exchanged =
-        parts.effects().stream()
-            .filter(e -> e.object().equals(parts.object()) && e.operation().objects().size() > 1);
-    Stream<Effect> copied =
-        difference.flatMap(PartWords::older).stream()
-            .flatMap(old -> parts.effects().stream().filter(e -> made(e, old, e.index())).limit(1));
-    Stream.concat(exchanged, copied)
-        .forEach(
-            effect -> {
-              String words =
-                  "%s makes %s \"%s\"".formatted(who(effect), effect.object(), effect.value());
-              steps.putIfAbsent(effect.index(), new Step(words, "", effect.index()));
-            });
+    for (Effect effect : parts.effects()) {
+      if (effect.object().equals(parts.object()) && effect.operation().objects().size() > 1) {
+        String words = "%s makes %s \"%s\"".formatted(who(effect), effect.object(), effect.value());
+        steps.putIfAbsent(effect.index(), new Step(words, "", effect.index()));
+      }
+    }
     parts.waits().forEach(wait -> steps.put(wait.index(), new Step("", await(wait), wait.index())));
     Difference its = difference.filter(one -> !one.words().isEmpty()).orElse(null);
     if (its != null) {
-      String behind = older(its).map(value -> behind(its, value)).orElse("");
-      Step alone = new Step(behind, "", its.late().map(this::sent).orElse(-1));
+      Step alone = new Step("", "", its.late().map(this::sent).orElse(-1));
       Step step = steps.getOrDefault(its.index(), alone);
       steps.put(its.index(), new Step(step.words(), its.words(), step.sent()));
     }
     return steps;
-  }
-
-  private boolean made(Effect effect, String value, int until) {
-    return effect.object().equals(parts.object())
-        && effect.value().equals(value)
-        && effect.index() <= until;
-  }
-
-  /** The value in a copy that a server hands over, once another one has handed over a later one. */
-  private static Optional<String> older(Difference difference) {
-    return difference
-        .late()
-        .filter(copy -> difference.client() < 0)
-        .map(copy -> copy.values().get(difference.object()));
-  }
-
-  private String behind(Difference its, String value) {
-    String server = timeline.laneName(timeline.lane(its.index()));
-    return "%s still has %s = \"%s\"".formatted(server, its.object(), value);
   }
 
   private String hands(Move move) {
@@ -158,41 +130,20 @@ public final class PartWords {
         && !wait.object().equals(other.object());
   }
 
-  /**
-   * What a server's group has for an object right after an event; empty for all other groups. A
-   * server that hands over an older copy has had that since it was made.
-   */
+  /** What a server's group has for an object right after an event; empty for all other groups. */
   public Optional<String> held(String object, int index, int lane) {
-    boolean main = object.equals(parts.object());
-    Optional<String> older =
-        difference
-            .filter(its -> main && timeline.lane(its.index()) == lane)
-            .flatMap(PartWords::older)
-            .filter(
-                value ->
-                    value.isEmpty()
-                        || parts.effects().stream().anyMatch(e -> made(e, value, index)));
-    if (older.isPresent()) {
-      return older;
-    }
-    int part = parts.part(object);
     int owner = parts.first();
-    String value = "";
-    for (Move move : parts.moves(part)) {
+    for (Move move : parts.moves(parts.part(object))) {
       owner = move.arrives() <= index ? move.to() : owner;
     }
     if (owner != parts.groupOf(lane) || refuses(lane)) {
       return Optional.empty();
     }
-    for (Effect effect : parts.effects()) {
-      boolean its = effect.object().equals(object) && effect.index() <= index;
-      value = its ? effect.value() : value;
-    }
-    String now = value;
     return difference
-        .filter(its -> main && its.since() <= index && its.group() == parts.groupOf(lane))
+        .filter(its -> its.object().equals(object))
+        .filter(its -> its.since() <= index && its.group() == parts.groupOf(lane))
         .map(Difference::value)
-        .or(() -> Optional.of(now));
+        .or(() -> Optional.of(parts.value(object, index)));
   }
 
   /** True for a server that keeps a client waiting, since it knows nothing of the part. */
