@@ -61,27 +61,12 @@ record Effects(Timeline timeline) {
     return dones;
   }
 
-  /** A round that reached nobody, not even its proposer, and what a client waited for. */
+  /** The messages for which a client of a store waited in vain. */
   private BitSet losses() {
     BitSet losses = new BitSet();
-    if (!timeline.isPaxos()) {
-      return losses;
-    }
-    BitSet reached = new BitSet();
-    for (Arrow arrow : timeline.arrows()) {
-      if (arrow.isHeard()) {
-        reached.set(timeline.column(arrow.start()));
-      }
-    }
     for (Arrow arrow : timeline.arrows()) {
       boolean client = timeline.isClient(arrow.from()) || timeline.isClient(arrow.to());
-      boolean missed =
-          client
-              ? arrow.isLost()
-              : arrow.kind() == Arrow.Kind.REQUEST
-                  && asksForVote(arrow)
-                  && !reached.get(timeline.column(arrow.start()));
-      if (missed) {
+      if (timeline.isPaxos() && client && arrow.isLost()) {
         arrow.addTo(losses);
       }
     }
