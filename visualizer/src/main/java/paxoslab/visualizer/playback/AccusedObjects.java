@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
-import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
 /**
@@ -69,16 +68,8 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
   private static Optional<ClientOperation> accused(Finding finding, Timeline timeline) {
     List<Integer> cause = finding.rule().equals("linearizable") ? List.of() : finding.evidence();
     return Stream.concat(cause.stream(), Stream.of(finding.at()))
-        .flatMap(id -> operation(timeline.indexOf(id), timeline).stream())
+        .flatMap(id -> timeline.operations().at(timeline.indexOf(id)).stream())
         .findFirst();
-  }
-
-  private static Optional<ClientOperation> operation(int index, Timeline timeline) {
-    Optional<ClientOperation> one = timeline.operations().at(index);
-    // A server may ask another one for its part of an operation.
-    return index >= 0 && new Matter(timeline).asked(index) instanceof LabRequest request
-        ? one.or(() -> Asked.id(request.body()).flatMap(timeline.operations()::named))
-        : one;
   }
 
   /**
