@@ -1,7 +1,6 @@
 package paxoslab.visualizer.playback;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,9 +32,6 @@ public final class Operations {
 
   /** So many requests for one operation are told. */
   private static final int OFTEN = 4;
-
-  /** One of so many requests is no matter. */
-  private static final int NEARLY_ALL = 20;
 
   private final Timeline timeline;
   private final Matter matter;
@@ -235,23 +231,17 @@ public final class Operations {
                 .filter(finding -> finding.rule().endsWith("progress"))
                 .isPresent();
     int present = waits ? timeline.size() : last;
-    List<Send> sent =
+    List<String> asked =
         bySend.entrySet().stream()
-            .filter(asked -> asked.getKey() <= present)
-            .filter(asked -> asked.getValue().operation().equals(operation))
-            .sorted(Map.Entry.comparingByKey())
-            .map(asked -> (Send) timeline.event(asked.getKey()))
+            .filter(
+                sent -> sent.getKey() <= present && sent.getValue().operation().equals(operation))
+            .map(sent -> groupOrServer(((Send) timeline.event(sent.getKey())).to()))
             .toList();
-    if (sent.size() < OFTEN) {
+    if (asked.size() < OFTEN) {
       return "";
     }
-    // A client that comes to the right one soon asks that one.
-    List<String> asked = sent.stream().map(send -> groupOrServer(send.to())).toList();
-    String server = asked.get(asked.size() - 1);
-    int most = Collections.frequency(asked, server);
-    boolean one = most * NEARLY_ALL >= asked.size() * (NEARLY_ALL - 1);
-    String times = one ? server + " " + most : String.valueOf(asked.size());
-    return "asked " + times + " times" + (waits ? " in vain" : "");
+    String whom = Set.copyOf(asked).size() == 1 ? asked.get(0) + " " : "";
+    return "asked " + whom + asked.size() + " times" + (waits ? " in vain" : "");
   }
 
   /** In a run with groups, their lanes have the groups' names. */
