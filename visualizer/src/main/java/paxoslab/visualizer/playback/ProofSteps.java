@@ -1,8 +1,11 @@
 package paxoslab.visualizer.playback;
 
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
@@ -17,23 +20,20 @@ final class ProofSteps {
 
   /** The indexes of the events, those of one step together. */
   static List<List<Integer>> of(Finding finding, Timeline timeline) {
-    List<List<Integer>> steps = new ArrayList<>();
-    int before = -1;
-    for (int id : events(finding, timeline)) {
-      int index = timeline.indexOf(id);
-      if (before < 0 || timeline.column(before) != timeline.column(index)) {
-        steps.add(new ArrayList<>());
-      }
-      steps.get(steps.size() - 1).add(index);
-      before = index;
-    }
-    return steps;
+    TreeSet<Integer> events = new TreeSet<>();
+    ids(finding, timeline).stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(events::add);
+    Takeovers.copies(timeline, List.copyOf(events)).forEach(events::add);
+    Evidence.note(finding, timeline).ifPresent(note -> events.addAll(Stops.marks(note, timeline)));
+    return List.copyOf(
+        events.stream()
+            .collect(Collectors.groupingBy(timeline::column, TreeMap::new, Collectors.toList()))
+            .values());
   }
 
   /** The ids of the events: a reply brings its request, and a line that is to blame its event. */
-  private static List<Integer> events(Finding finding, Timeline timeline) {
+  private static Set<Integer> ids(Finding finding, Timeline timeline) {
     boolean alike = finding.marks().isEmpty() && finding.evidence().size() <= MOST;
-    TreeSet<Integer> ids = new TreeSet<>(alike ? finding.evidence() : finding.marks());
+    Set<Integer> ids = new HashSet<>(alike ? finding.evidence() : finding.marks());
     if (!isOfProgress(finding)) {
       ids.add(finding.at());
     }
@@ -52,11 +52,7 @@ final class ProofSteps {
         ids.add(reply.cause());
       }
     }
-    List<Integer> known = ids.stream().map(timeline::indexOf).filter(i -> i >= 0).toList();
-    Takeovers.copies(timeline, known).map(i -> timeline.event(i).id()).forEach(ids::add);
-    Evidence.note(finding, timeline).ifPresent(note -> ids.addAll(note.marks()));
-    ids.removeIf(id -> timeline.indexOf(id) < 0);
-    return List.copyOf(ids);
+    return ids;
   }
 
   /** A client that waits in vain is seen by its operation, not by what happens last. */
