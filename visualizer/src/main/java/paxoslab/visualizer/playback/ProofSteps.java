@@ -22,7 +22,6 @@ final class ProofSteps {
   static List<List<Integer>> of(Finding finding, Timeline timeline) {
     TreeSet<Integer> events = new TreeSet<>();
     ids(finding, timeline).stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(events::add);
-    Takeovers.copies(timeline, List.copyOf(events)).forEach(events::add);
     Evidence.note(finding, timeline).ifPresent(note -> events.addAll(Stops.marks(note, timeline)));
     return List.copyOf(
         events.stream()
