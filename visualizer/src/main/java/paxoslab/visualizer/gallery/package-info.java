@@ -8,8 +8,9 @@
  * paxoslab.visualizer.drawing}, {@code paxoslab.visualizer.image}.
  *
  * <pre>{@code
- * Map<Exhibit, Trace> recorded = new Recorder(root).record();
- * recorded.forEach((exhibit, trace) -> exhibit.write(trace, root.resolve("docs/gallery")));
+ * for (Map.Entry<Exhibit, Trace> one : new Recorder(root).record().entrySet()) {
+ *   Shelf.write(root.resolve(Exhibit.FOLDER), one.getKey().name(), one.getValue());
+ * }
  * }</pre>
  */
 package paxoslab.visualizer.gallery;
