@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,15 +53,11 @@ record Recorder(Path root) {
    * with the choices that are recorded: a search once found them.
    */
   Map<Exhibit, Trace> record() throws IOException {
-    Map<String, Solution> correct = new HashMap<>();
     Map<Exhibit, Trace> recorded = new LinkedHashMap<>();
     try (CarrierPool pool = new CarrierPool()) {
       for (Exhibit exhibit : Exhibit.ALL) {
         Path file = root.resolve(Exhibit.FOLDER).resolve(exhibit.name() + ".jsonl");
-        Solution solution =
-            exhibit.mistaken()
-                ? solution(exhibit)
-                : correct.computeIfAbsent(exhibit.peers(), p -> SolutionFinder.find(p, root));
+        Solution solution = solution(exhibit);
         Trace trace =
             exhibit.duel() == null
                 ? new LessonRunner(solution, pool).run(Scenes.of(exhibit), SEED).trace()
@@ -98,7 +93,8 @@ record Recorder(Path root) {
           new Schedules(broken, pool, scope, AGREEMENT::contains)
               .replay(recorded.header().seed(), recorded.choiceValues(), Integer.MAX_VALUE)
               .trace();
-      Header header = header(played, played.header().scenario(), recorded.header().title());
+      Header header =
+          header(played.header(), played.header().scenario(), recorded.header().title(), Map.of());
       List<Finding> findings =
           played.failure().isPresent() ? played.findings() : twoValuesFirst(Checks.run(played));
       return new Trace(header, played.choices(), played.events(), findings);
@@ -119,7 +115,10 @@ record Recorder(Path root) {
         trace.findings().stream()
             .filter(f -> !exhibit.mistaken() || f.rule().equals(exhibit.breaks()))
             .toList();
-    Header header = header(trace, exhibit.name().substring(0, 2), exhibit.title());
+    Header played = trace.header();
+    // Another lab's parameters name it, and its groups.
+    Map<String, String> params = played.lab().isEmpty() ? Map.of() : played.params();
+    Header header = header(played, exhibit.name().substring(0, 2), exhibit.title(), params);
     // A scene makes its choices again; those of a search are all that leads back to its run.
     List<Choice> choices = exhibit.duel() == null ? List.of() : trace.choices();
     return shown(new Trace(header, choices, trace.events(), findings), "");
@@ -137,12 +136,6 @@ record Recorder(Path root) {
   }
 
   /** A header that doesn't tell which code played the run. */
-  private static Header header(Trace trace, String scenario, String title) {
-    Header played = trace.header();
-    Map<String, String> lab = played.lab().isEmpty() ? Map.of() : Map.of(Header.LAB, played.lab());
-    return header(played, scenario, title, lab);
-  }
-
   private static Header header(
       Header played, String scenario, String title, Map<String, String> params) {
     return new Header(
