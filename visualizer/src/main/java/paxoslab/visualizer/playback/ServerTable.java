@@ -63,6 +63,9 @@ public final class ServerTable {
     static final Cell EMPTY = new Cell("–", Integer.MAX_VALUE);
   }
 
+  /** Entries of a log, and how many come before them. */
+  private record Span(int before, List<Value> entries) {}
+
   ServerTable(Timeline timeline) {
     this.timeline = timeline;
     if (timeline.foldsPaxos() && Evidence.isOfAnswers(timeline.trace())) {
@@ -111,9 +114,10 @@ public final class ServerTable {
     } else if (event instanceof TraceEvent.Deliver got && !isRefused(index)) {
       // It may answer a client before it answers the server from which it has the entries.
       Record request = timeline.carries(timeline.sent(index));
-      if (isLog(request)) {
+      Span sent = span(request);
+      if (sent != null) {
         tell(index, got.to(), got.from(), request);
-        correct(index, got, before(request) + entries(request));
+        correct(index, got, sent.before() + sent.entries().size());
       }
     } else if (event instanceof TraceEvent.Reply reply && Wording.ok(reply.msg())) {
       Record asked = timeline.requestOf(reply).map(Record.class::cast).orElse(null);
@@ -121,7 +125,7 @@ public final class ServerTable {
       if (timeline.isClient(reply.to())) {
         log.answer(index, reply.from(), timeline.peerLanes());
       }
-      if (!isLog(asked)) {
+      if (span(asked) == null) {
         tell(index, reply.from(), reply.from(), asked);
       }
     } else if (event instanceof TraceEvent.Disk write && write.op() == TraceEvent.DiskOp.WRITE) {
@@ -132,15 +136,8 @@ public final class ServerTable {
       for (int place = 0; place < heads.size(); place++) {
         cell(kill.peer(), place).add(index, Cell.EMPTY);
       }
-      // A disk loses what it has to lose right after the crash.
-      int back =
-          IntStream.range(index, timeline.size())
-              .filter(
-                  i -> timeline.event(i) instanceof TraceEvent.Restart r && r.peer() == kill.peer())
-              .findFirst()
-              .orElse(index);
-      if (timeline.event(back) instanceof TraceEvent.Restart restart && !restart.memory()) {
-        List<Disks.Entry> disk = disks.at(back, kill.peer());
+      if (disks.forgets(index) && timeline.run().comesBack(kill)) {
+        List<Disks.Entry> disk = disks.at(index, kill.peer());
         disk.stream()
             .flatMap(entry -> inSnapshot(entry.safe()).stream())
             .max(Integer::compare)
@@ -160,23 +157,15 @@ public final class ServerTable {
         .max(Integer::compare);
   }
 
-  /** The number of entries that come before those of a message; 0 if it has none. */
-  private int before(@Nullable Record message) {
+  /** The entries in a message; null unless it continues a log. */
+  private @Nullable Span span(@Nullable Record message) {
     Column column = column(message);
     return column != null
             && column.place() < 0
             && Records.body(message) instanceof Value.Struct told
-        ? Math.max(0, Records.number(told, column.with()).orElse(0))
-        : 0;
-  }
-
-  private int entries(@Nullable Record message) {
-    Column column = column(message);
-    return column != null
-            && Records.body(message) instanceof Value.Struct told
             && Records.part(told, column.part()) instanceof Value.Sequence entries
-        ? entries.items().size()
-        : 0;
+        ? new Span(Math.max(0, Records.number(told, column.with()).orElse(0)), entries.items())
+        : null;
   }
 
   /**
@@ -202,7 +191,8 @@ public final class ServerTable {
     Roles roles = timeline.roles();
     for (int i = index + 1; i < timeline.size() && count < own.size(); i++) {
       if (timeline.event(i) instanceof TraceEvent.Deliver next && next.to() == got.to()) {
-        int before = before(timeline.carries(timeline.sent(i)));
+        Span span = span(timeline.carries(timeline.sent(i)));
+        int before = span == null ? 0 : span.before();
         if (!roles.at(i, got.to()).equals(roles.at(index, got.to()))) {
           return false;
         } else if (before > count && next.from() == got.from()) {
@@ -223,11 +213,6 @@ public final class ServerTable {
     return Records.body(message) instanceof Value.Struct record
         ? columns.get(Value.shortType(record.type()))
         : null;
-  }
-
-  private boolean isLog(@Nullable Record message) {
-    Column column = column(message);
-    return column != null && column.place() < 0;
   }
 
   private void tell(int index, int lane, int source, @Nullable Record message) {
