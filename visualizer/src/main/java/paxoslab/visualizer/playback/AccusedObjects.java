@@ -16,7 +16,7 @@ import paxoslab.wire.Value;
 /**
  * The objects that a run's finding is about, such as keys.
  *
- * @param main that of the finding's operation, or the one that most operations touch
+ * @param main that of the finding's operation, or else of the first one
  * @param all the same, and those which an operation touches together with it
  * @param operations those that findings accuse
  */
@@ -45,11 +45,8 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
         Evidence.main(timeline.trace())
             .flatMap(finding -> accused(finding, timeline))
             .map(ClientOperation::key)
-            .orElseGet(
-                () ->
-                    operations.keys().stream()
-                        .max((a, b) -> operations.on(a).size() - operations.on(b).size())
-                        .orElse(""));
+            .or(() -> operations.keys().stream().findFirst())
+            .orElse("");
     List<String> all =
         Stream.concat(
                 Stream.of(main),

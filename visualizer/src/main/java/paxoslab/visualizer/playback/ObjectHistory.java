@@ -34,17 +34,11 @@ public record ObjectHistory(String name, List<Held> values) {
    */
   public record Held(String value, int from, @Nullable ClientOperation by) {}
 
-  /** That of the object which the run's finding is about, or else of the first one. */
+  /** That of the object which the run is about. */
   static ObjectHistory of(Timeline timeline) {
     Operations operations = timeline.operations();
     List<Integer> wrong = timeline.trace().findings().stream().map(timeline::indexOf).toList();
-    String key =
-        operations.all().stream()
-            .filter(one -> wrong.contains(one.result()))
-            .findFirst()
-            .or(() -> operations.all().stream().findFirst())
-            .map(ClientOperation::key)
-            .orElse("");
+    String key = AccusedObjects.of(timeline).main();
     // What no instance of a store has chosen has no effect, whatever its client was told.
     boolean proposed = operations.on(key).stream().anyMatch(one -> operations.chosenAt(one) >= 0);
     List<Held> made = new ArrayList<>();
