@@ -171,27 +171,12 @@ public final class PartHistory {
     if (target == null) {
       return;
     }
-    boolean given = groupOf(reply.from()) == target.to();
-    int sent = new Matter(timeline).sentAt(index);
-    Offer asked =
-        given
-            ? new Offer(sent, request.body(), request)
-            : new Offer(index, Records.body(reply.msg()), request);
-    Offer offer = given ? offers.getOrDefault(target, asked) : asked;
-    int arrives = given ? index : heard(reply);
-    if (arrives < timeline.size()) {
-      move(target, offer, arrives);
+    if (groupOf(reply.from()) == target.to()) {
+      Offer given = new Offer(new Matter(timeline).sentAt(index), request.body(), request);
+      move(target, offers.getOrDefault(target, given), index);
     } else {
-      offers.putIfAbsent(target, offer);
+      move(target, new Offer(index, Records.body(reply.msg()), request), index);
     }
-  }
-
-  private int heard(TraceEvent.Reply reply) {
-    return IntStream.range(timeline.indexOf(reply.id()), timeline.size())
-        .filter(i -> timeline.event(i) instanceof TraceEvent.DeliverReply)
-        .filter(i -> timeline.event(i).send() == reply.id())
-        .findFirst()
-        .orElse(timeline.size());
   }
 
   private void move(Target target, Offer offer, int arrives) {
