@@ -49,6 +49,15 @@ class OwnExhibitsTest {
   }
 
   @Test
+  void anAddedRunOfGroupsKeepsThem() throws IOException {
+    Path trace = ProjectRoot.ofProcess().resolve("labs/shards/gallery/append-twice.jsonl");
+    Path added = own().add(trace, "Twice", "", "");
+    assertThat(TraceReader.read(added).trace().header().groups())
+        .isNotEmpty()
+        .isEqualTo(TraceReader.read(trace).trace().header().groups());
+  }
+
+  @Test
   void whatIsSaidOfAnAddedRunComesBesideItsNotesAndReplacesNone() throws IOException {
     Path trace = Files.copy(GALLERY.resolve("01-one-proposer.jsonl"), root.resolve("run.jsonl"));
     List<TraceEvent> events = TraceReader.read(trace).trace().events();
