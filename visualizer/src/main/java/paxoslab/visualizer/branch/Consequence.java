@@ -57,7 +57,9 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     Tale upper = before.tale(title, after, List.of());
     // The steps of a mistake that both runs share have the same numbers in both.
     List<ProofPoint> shared =
-        upper.steps().stream().filter(step -> upper.broken() && step.index() < parting).toList();
+        upper.steps().stream()
+            .filter(step -> upper.broken() && step.number() > 0 && step.index() < parting)
+            .toList();
     Tale lower = after.tale(change.title(), before, shared);
 
     String result;
@@ -109,7 +111,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
             && Origins.of(run, List.of(run.indexOf(broke))).get(chosen.end());
     String why =
         chosen != null && brought
-            ? "It showed only because " + run.laneName(chosen.to()) + " got this message in time."
+            ? "It was this message to " + run.laneName(chosen.to()) + " that brought it to light."
             : "Only some orders of messages show it.";
     // Where two values are reported, no line is to blame.
     String where =

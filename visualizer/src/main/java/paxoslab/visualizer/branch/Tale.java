@@ -28,6 +28,14 @@ public record Tale(String title, String verdict, boolean broken, List<ProofPoint
     return new Tale(title, verdict, broken, steps);
   }
 
+  /** The same with the choice that it comes of, at its event. That step has no number. */
+  Tale given(int index, String choice) {
+    List<ProofPoint> all = new ArrayList<>(steps);
+    int before = (int) steps.stream().filter(step -> step.index() <= index).count();
+    all.add(before, new ProofPoint(0, index, Evidence.asHeadline(choice), false));
+    return new Tale(title, verdict, broken, all);
+  }
+
   /** The indexes of the events that have a number. */
   public List<Integer> events() {
     return steps.stream().filter(step -> step.number() > 0).map(ProofPoint::index).toList();

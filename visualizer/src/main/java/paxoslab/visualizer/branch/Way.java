@@ -39,6 +39,9 @@ record Way(
 
   private static final long MILLI = 1_000;
 
+  /** A decision, and the first peers that learn it. */
+  private static final int LEARNERS = 3;
+
   /**
    * Without a goal yet.
    *
@@ -148,9 +151,17 @@ record Way(
         IntStream.range(parting, goal.index())
             .anyMatch(i -> run.event(i) instanceof TraceEvent.Kill && run.lane(i) == asker);
     if (retry != null && (retry.from() == asker || run.isClient(retry.from()))) {
-      return run.laneName(retry.from()) + " waits, and tries again.";
+      boolean follows =
+          run.isClient(retry.from())
+              && !run.table().log().isEmpty()
+              && !run.roles().at(goal.index(), retry.to()).leads();
+      String knows =
+          " "
+              + run.laneName(retry.to())
+              + " doesn't lead, but has applied that entry, and knows the result.";
+      return run.laneName(retry.from()) + " waits, and tries again." + (follows ? knows : "");
     } else if (crashes && other.needsChosen()) {
-      return run.laneName(asker) + " crashes before it can try again.";
+      return run.laneName(asker) + " stops before it can try again.";
     } else if (retry != null) {
       return run.laneName(retry.from()) + " acts after a timeout.";
     } else if (sibling != null) {
@@ -160,9 +171,13 @@ record Way(
       return "";
     }
     String to = run.laneName(chosen.to());
-    return other.run.arrows().stream().anyMatch(a -> a.refuses(chosen.start(), other.run))
+    return other.isRefused(chosen)
         ? "It makes no difference: " + to + " refuses it anyway."
         : "That doesn't depend on this message.";
+  }
+
+  private boolean isRefused(Arrow request) {
+    return run.arrows().stream().anyMatch(reply -> reply.refuses(request.start(), run));
   }
 
   /**
@@ -173,22 +188,23 @@ record Way(
   Tale tale(String title, Way other, List<ProofPoint> shared) {
     Finding broken = run.trace().failure().orElse(null);
     Map<Integer, String> steps = broken == null ? toGoal(other) : new HashMap<>();
-    for (ProofPoint step : broken == null ? shared : ProofPoint.of(broken, run)) {
-      // A lecture's steps may go on where the one before ended, which the choice now follows.
-      String who = run.laneName(Math.max(0, run.lane(step.index())));
-      String words =
-          step.words()
-              .replaceFirst("^but then", who + " then")
-              .replaceFirst("\\. The rule: .*", "");
-      steps.merge(step.index(), words, (first, second) -> first + ". " + second);
-    }
-    if (chosen != null
-        && steps.keySet().stream()
-            .noneMatch(i -> i != chosen.start() && run.column(i) == run.column(chosen.start()))) {
-      steps.put(chosen.start(), fate(chosen, choice));
-    }
     String verdict = broken == null ? "No rule breaks" : Evidence.of(broken, run).verdict();
-    return Tale.of(title, verdict, broken != null, steps);
+    if (choosesTwice() && other.choosesTwice()) {
+      // Two rules tell this, each in its own steps.
+      Milestone.decisions(run, 0).forEach(one -> steps.put(one.index(), one.step()));
+      verdict = "Two values were chosen";
+    } else {
+      for (ProofPoint step : broken == null ? shared : ProofPoint.of(broken, run)) {
+        steps.merge(step.index(), step.words(), (first, second) -> first + ". " + second);
+      }
+    }
+    Tale tale = Tale.of(title, verdict, broken != null, steps);
+    return chosen == null ? tale : tale.given(chosen.start(), fate(chosen, choice));
+  }
+
+  private boolean choosesTwice() {
+    List<Milestone> chosen = Milestone.decisions(run, 0);
+    return chosen.size() == 2 && chosen.get(0).question().equals(chosen.get(1).question());
   }
 
   /** By their events: what happens in the chosen message's place, and the milestone. */
@@ -201,10 +217,25 @@ record Way(
       boolean answers = sibling.kind() == Arrow.Kind.REPLY;
       steps.put(answers ? sibling.start() : sibling.end(), fate(sibling, null));
     }
+    // Where a mistake has lost a value, this is how the value lives on.
+    messages().stream()
+        .filter(one -> one.end() >= parting && run.bringsValue(one.start()) && other.goal == null)
+        .forEach(one -> steps.put(one.end(), fate(one, null)));
     if (retry != null) {
       String to = run.isClient(retry.from()) ? " to " + run.laneName(retry.to()) : "";
       String sends = run.laneName(retry.from()) + " sends " + Offers.label(retry, run) + to;
       steps.put(retry.start(), after(retry.start()) + sends);
+    }
+    if (goal != null
+        && choice == null
+        && run.isPaxosAlone()
+        && other.goal != null
+        && !goal.isSameAs(other.goal)) {
+      // The proposer that wins in the other run has learned this value here.
+      ahead.stream()
+          .limit(LEARNERS)
+          .reduce((earlier, later) -> later)
+          .ifPresent(one -> steps.put(one.index(), one.step()));
     }
     if (goal != null) {
       steps.keySet().removeIf(i -> i >= parting && run.column(i) == run.column(goal.index()));
@@ -228,13 +259,14 @@ record Way(
             : decided == Kind.DELIVER ? " at once" : twice ? " twice" : "";
     String end =
         switch (message.outcome()) {
-          case DELIVERED -> "reaches " + to + how;
+          case DELIVERED ->
+              "reaches " + to + how + (isRefused(message) ? ", which refuses it" : "");
           case LOST ->
               decided == Kind.DELAY
                   ? "can't reach " + to + " any more a second later"
                   : "to " + to + " is lost";
           case UNHEARD -> "comes when " + to + " no longer listens";
-          case IN_FLIGHT -> "is still on its way to " + to;
+          case IN_FLIGHT -> "is still on its way to " + to + " at the end";
         };
     return Offers.label(message, run) + " from " + run.laneName(message.from()) + " " + end;
   }

@@ -56,7 +56,7 @@ final class Legend extends Marks {
     }
     String time = timeline.roles().time();
     if (!time.isEmpty()) {
-      line("in a " + time, theme.faint(theme.term(1), LaneMarks.SHADE), 0, BAND);
+      line("a colour for each " + time, theme.faint(theme.term(1), LaneMarks.SHADE), 0, BAND);
       line("in charge", theme.term(1), 0, BAND / 2);
     }
     if (drawn.stream().anyMatch(Arrow::rejected)) {

@@ -4,7 +4,6 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -192,9 +191,7 @@ record Plan(
   private String inTale(int index) {
     TraceEvent event = timeline.event(index);
     Record sent = timeline.carries(index);
-    boolean chosen = index == Objects.requireNonNull(look.strip()).message();
-    if (chosen
-        || event instanceof TraceEvent.Call
+    if (event instanceof TraceEvent.Call
         || (focus().isEmpty() && event instanceof TraceEvent.Result)) {
       return ""; // These have words of their own.
     }
@@ -292,12 +289,6 @@ record Plan(
     }
     Map<Integer, Integer> numbers = new LinkedHashMap<>();
     marks.forEach(index -> numbers.put(index, look.named() ? numbers.size() + 1 : 0));
-    for (int sent : look.parts() ? marks : List.<Integer>of()) {
-      // A client's first request leaves where its bar begins.
-      timeline.operations().at(sent).stream()
-          .filter(one -> timeline.column(one.call()) == timeline.column(sent))
-          .forEach(one -> numbers.put(one.call(), marks.indexOf(sent) + 1));
-    }
     return numbers;
   }
 

@@ -59,7 +59,10 @@ public record Arrow(
 
   /** True for a refusal of the request that leaves at an event. */
   public boolean refuses(int request, Timeline run) {
-    return rejected && run.cause(start) >= 0 && run.sent(run.cause(start)) == request;
+    return rejected
+        && request >= 0
+        && run.cause(start) >= 0
+        && run.sent(run.cause(start)) == request;
   }
 
   public boolean isHeard() {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +29,6 @@ import paxoslab.visualizer.branch.NoWhatIfException;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.branch.WithoutRule;
-import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -165,10 +163,7 @@ final class Branches {
   }
 
   private int lastChoice(Session in) {
-    Lecture lecture = window.lecture();
-    BitSet seen =
-        lecture.here() == null ? null : Look.ALL.lecture(lecture.all(), null, recorded).kept();
-    return in.lastChoice(window.index(), seen == null ? new BitSet() : seen);
+    return in.lastChoice(window.index(), window.lecture().here() != null);
   }
 
   void begin(String solution, int peers) {

@@ -35,7 +35,7 @@ final class CompareView extends BorderPane {
   /** Beside the pictures, letters are at most this share of the width, and at least so large. */
   private static final double LARGEST = 1 / 60.0;
 
-  private static final int SMALLEST = 13;
+  private static final int SMALLEST = 12;
 
   final HeadlinePane headline = new HeadlinePane();
   private final ToldRun above = new ToldRun();

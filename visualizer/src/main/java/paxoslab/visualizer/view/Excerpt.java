@@ -31,15 +31,17 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
     return run.trace().header().scenario().equals(LiveRun.SCENARIO);
   }
 
-  /** All that matters up to an event, and the messages that are under way then. */
+  /** All that matters up to an event. */
   BitSet until(int now) {
     BitSet kept = run.selection().all();
     kept.clear(Math.min(now + 1, run.size()), run.size());
     for (Arrow arrow : run.arrows()) {
       boolean underway = arrow.start() <= now && (arrow.end() < 0 || arrow.end() > now);
       // By hand every step is somebody's choice.
-      if (arrow.start() == message || ((underway || isByHand()) && !arrow.loopback())) {
+      if (arrow.start() == message || (isByHand() && !arrow.loopback())) {
         arrow.addTo(kept);
+      } else if (underway && !isByHand()) {
+        kept.clear(arrow.start()); // No other loose end competes with the choice.
       }
     }
     return kept;
@@ -68,9 +70,10 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
     boolean few =
         all.get(parting, last).stream().map(run::column).distinct().count() * run.laneNames().size()
             <= ROOM;
+    boolean whole = few && (isByHand() || !run.isPaxos());
     all.stream()
-        .filter(
-            i -> i >= first && (i < parting || (i < last && few && (isByHand() || !run.isPaxos()))))
+        .filter(i -> i >= first && i < last)
+        .filter(i -> i < parting || whole || run.event(i) instanceof TraceEvent.Kill)
         .forEach(kept::set);
     // Nor shall a client get its answer before anybody else has its entry.
     List<Integer> answers =
@@ -80,10 +83,14 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
             .boxed()
             .toList();
     Origins.withReplies(run, answers).stream().filter(i -> i >= first).forEach(kept::set);
-    kept.set(Math.max(end, last - 1), last);
     run.arrows().stream()
-        .filter(arrow -> message >= 0 && (arrow.start() == message || arrow.refuses(message, run)))
+        .filter(arrow -> arrow.start() == message || arrow.refuses(message, run))
         .forEach(arrow -> arrow.addTo(kept));
+    // Between low lanes, a server's messages to itself would hide what matters.
+    run.arrows().stream()
+        .filter(arrow -> arrow.loopback() && arrow.end() >= 0)
+        .filter(arrow -> told.stream().noneMatch(i -> run.column(i) == run.column(arrow.end())))
+        .forEach(arrow -> kept.clear(arrow.end()));
     return kept;
   }
 
@@ -104,11 +111,13 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
       lit.set(run.firstOfStep(parting), run.size());
       lit.and(isByHand() ? lit : way());
     }
-    told.stream()
-        .filter(index -> index != message)
-        .forEach(index -> lit.set(run.firstOfStep(index), index + 1));
+    told.forEach(index -> lit.set(run.firstOfStep(index), index + 1));
     run.arrows().stream()
-        .filter(a -> a.start() == message || (a.isHeard() && lit.get(a.end()) && !a.loopback()))
+        .filter(
+            a ->
+                a.start() == message
+                    || a.refuses(message, run)
+                    || (a.isHeard() && lit.get(a.end()) && !a.loopback()))
         .toList()
         .forEach(arrow -> arrow.addTo(lit));
     return lit;

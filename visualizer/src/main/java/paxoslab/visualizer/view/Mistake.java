@@ -3,7 +3,6 @@ package paxoslab.visualizer.view;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -18,9 +17,8 @@ import java.util.Set;
  * shows it.
  *
  * @param lesson its id and title
- * @param where the line that the report names; empty for none
  */
-record Mistake(String lesson, String text, String where, Path trace) {
+record Mistake(String lesson, String text, Path trace) {
   /** Reads results, in the order of the lessons; what can't be read holds no mistakes. */
   static List<Mistake> in(Path results) {
     List<Mistake> mistakes = new ArrayList<>();
@@ -37,11 +35,7 @@ record Mistake(String lesson, String text, String where, Path trace) {
         Path trace = results.resolveSibling(name.toString());
         if (Files.isRegularFile(trace) && rules.add(failure.get("rule").getAsString())) {
           String title = lesson.get("id").getAsString() + " " + lesson.get("title").getAsString();
-          String where =
-              failure.get("where") instanceof JsonPrimitive line
-                  ? line.getAsString().replaceFirst(".* ", "")
-                  : "";
-          mistakes.add(new Mistake(title, failure.get("text").getAsString(), where, trace));
+          mistakes.add(new Mistake(title, failure.get("text").getAsString(), trace));
         }
       }
       return mistakes;

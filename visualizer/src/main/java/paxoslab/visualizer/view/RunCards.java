@@ -71,9 +71,8 @@ record RunCards(Consumer<Path> open, Executor background) {
   Node of(Mistake mistake) {
     CanvasView picture = new CanvasView("A picture of " + mistake.lesson());
     Label verdict = Styles.text(mistake.text(), "verdict");
-    String lesson = "lesson \"" + plain(mistake.lesson()) + '"';
-    String where = mistake.where().isEmpty() ? "In " : "At " + mistake.where() + ", in ";
-    VBox words = new VBox(verdict, Styles.text(where + lesson, "second"));
+    String test = "In the test \"" + plain(mistake.lesson()) + '"';
+    VBox words = new VBox(verdict, Styles.text(test, "second"));
     words.setMaxHeight(Region.USE_PREF_SIZE);
     HBox.setHgrow(words, Priority.ALWAYS);
     Label go = Styles.label("See why ▸", "primary");

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.view;
 
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -97,10 +96,9 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   /**
    * The last event before a rule breaks, and up to a given one, at which one can choose.
    *
-   * @param lecture at a stop of one, the events of its picture; else none. There, as at a mistake,
-   *     nobody has picked a message, so it is one that the run needs
+   * @param stop true at a stop of a lecture: there, as at a mistake, nobody has picked a message
    */
-  int lastChoice(int index, BitSet lecture) {
+  int lastChoice(int index, boolean stop) {
     Timeline run = shown.timeline();
     // Where a request has just arrived, that is the one to ask about.
     boolean arrives =
@@ -109,11 +107,11 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
             && got.from() != got.to();
     int breaks = run.trace().failure().map(run::indexOf).map(run::firstOfStep).orElse(run.size());
     int last = Math.max(0, Math.min(arrives ? index - 1 : index, breaks - 1));
-    long recent = run.time(last) - RECENT;
-    IntPredicate seen = sent -> index >= breaks || (lecture.get(sent) && run.time(sent) > recent);
+    int any = nearest(last, -1, message -> true).orElse(index);
+    long recent = run.time(Math.min(any, last)) - RECENT;
+    IntPredicate seen = sent -> index >= breaks || (stop && run.time(sent) > recent);
     return nearest(last, -1, one -> seen.test(run.indexOf(one.message())) && shown.needs(one))
-        .or(() -> nearest(last, -1, message -> true))
-        .orElse(index);
+        .orElse(any);
   }
 
   /** The end of the next step, backwards if negative, that asks about a message that matters. */

@@ -18,6 +18,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.text.Font;
+import javafx.scene.text.Text;
+import javafx.scene.text.TextFlow;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.Theme;
 import paxoslab.visualizer.drawing.Typeface;
@@ -150,14 +152,13 @@ final class Styles {
     return disc;
   }
 
-  /** A line of a numbered list; 0 for one without a number. */
+  /** A line of a numbered list; 0 for what somebody has chosen. */
   static HBox step(int number, String words) {
-    StackPane disc = disc(number);
-    disc.setVisible(number > 0);
-    // A number or a value stays with its word.
-    Label text = label(words.replaceAll(" (?=\\d|\"\\w{1,6}\")", "\u00a0"));
-    text.setWrapText(true); // In a low window its end is cut off.
-    HBox step = new HBox(disc, text);
+    Node disc = number > 0 ? disc(number) : label("→", "given");
+    // A number or a value stays with its word. A label would cut its last line off by rounding.
+    Text text = new Text(words.replaceAll(" (?=\\d|\"\\w{1,6}\")", "\u00a0"));
+    text.getStyleClass().add("words");
+    HBox step = new HBox(disc, new TextFlow(text));
     step.getStyleClass().add("step");
     return step;
   }
