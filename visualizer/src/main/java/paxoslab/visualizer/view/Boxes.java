@@ -41,9 +41,8 @@ final class Boxes extends VBox {
     Styles.shown(this, !boxes.isEmpty());
   }
 
-  private static HBox box(Region sign, String text, Runnable action, String... styles) {
+  private static HBox box(Region sign, VBox words) {
     sign.setMinWidth(Region.USE_PREF_SIZE);
-    VBox words = new VBox(Styles.text(text));
     words.setAlignment(Pos.CENTER_LEFT);
     HBox box = new HBox(sign, words);
     box.getStyleClass().add("choice");
@@ -51,12 +50,13 @@ final class Boxes extends VBox {
     box.setPrefWidth(0);
     HBox.setHgrow(box, Priority.ALWAYS);
     HBox.setHgrow(words, Priority.ALWAYS);
-    return Styles.clickable(box, text, action, styles);
+    return box;
   }
 
   /** One that can be chosen, also by a key. */
   static HBox choice(String key, String text, Runnable action, String state) {
-    return box(Styles.label(key, "digit"), text, action, state);
+    HBox box = box(Styles.label(key, "digit"), new VBox(Styles.text(text)));
+    return Styles.clickable(box, text, action, state);
   }
 
   /**
@@ -77,32 +77,20 @@ final class Boxes extends VBox {
       if (slide.kind() != Slide.Kind.TELLS) {
         String state =
             slide.kind() == Slide.Kind.ASKS ? "open" : slide.right() == number ? "right" : "other";
-        boxes.add(
-            choice(
-                state.equals("right") ? "✓" : String.valueOf(number),
-                point.words(),
-                () -> window.lecture().choose(number),
-                state));
+        String key = state.equals("right") ? "✓" : String.valueOf(number);
+        boxes.add(choice(key, point.words(), () -> window.lecture().choose(number), state));
         continue;
       }
-      Region sign = number > 0 ? Styles.disc(number) : new Region();
-      HBox box =
-          box(
-              sign,
-              point.words(),
-              () -> window.player.goTo(point.index()),
-              "mark",
-              broken == null ? "kept" : "wrong");
+      VBox words = new VBox(Styles.text(point.words()));
+      HBox box = box(number > 0 ? Styles.disc(number) : new Region(), words);
+      Runnable goThere = () -> window.player.goTo(point.index());
+      Styles.clickable(box, point.words(), goThere, "mark", broken == null ? "kept" : "wrong");
       box.setUserData(point);
       if (point == cause && broken != null) {
         box.getStyleClass().add("cause");
         Line.of(broken.where())
             .flatMap(line -> Snippet.inOneRow(run.code(), line))
-            .ifPresent(
-                code ->
-                    ((VBox) box.getChildren().get(1))
-                        .getChildren()
-                        .add(Styles.text(code, "source")));
+            .ifPresent(code -> words.getChildren().add(Styles.text(code, "source")));
       }
       boxes.add(box);
     }

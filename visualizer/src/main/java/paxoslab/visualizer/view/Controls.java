@@ -39,19 +39,15 @@ record Controls(LabPane window, RunFiles files) {
 
   /** Goes to the event at a point; returns what can be done with the lane whose name is there. */
   List<MenuItem> click(LanesView lanes, double x, double y) {
-    OptionalInt lane = lanes.headAt(x, y);
-    choose(lane.isPresent() ? OptionalInt.empty() : lanes.eventAt(x, y));
-    return lane.isPresent() ? lanes.hiding(lane.getAsInt()) : List.of();
-  }
-
-  /** Goes to an event; without one, shows all events alike. */
-  private void choose(OptionalInt event) {
+    OptionalInt lane = lanes.touch().headAt(x, y);
+    OptionalInt event = lanes.eventAt(x, y);
     window.screens().spotlight.off();
-    if (event.isPresent()) {
+    if (lane.isEmpty() && event.isPresent()) {
       window.player.goTo(event.getAsInt());
       window.screens().spotlight.toggleCauses();
     }
     window.focus();
+    return lane.isPresent() ? lanes.hiding(lane.getAsInt()) : List.of();
   }
 
   // ---- where to go ----
@@ -64,7 +60,7 @@ record Controls(LabPane window, RunFiles files) {
     if (window.lecture().isEmpty()) {
       window.player.step(forwards ? 1 : -1);
     } else {
-      window.lecture().walk(forwards, window::openNext);
+      window.lecture().walk(forwards);
     }
   }
 

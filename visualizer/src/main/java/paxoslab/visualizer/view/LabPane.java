@@ -3,6 +3,7 @@ package paxoslab.visualizer.view;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import javafx.application.Platform;
 import javafx.geometry.Insets;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
@@ -24,9 +25,9 @@ final class LabPane extends BorderPane implements Opener.Window {
 
   private final Settings settings;
   private final Path gallery;
-  final Transport player = new Transport(this::moved);
-  private final Lecture lecture = new Lecture(player::goTo, this::moved);
-  final NoteBar notes = new NoteBar(this, lecture);
+  final Transport player = new Transport(this);
+  private final Lecture lecture = new Lecture(this);
+  final NoteBar notes = new NoteBar(this);
   final Notice notice = new Notice();
   final Controls controls;
   private final TopBar top;
@@ -34,7 +35,6 @@ final class LabPane extends BorderPane implements Opener.Window {
   private final Branches branches;
   private final Screens screens;
   final PlayerBar bar;
-  private Theme theme = Theme.DARK;
   private RunScreen run = RunScreen.NONE;
 
   /** The run that was opened, of which others may be branches. */
@@ -46,11 +46,12 @@ final class LabPane extends BorderPane implements Opener.Window {
     this.gallery = gallery;
     this.settings = settings;
     controls = new Controls(this, new RunFiles(this, settings, gallery));
-    top = new TopBar(this, controls, course);
-    opener = Opener.inBackground(this, settings);
+    top = new TopBar(this, course);
+    Background reader = new Background("trace reader");
+    opener = new Opener(this, settings, reader, Platform::runLater, Opener.LONG_BYTES);
     branches = new Branches(solutions, this);
     screens = new Screens(this, settings);
-    bar = new PlayerBar(player, screens::requestFocus);
+    bar = new PlayerBar(this);
     Styles.dress(this);
     setTop(top);
     setCenter(new StackPane(screens, notice));
@@ -62,7 +63,7 @@ final class LabPane extends BorderPane implements Opener.Window {
     controls.files().openWhatIsDropped();
     widthProperty().addListener((o, was, is) -> small());
     heightProperty().addListener((o, was, is) -> small());
-    theme(settings.flag("light", false) ? Theme.LIGHT : Theme.DARK);
+    setStyle(Styles.of(theme()));
   }
 
   /** In a small window texts are smaller, in a large one larger. */
@@ -94,14 +95,10 @@ final class LabPane extends BorderPane implements Opener.Window {
     return file == null ? Optional.empty() : Chapters.after(file, gallery);
   }
 
-  void openNext() {
-    next().ifPresent(this::open);
-  }
-
   @Override
   public void opened(Path path, boolean anywhere) {
     file = path;
-    lecture.open(path, run.timeline()).ifPresent(this::say);
+    lecture.open(path);
     // A lecture begins at its beginning, a search for a mistake where it shows.
     if (anywhere && !lecture.isEmpty()) {
       player.goTo(lecture.stops().get(0));
@@ -128,18 +125,19 @@ final class LabPane extends BorderPane implements Opener.Window {
       file = null;
       screens.opened();
     }
-    // As it was recorded, a run has its notes.
-    boolean itself = branch.number() == 0 && file != null;
-    display(itself ? recorded : RunScreen.of(branch.timeline()));
-    if (itself && file != null) {
-      lecture.open(file, branch.timeline()).ifPresent(this::say);
+    if (branch.number() == 0 && file != null) {
+      // As it was recorded, a run has its notes.
+      display(recorded);
+      lecture.open(file);
+    } else {
+      display(RunScreen.of(branch.timeline()));
     }
     player.goTo(index);
   }
 
   /** Shows a run, or a branch of the one that is open. */
   private void display(RunScreen opened) {
-    player.show(opened.playhead());
+    player.stop();
     // A note that is being written is about an event of the run before.
     Styles.shown(notes, false);
     run = opened;
@@ -179,18 +177,17 @@ final class LabPane extends BorderPane implements Opener.Window {
   }
 
   void moved() {
-    lecture.moved(run.index());
     if (lecture.waits() && player.playing()) {
       player.pause();
     }
-    screens.moved(run);
+    screens.moved();
     branches.moved();
-    bar.follow(run, lecture.noted(), player.playing());
+    bar.moved();
   }
 
   /** Leaves what is over the run, or before it: the last of it first. */
   void escape() {
-    if (screens.helps()) {
+    if (screens.help.isVisible()) {
       screens.toggleHelp();
     } else if (opener.stop()) {
       return; // It says so itself.
@@ -219,7 +216,7 @@ final class LabPane extends BorderPane implements Opener.Window {
   }
 
   boolean starts() {
-    return screens.starts();
+    return screens.shown() instanceof StartView;
   }
 
   /** True while a run is on the screen, whichever that is. */
@@ -235,22 +232,18 @@ final class LabPane extends BorderPane implements Opener.Window {
   public void beside(RunScreen other) {
     player.pause();
     branches.opened(run.timeline());
-    screens.compare(run, other);
-  }
-
-  private void theme(Theme newTheme) {
-    theme = newTheme;
-    setStyle(Styles.of(newTheme));
-    lookupAll(".picture").forEach(picture -> ((CanvasView) picture).repaint());
+    screens.compare.compare(run, other);
+    screens.put(screens.compare);
   }
 
   Theme theme() {
-    return theme;
+    return settings.flag("light", false) ? Theme.LIGHT : Theme.DARK;
   }
 
   void otherTheme() {
-    theme(theme.other());
-    settings.set("light", theme == Theme.LIGHT);
+    settings.set("light", theme().other() == Theme.LIGHT);
+    setStyle(Styles.of(theme()));
+    lookupAll(".picture").forEach(picture -> ((CanvasView) picture).repaint());
   }
 
   /** Tells how far something is, or what went wrong; nothing if the text is empty. */

@@ -4,9 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.FileTrouble;
@@ -23,32 +22,30 @@ final class Lecture {
   private static final int FEW = 3;
   private static final String NO_FILE = "Notes are kept beside a trace's file; this run has none.";
 
-  private final IntConsumer goTo;
-  private final Runnable changed;
+  private final LabPane window;
   private @Nullable Notes notes;
   private String whyNone = NO_FILE;
   private Stops stops = Stops.NONE;
   private final Set<Integer> answered = new HashSet<>();
-  private int index;
 
-  Lecture(IntConsumer goTo, Runnable changed) {
-    this.goTo = goTo;
-    this.changed = changed;
+  Lecture(LabPane window) {
+    this.window = window;
   }
 
   // ---- notes ----
 
-  /** Opens the notes on a run; tells what is wrong with them, if anything is. */
-  Optional<String> open(Path trace, Timeline run) {
+  /** Opens the notes on the run; says what is wrong with them, if anything is. */
+  void open(Path trace) {
+    Timeline run = window.run().timeline();
     close();
     try {
       notes = Notes.of(trace.toAbsolutePath());
       stops = Stops.of(notes, run);
-      return notes.doubts(run.trace()).stream().findFirst();
+      notes.doubts(run.trace()).stream().findFirst().ifPresent(window::say);
     } catch (IOException e) {
       // All mistakes in a long file would cover the run.
       whyNone = String.valueOf(e.getMessage()).lines().limit(FEW).collect(Collectors.joining("\n"));
-      return Optional.of(whyNone);
+      window.say(whyNone);
     }
   }
 
@@ -69,46 +66,42 @@ final class Lecture {
     return notes == null ? null : notes.own(event);
   }
 
-  /** Keeps a note, or removes it; tells why that can't be done, if it can't. */
-  Optional<String> put(int event, @Nullable Note note, Timeline run) {
+  /** Keeps a note, or removes it; says why that can't be done, if it can't. */
+  void put(int event, @Nullable Note note) {
     if (notes == null) {
-      return Optional.empty();
+      return;
     }
+    Timeline run = window.run().timeline();
     try {
       notes.put(event, note);
-      return Optional.empty();
     } catch (IOException e) {
-      return Optional.of(
-          "the note can't be kept in " + notes.file() + ": " + FileTrouble.inWords(e));
+      window.say("the note can't be kept in " + notes.file() + ": " + FileTrouble.inWords(e));
     } finally {
       stops = Stops.of(notes, run);
       answered.remove(run.indexOf(event));
     }
   }
 
-  /** The indexes of the events with a note. */
-  Set<Integer> noted() {
-    return stops.noted().keySet();
-  }
-
   /** The note on the present event, or null. */
   @Nullable Note note() {
-    return stops.noted().get(index);
+    return stops.noted().get(window.index());
   }
 
   /** Goes to the next event with a note, or to the one before. */
   void nextNote(boolean forwards) {
-    Integer next = forwards ? stops.noted().higherKey(index) : stops.noted().lowerKey(index);
+    goToNext(stops.noted(), forwards);
+  }
+
+  /** False if there is no further one of these. */
+  private boolean goToNext(NavigableMap<Integer, Note> places, boolean forwards) {
+    Integer next = forwards ? places.higherKey(window.index()) : places.lowerKey(window.index());
     if (next != null) {
-      goTo.accept(next);
+      window.player.goTo(next);
     }
+    return next != null;
   }
 
   // ---- stops ----
-
-  void moved(int newIndex) {
-    index = newIndex;
-  }
 
   boolean isEmpty() {
     return stops.notes().isEmpty();
@@ -116,13 +109,13 @@ final class Lecture {
 
   /** The stop at the present event; null between two of them. */
   @Nullable Note here() {
-    return stops.notes().get(index);
+    return stops.notes().get(window.index());
   }
 
   /** True while the question at the present event waits for an answer. */
   boolean waits() {
     Note note = here();
-    return note != null && !note.ask().isEmpty() && !answered.contains(index);
+    return note != null && !note.ask().isEmpty() && !answered.contains(window.index());
   }
 
   Stops all() {
@@ -134,25 +127,18 @@ final class Lecture {
     return List.copyOf(stops.notes().keySet());
   }
 
-  /**
-   * Goes on: first to the answer that is waited for, then to the next stop; or back.
-   *
-   * @param atEnd what to do after the last stop
-   */
-  void walk(boolean forwards, Runnable atEnd) {
-    Integer next = forwards ? stops.notes().higherKey(index) : stops.notes().lowerKey(index);
+  /** Goes on: first to the answer that is waited for, then to the next stop or run; or back. */
+  void walk(boolean forwards) {
     if (forwards && waits()) {
       answer();
-    } else if (next != null) {
-      goTo.accept(next);
-    } else if (forwards) {
-      atEnd.run();
+    } else if (!goToNext(stops.notes(), forwards) && forwards) {
+      window.next().ifPresent(window::open);
     }
   }
 
   /** True where no stop and no answer follows. */
   boolean ends() {
-    return !isEmpty() && index >= stops.notes().lastKey() && !waits();
+    return !isEmpty() && window.index() >= stops.notes().lastKey() && !waits();
   }
 
   void choose(int number) {
@@ -163,7 +149,7 @@ final class Lecture {
   }
 
   private void answer() {
-    answered.add(index);
-    changed.run();
+    answered.add(window.index());
+    window.moved();
   }
 }

@@ -15,7 +15,6 @@ import paxoslab.visualizer.playback.Notes.Note;
 /** The fields for a lecturer's note on an event; hidden until somebody asks for them. */
 final class NoteBar extends HBox {
   private final LabPane window;
-  private final Lecture lecture;
   private final Label about = new Label();
   private final TextField field = field("note", "what to say here, or nothing for a bookmark");
   private final TextField ask = field("ask", "a question");
@@ -23,10 +22,9 @@ final class NoteBar extends HBox {
   private int event;
   private Note before = new Note("");
 
-  NoteBar(LabPane window, Lecture lecture) {
+  NoteBar(LabPane window) {
     super(8);
     this.window = window;
-    this.lecture = lecture;
     setAlignment(Pos.CENTER_LEFT);
     setStyle("-fx-padding: 8 24 8 24;");
     addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
@@ -58,13 +56,13 @@ final class NoteBar extends HBox {
     if (run.timeline().size() == 0) {
       return;
     }
-    if (!lecture.whyNone().isEmpty()) {
-      window.say(lecture.whyNone());
+    if (!window.lecture().whyNone().isEmpty()) {
+      window.say(window.lecture().whyNone());
       return;
     }
     window.player.pause();
     event = run.timeline().event(run.index()).id();
-    Note note = lecture.own(event);
+    Note note = window.lecture().own(event);
     before = note == null ? new Note("") : note;
     about.setText("Note on event " + event);
     field.setText(before.text());
@@ -102,7 +100,7 @@ final class NoteBar extends HBox {
   /** Keeps what was written; null removes the note. */
   private void keep(@Nullable Note note) {
     Styles.shown(this, false);
-    lecture.put(event, note, window.run().timeline()).ifPresent(window::say);
+    window.lecture().put(event, note);
     window.switched();
   }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
-import javafx.application.Platform;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.FileTrouble;
 import paxoslab.trace.TraceEvent;
@@ -21,7 +20,7 @@ import paxoslab.visualizer.playback.TraceFile;
  */
 final class Opener {
   /** A larger file takes so long that the window would seem to hang. */
-  private static final long LONG_BYTES = 200_000;
+  static final long LONG_BYTES = 200_000;
 
   private final Window window;
   private final Settings settings;
@@ -57,12 +56,6 @@ final class Opener {
     this.background = background;
     this.foreground = foreground;
     this.longBytes = longBytes;
-  }
-
-  /** As the window uses it, with a thread for each file. */
-  static Opener inBackground(Window window, Settings settings) {
-    Executor reader = new Background("trace reader");
-    return new Opener(window, settings, reader, Platform::runLater, LONG_BYTES);
   }
 
   /**
@@ -102,11 +95,10 @@ final class Opener {
   boolean stop() {
     Reading stopped = reading;
     reading = null;
-    if (stopped == null) {
-      return false;
+    if (stopped != null) {
+      window.say("Stopped reading " + stopped.path + "; shown is what was open before.");
     }
-    window.say("Stopped reading " + stopped.path + "; shown is what was open before.");
-    return true;
+    return stopped != null;
   }
 
   private final class Reading {

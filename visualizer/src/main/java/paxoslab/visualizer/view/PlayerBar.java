@@ -18,12 +18,12 @@ final class PlayerBar extends HBox {
   private final CanvasView track = new CanvasView("The whole run");
   private final Label place = Styles.label("", "quiet");
   private final ComboBox<String> speed = new ComboBox<>();
-  private final Runnable giveKeyboardBack;
-  private RunScreen run = RunScreen.NONE;
+  private final LabPane window;
 
-  PlayerBar(Transport player, Runnable giveKeyboardBack) {
+  PlayerBar(LabPane window) {
     super(8);
-    this.giveKeyboardBack = giveKeyboardBack;
+    this.window = window;
+    Transport player = window.player;
     setAlignment(Pos.CENTER_LEFT);
     getStyleClass().addAll("above", "player-bar");
     setStyle("-fx-padding: 8 16 8 16;");
@@ -33,8 +33,9 @@ final class PlayerBar extends HBox {
     play.setMinWidth(92);
     track.setPrefHeight(32);
     track.setMinWidth(40);
-    track.setOnMousePressed(e -> scrub(player, e.getX()));
-    track.setOnMouseDragged(e -> scrub(player, e.getX()));
+    track.setOnMousePressed(
+        e -> player.goTo(window.run().overview().indexAt(track.frame(), e.getX())));
+    track.setOnMouseDragged(track.getOnMousePressed());
     HBox.setHgrow(track, Priority.ALWAYS);
     place.setMinWidth(USE_PREF_SIZE);
     speed.getItems().addAll(SPEEDS);
@@ -64,17 +65,15 @@ final class PlayerBar extends HBox {
   private Button button(Icon icon, String text, String name, Runnable action) {
     Button button = Styles.button(icon, text, name, action);
     // After a click the keys move the run again; whoever came by Tab stays on the button.
-    button.setOnMouseClicked(e -> giveKeyboardBack.run());
+    button.setOnMouseClicked(e -> window.focus());
     return button;
   }
 
-  private void scrub(Transport player, double x) {
-    player.goTo(run.overview().indexAt(track.frame(), x));
-  }
-
   /** Shows where the run is. */
-  void follow(RunScreen now, Set<Integer> notes, boolean playing) {
-    run = now;
+  void moved() {
+    RunScreen now = window.run();
+    boolean playing = window.player.playing();
+    Set<Integer> notes = window.lecture().all().noted().keySet();
     int size = now.timeline().size();
     track.paint(frame -> now.overview().draw(frame, now.index(), notes));
     boolean atEnd = now.playhead().atEnd();

@@ -4,8 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import javafx.application.Platform;
 import paxoslab.solution.SolutionException;
@@ -73,36 +75,24 @@ final class Playing {
     if (!saying.isEmpty()) {
       say.accept(saying);
     }
+    FutureTask<T> task = new FutureTask<>(job);
     work =
-        CompletableFuture.supplyAsync(() -> result(job), background)
-            .thenAcceptAsync(result -> ifWanted(begun, then, result), Platform::runLater)
-            .exceptionallyAsync(
-                failure -> {
-                  ifWanted(begun, say, reason(failure));
-                  return null;
-                },
-                Platform::runLater);
+        CompletableFuture.runAsync(task, background)
+            .thenRunAsync(() -> handOver(begun, task, then), Platform::runLater);
   }
 
-  private <T> void ifWanted(int begun, Consumer<T> then, T result) {
-    if (begun == session) {
-      then.accept(result);
-    }
-  }
-
-  private static <T> T result(Callable<T> job) {
+  private <T> void handOver(int begun, Future<T> played, Consumer<T> then) {
     try {
-      return job.call();
-    } catch (Exception e) {
-      throw new CompletionException(e);
+      if (begun == session) {
+        then.accept(played.get());
+      }
+    } catch (ExecutionException | InterruptedException | RuntimeException | Error e) {
+      say.accept(reason(e));
     }
   }
 
   private static String reason(Throwable failure) {
-    Throwable cause = failure;
-    while (cause instanceof CompletionException && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
+    Throwable cause = failure instanceof ExecutionException ? failure.getCause() : failure;
     return cause instanceof NoWhatIfException || cause instanceof SolutionException
         ? String.valueOf(cause.getMessage())
         : "The branch can't be played: " + cause;

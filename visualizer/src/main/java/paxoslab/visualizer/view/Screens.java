@@ -5,7 +5,6 @@ import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.StackPane;
-import paxoslab.visualizer.drawing.DrawingOptions.Spacing;
 import paxoslab.visualizer.playback.Quiz;
 
 /** The screens, one of which is shown: desk, class, two runs, or what there is to open. */
@@ -14,7 +13,7 @@ final class Screens extends StackPane {
   final DeskView desk;
   final SlideView slide;
   final CompareView compare;
-  private final HelpPane help = new HelpPane();
+  final HelpPane help = new HelpPane();
   private final SlideControls controls;
   private final LabPane window;
   final Spotlight spotlight;
@@ -41,7 +40,7 @@ final class Screens extends StackPane {
         });
     // Letters for a class follow the screen's size.
     layoutBoundsProperty().addListener((o, was, is) -> Platform.runLater(window::moved));
-    desk.lanes.spacing(settings.flag("time", false) ? Spacing.TIME : Spacing.ORDER);
+    desk.lanes.byTime(settings.flag("time", false));
   }
 
   /** Another file is open: the screen for a class was for the last one, if that was a lecture. */
@@ -59,7 +58,7 @@ final class Screens extends StackPane {
 
   // ---- which one ----
 
-  private Node shown() {
+  Node shown() {
     return getChildren().get(0);
   }
 
@@ -73,16 +72,6 @@ final class Screens extends StackPane {
   /** The screen for a class, or for a desk. */
   void back() {
     put(presents ? slide : desk);
-  }
-
-  boolean starts() {
-    return shown() instanceof StartView;
-  }
-
-  /** Shows two runs, from where they part. */
-  void compare(RunScreen run, RunScreen other) {
-    compare.compare(run, other);
-    put(compare);
   }
 
   boolean compares() {
@@ -140,10 +129,6 @@ final class Screens extends StackPane {
     help.setVisible(!help.isVisible());
   }
 
-  boolean helps() {
-    return help.isVisible();
-  }
-
   /** Gives the keyboard to the run, or to what there is to open. */
   @Override
   public void requestFocus() {
@@ -170,12 +155,12 @@ final class Screens extends StackPane {
   }
 
   void toggleSpacing() {
-    Spacing other = desk.lanes.spacing() == Spacing.ORDER ? Spacing.TIME : Spacing.ORDER;
-    desk.lanes.spacing(other);
-    settings.set("time", other == Spacing.TIME);
+    boolean byTime = !settings.flag("time", false);
+    desk.lanes.byTime(byTime);
+    settings.set("time", byTime);
   }
 
-  void moved(RunScreen run) {
+  void moved() {
     if (compares()) {
       compare.headline.forClass(presents ? SlideView.share(this) : 0);
       compare.moved();
@@ -185,7 +170,7 @@ final class Screens extends StackPane {
       }
       slide.repaint();
     } else {
-      desk.moved(run);
+      desk.moved();
     }
   }
 }

@@ -7,7 +7,6 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -88,11 +87,8 @@ final class Settings {
 
   void addRecent(Path trace) throws IOException {
     Path opened = trace.toAbsolutePath().normalize();
-    List<Path> all = new ArrayList<>(recent());
-    all.remove(opened);
-    all.add(0, opened);
-    WholeFile.write(
-        file("recent.txt"),
-        all.stream().limit(MOST_RUNS).map(run -> run + "\n").collect(Collectors.joining()));
+    Stream<Path> all = Stream.concat(Stream.of(opened), recent().stream()).distinct();
+    String lines = all.limit(MOST_RUNS).map(run -> run + "\n").collect(Collectors.joining());
+    WholeFile.write(file("recent.txt"), lines);
   }
 }

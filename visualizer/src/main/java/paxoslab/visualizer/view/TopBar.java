@@ -26,9 +26,10 @@ final class TopBar extends HBox {
   private final String course;
 
   /** Names the course while no run is shown. */
-  TopBar(LabPane window, Controls controls, String course) {
+  TopBar(LabPane window, String course) {
     super(8);
     this.course = course;
+    Controls controls = window.controls;
     Button open = Styles.button(Icon.OPEN, "Open", "Open a trace (Ctrl+O)", controls::chooseFile);
     present =
         Styles.button(

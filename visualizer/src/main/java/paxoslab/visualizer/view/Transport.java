@@ -12,18 +12,16 @@ final class Transport {
   private static final double EVENTS_A_SECOND = 1.5;
 
   private final Timeline clock;
-  private final Runnable moved;
-  private Playhead playhead = RunScreen.NONE.playhead();
+  private final LabPane window;
 
-  Transport(Runnable moved) {
-    this.moved = moved;
+  Transport(LabPane window) {
+    this.window = window;
     clock = new Timeline(new KeyFrame(Duration.seconds(1 / EVENTS_A_SECOND), e -> tick()));
     clock.setCycleCount(Animation.INDEFINITE);
   }
 
-  void show(Playhead newPlayhead) {
+  void stop() {
     clock.stop();
-    playhead = newPlayhead;
   }
 
   void pause() {
@@ -36,24 +34,24 @@ final class Transport {
 
   /** Goes one event on; stops at the end. */
   void tick() {
-    if (playhead.atEnd()) {
+    if (window.run().playhead().atEnd()) {
       clock.stop();
     } else {
-      playhead.step(1);
+      window.run().playhead().step(1);
     }
-    moved.run();
+    window.moved();
   }
 
   void playOrPause() {
     if (playing()) {
       clock.pause();
     } else {
-      if (playhead.atEnd()) {
-        playhead.seek(0);
+      if (window.run().playhead().atEnd()) {
+        window.run().playhead().seek(0);
       }
       clock.play();
     }
-    moved.run();
+    window.moved();
   }
 
   /** Stops at an event's index, or at the nearest end. */
@@ -68,8 +66,8 @@ final class Transport {
   /** Stops playing, and goes where a playhead can go. */
   void move(Consumer<Playhead> how) {
     clock.pause();
-    how.accept(playhead);
-    moved.run();
+    how.accept(window.run().playhead());
+    window.moved();
   }
 
   void speed(double times) {
