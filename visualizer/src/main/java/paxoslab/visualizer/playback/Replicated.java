@@ -3,8 +3,6 @@ package paxoslab.visualizer.playback;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,43 +37,21 @@ final class Replicated {
    */
   BitSet votes(Collection<Integer> topic, int last) {
     BitSet votes = new BitSet();
-    timeline.arrows().stream()
-        .filter(arrow -> arrow.kind() == Arrow.Kind.REPLY && arrow.start() <= last)
-        .filter(arrow -> !arrow.rejected() && !arrow.loopback())
-        .filter(arrow -> table.isOfElection(arrow.start()))
-        .forEach(
-            arrow -> {
-              boolean underway = arrow.end() < 0 || arrow.end() > last;
-              if (underway || topic.contains(arrow.start())) {
-                votes.set(underway ? arrow.start() : arrow.end());
-              }
-            });
-    topic.stream().filter(table::isOfElection).forEach(index -> votes.or(rivals(index)));
+    for (Arrow arrow : timeline.arrows()) {
+      boolean grants = arrow.kind() == Arrow.Kind.REPLY && !arrow.rejected() && !arrow.loopback();
+      if (grants && arrow.start() <= last && table.isOfElection(arrow.start())) {
+        boolean underway = arrow.end() < 0 || arrow.end() > last;
+        if (underway || topic.contains(arrow.start())) {
+          votes.set(underway ? arrow.start() : arrow.end());
+        }
+      }
+    }
     return votes;
   }
 
-  /** The rivals of a refused candidate, which began an election for the same term. */
-  private BitSet rivals(int refused) {
-    BitSet rivals = new BitSet();
-    Roles roles = timeline.roles();
-    int candidate = timeline.lane(refused);
-    int term = roles.at(refused, candidate).number();
-    for (Arrow arrow : timeline.arrows()) {
-      if (arrow.rejected() && arrow.to() == candidate && arrow.end() <= refused) {
-        boolean same = roles.at(arrow.start(), arrow.from()).number() == term;
-        rivals.set(Math.max(0, arrow.end()), same && table.isOfElection(arrow.start()));
-      }
-    }
-    for (int i = 0; i < refused && !rivals.isEmpty(); i++) {
-      boolean same = roles.at(i, timeline.lane(i)).number() == term;
-      rivals.set(i, rivals.get(i) || (same && table.beginsElection(i)));
-    }
-    return rivals;
-  }
-
   /**
-   * The clients' requests for the entries that the findings at some events name. A lesson speaks of
-   * what its client has just got.
+   * Where each server first adds the entries that the findings at some events name. A lesson speaks
+   * of what its client has just got.
    */
   BitSet writes(Collection<Integer> topic) {
     Set<String> named = new HashSet<>();
@@ -95,49 +71,19 @@ final class Replicated {
     for (int i = 0; i < last && !named.isEmpty(); i++) {
       String told = table.log().told(i, timeline.lane(i));
       String entry = told.startsWith("adds ") ? told.substring("adds ".length()) : "";
-      boolean first = named.contains(entry) && written.add(entry);
-      if (named.contains(entry) && written.add(timeline.lane(i) + entry)) {
-        // The others have it from the first one.
-        writes.set(first ? request(i, entry).orElse(i) : i);
-      }
+      writes.set(i, named.contains(entry) && written.add(timeline.lane(i) + entry));
     }
     return writes;
   }
 
-  /** Where the server that adds an entry first got a client's request for it. */
-  private OptionalInt request(int added, String entry) {
-    return timeline.arrows().stream()
-        .filter(arrow -> arrow.isHeard() && arrow.end() <= added)
-        .filter(arrow -> arrow.to() == timeline.lane(added) && timeline.isClient(arrow.from()))
-        .filter(
-            arrow ->
-                timeline.operations().at(arrow.start()).stream()
-                    .anyMatch(one -> one.text(2 * entry.length()).contains(entry)))
-        .mapToInt(Arrow::end)
-        .findFirst();
-  }
-
-  /**
-   * For each refusal that a server hears: the request that was refused, and those which the same
-   * server has refused before in this term, as the first one may have counted them all.
-   */
+  /** The refusals that a server hears at some events, with the requests that were refused. */
   BitSet refused(Collection<Integer> topic) {
     BitSet refused = new BitSet();
     Matter matter = new Matter(timeline);
-    Roles roles = timeline.roles();
-    List<Arrow> refusals =
-        timeline.arrows().stream()
-            .filter(arrow -> arrow.rejected() && arrow.isHeard())
-            .filter(arrow -> matter.sentAt(arrow.start()) >= 0)
-            .toList();
-    for (Arrow last : refusals) {
-      Roles.Role role = roles.at(matter.sentAt(last.start()), last.to());
-      refusals.stream()
-          .filter(arrow -> topic.contains(last.end()) && arrow.end() <= last.end())
-          .filter(arrow -> arrow.from() == last.from() && arrow.to() == last.to())
-          .filter(arrow -> roles.at(matter.sentAt(arrow.start()), last.to()).equals(role))
-          .forEach(arrow -> addRoundTrip(arrow, refused));
-    }
+    timeline.arrows().stream()
+        .filter(arrow -> arrow.rejected() && arrow.isHeard() && topic.contains(arrow.end()))
+        .filter(arrow -> matter.sentAt(arrow.start()) >= 0)
+        .forEach(arrow -> addRoundTrip(arrow, refused));
     return refused;
   }
 

@@ -139,25 +139,6 @@ class SelectionTest {
   }
 
   @Test
-  void aNewPrimarysAnswerIsShownWithTheCopyOfTheAccountsThatItHas() throws IOException {
-    Labs.use("backup", ProjectRoot.ofProcess());
-    Timeline run = run("labs/backup/gallery/split-brain.jsonl");
-    int backup = run.laneNames().indexOf("b1");
-    int answer =
-        run.arrows().stream()
-            .filter(arrow -> arrow.from() == backup && run.isClient(arrow.to()))
-            .filter(arrow -> !arrow.rejected())
-            .mapToInt(Arrow::start)
-            .findFirst()
-            .orElseThrow();
-    BitSet shown = selection(run).only(List.of(answer));
-    assertThat(run.arrows())
-        .filteredOn(arrow -> arrow.to() == backup && shown.get(arrow.end()))
-        .extracting(arrow -> Wording.label(arrow, run))
-        .contains("balance 5, done: 1");
-  }
-
-  @Test
   void thatAnOperationsFirstRequestWasLostIsSeen() throws IOException {
     Timeline run = run("docs/gallery/15-minority.jsonl");
     ClientOperation served = run.operations().all().get(1);
