@@ -24,10 +24,6 @@ final class StepWords {
    */
   private static final String ALONE_BEFORE = "(?<!\\w)(?<!\\d\\.)(?<!\\w\\([^()]{0,40})";
 
-  /** What somebody has or does: a number after the name alone would split the words. */
-  private static final Pattern OWNED =
-      Pattern.compile("'s (\\w+(\\((\"[^\"]*\"|[^\")])*\\))?|\"[^\"]*\")");
-
   private static final String ALONE_AFTER = "(?!\\d|\\.\\d)";
 
   private StepWords() {}
@@ -90,10 +86,8 @@ final class StepWords {
         Matcher said =
             Pattern.compile(ALONE_BEFORE + Pattern.quote(words) + ALONE_AFTER).matcher(sentence);
         while (!words.isEmpty() && said.find()) {
-          Matcher owned = OWNED.matcher(sentence).region(said.end(), sentence.length());
-          int end = owned.lookingAt() ? owned.end() : said.end();
-          if (!taken.contains(end)) {
-            return end;
+          if (!taken.contains(said.end())) {
+            return said.end();
           }
         }
       }
