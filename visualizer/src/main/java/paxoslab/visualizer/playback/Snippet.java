@@ -10,7 +10,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import paxoslab.visualizer.playback.Code.Line;
 
 /** A few statements of a student's code that explain one step, each in one row. */
@@ -69,15 +68,6 @@ public record Snippet(String file, List<Row> rows) {
         used.addAll(names(one.text()));
       }
     }
-    boolean alone = shown.size() == 1 && all.get(own).text().startsWith("return ");
-    if (alone && own > BEFORE && all.get(own - 1).text().equals("}")) {
-      // A short block right before it tells what has to be true by then.
-      for (int i = own - 2; i >= own - 1 - BEFORE; i--) {
-        if (all.get(i).indent() == indent && !all.get(i).isHead()) {
-          shown.addAll(IntStream.range(i, own).boxed().toList());
-        }
-      }
-    }
     boolean opens = own > 0 && all.get(own - 1).isHead();
     if (opens && own + 1 < all.size() && all.get(own + 1).text().equals("}")) {
       // A method of one statement is shown whole: what is missing there has no line of its own.
@@ -89,7 +79,7 @@ public record Snippet(String file, List<Row> rows) {
       }
       shown.add(i);
     }
-    return rows(all, line, shown);
+    return rows(all, line, own, shown);
   }
 
   /**
@@ -99,18 +89,16 @@ public record Snippet(String file, List<Row> rows) {
   public static Optional<String> inOneRow(Code code, Line line) {
     List<Statement> all = statements(code.files().getOrDefault(line.file(), List.of()));
     Optional<String> text = code.text(line).map(String::strip);
-    return all.stream()
-        .filter(one -> one.isHead() && one.first() < line.number())
-        .reduce((earlier, later) -> later)
-        .filter(head -> text.orElse("").matches("return (?!true|false|null)[a-z]\\w*;"))
-        .map(
-            head ->
-                "in %s, lines %d to %d"
-                    .formatted(
-                        head.text().replaceFirst(".*?(\\w+)\\(.*", "$1"),
-                        head.first(),
-                        line.number()))
-        .or(() -> text.map(own -> line.number() + "  " + own));
+    Statement head =
+        all.stream()
+            .filter(one -> one.isHead() && one.first() < line.number())
+            .reduce((earlier, later) -> later)
+            .orElse(null);
+    if (head == null || !text.orElse("").matches("return (?!true|false|null)[a-z]\\w*;")) {
+      return text.map(own -> line.number() + "  " + own);
+    }
+    String method = head.text().replaceFirst(".*?(\\w+)\\(.*", "$1");
+    return Optional.of("in %s, lines %d to %d".formatted(method, head.first(), line.number()));
   }
 
   private static Set<String> names(String text) {
@@ -148,8 +136,7 @@ public record Snippet(String file, List<Row> rows) {
     return own;
   }
 
-  private static Snippet rows(List<Statement> all, Line line, TreeSet<Integer> shown) {
-    int own = indexOf(all, line);
+  private static Snippet rows(List<Statement> all, Line line, int own, TreeSet<Integer> shown) {
     if (all.get(own).text().matches("if\\b.*\\{") && own < all.size() - 1) {
       // A condition says little without what it leads to.
       shown.add(own + 1);
