@@ -36,13 +36,11 @@ public final class WhatIf {
   private static final long FIRST_WAIT = 1_000_000;
 
   private final Scenario scenario;
-  private final Branch original;
   private final List<Branch> branches = new CopyOnWriteArrayList<>();
 
   private WhatIf(Scenario scenario, Trace trace) {
     this.scenario = scenario;
-    this.original = new Branch(0, null, null, trace);
-    branches.add(original);
+    branches.add(new Branch(0, null, null, trace));
   }
 
   /**
@@ -98,13 +96,13 @@ public final class WhatIf {
   }
 
   public Branch original() {
-    return original;
+    return branches.get(0);
   }
 
   /** All runs, each right below the one that it parts from, those of one parent in order. */
   public List<Branch> tree() {
     List<Branch> tree = new ArrayList<>();
-    add(original, tree);
+    add(original(), tree);
     return List.copyOf(tree);
   }
 
@@ -138,7 +136,7 @@ public final class WhatIf {
   Trace again(Map<String, Long> choices) {
     List<Choice> made =
         choices.entrySet().stream().map(one -> new Choice(one.getKey(), one.getValue())).toList();
-    return scenario.play(new Trace(original.trace().header(), made, List.of(), List.of()));
+    return scenario.play(new Trace(original().trace().header(), made, List.of(), List.of()));
   }
 
   // ---- by hand ----

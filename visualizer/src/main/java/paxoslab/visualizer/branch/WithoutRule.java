@@ -53,18 +53,13 @@ public record WithoutRule(String rule, String fault, List<String> steps) {
           "a rule can be switched off only where the reference solution is, and this tree has"
               + " none");
     }
-    return all.stream()
-        .filter(one -> one.rule().equals(id))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new NoWhatIfException(
-                    "no rule \"%s\" can be switched off; use %s"
-                        .formatted(
-                            id,
-                            all.stream()
-                                .map(WithoutRule::rule)
-                                .collect(Collectors.joining(", ")))));
+    for (WithoutRule one : all) {
+      if (one.rule().equals(id)) {
+        return one;
+      }
+    }
+    String known = all.stream().map(WithoutRule::rule).collect(Collectors.joining(", "));
+    throw new NoWhatIfException("no rule \"%s\" can be switched off; use %s".formatted(id, known));
   }
 
   /** The reference solution without this rule. */

@@ -53,14 +53,12 @@ public final class Diagram {
   private static final int FEW = 5;
 
   private final Timeline timeline;
-
   private final TextMeasure measure;
   private final Framing framing;
 
   /** Prepares a run to be drawn with the fonts that {@code measure} knows. */
   public Diagram(Timeline timeline, TextMeasure measure) {
     this.timeline = timeline;
-
     this.measure = measure;
     this.framing = new Framing(timeline, measure);
   }
@@ -87,12 +85,8 @@ public final class Diagram {
     boolean waits = asks && !note.ask().isEmpty();
     Look look = Look.ALL.asking(waits).lecture(stops, note, timeline);
     Slide slide = Slide.at(timeline, index, note, waits);
-    return draw(
-        frame,
-        waits ? index : Stops.shown(note, index, timeline),
-        look,
-        slide,
-        stops.slides(timeline));
+    int shown = waits ? index : Stops.shown(note, index, timeline);
+    return draw(frame, shown, look, slide, stops.slides(timeline));
   }
 
   /**

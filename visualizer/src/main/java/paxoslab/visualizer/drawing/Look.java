@@ -56,16 +56,11 @@ public record Look(
     Set<Integer> topic = stops.topic(run);
     int last = run.lastOfStep(Collections.max(topic));
     BitSet events = run.selection().lecture(topic, last, STEPS);
-    List<Integer> marks = marks(stops, here, run);
-    boolean says = marks == null || (here != null && here.names());
-    return new Look(lit, quiz, events, marks, topic, says, strip);
-  }
-
-  /** A stop that points to nothing shows what proves the broken rule, if one breaks there. */
-  private static @Nullable List<Integer> marks(Stops stops, @Nullable Note here, Timeline run) {
-    return here == null || (here.marks().isEmpty() && stops.breaks(here, run))
-        ? null
-        : Stops.marks(here, run);
+    // A stop that points to nothing shows what proves the broken rule, if one breaks there.
+    if (here == null || (here.marks().isEmpty() && stops.breaks(here, run))) {
+      return new Look(lit, quiz, events, null, topic, true, strip);
+    }
+    return new Look(lit, quiz, events, Stops.marks(here, run), topic, here.names(), strip);
   }
 
   /** A run without notes for a class: all of it, or of a long one what leads to its mistake. */

@@ -61,8 +61,7 @@ final class LabPane extends BorderPane implements Opener.Window {
     controls.listenTo(screens.desk.lanes);
 
     controls.files().openWhatIsDropped();
-    widthProperty().addListener((o, was, is) -> small());
-    heightProperty().addListener((o, was, is) -> small());
+    layoutBoundsProperty().addListener((o, was, is) -> small());
     setStyle(Styles.of(theme()));
   }
 
