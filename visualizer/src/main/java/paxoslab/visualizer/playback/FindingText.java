@@ -26,23 +26,11 @@ final class FindingText {
 
   private static final Pattern SECONDS = Pattern.compile("(?<=at )(0\\.\\d+) s\\b");
 
-  private static final Pattern MAY_WAIT =
-      Pattern.compile("[^:]* keep being refused; they may wait for each other");
-
   private FindingText() {}
 
   /** The verdict in a few words. */
   static String verdict(Finding finding, Timeline timeline) {
     return inPicture(Verdict.of(finding, timeline.trace()), timeline);
-  }
-
-  /** The same finding, without a guess where the run shows who waits for whom. */
-  static Finding certain(Finding finding, Timeline timeline) {
-    String waits =
-        timeline.parts().map(its -> PartWords.deadlock(its.waits(), timeline)).orElse("");
-    return waits.isEmpty()
-        ? finding
-        : finding.saying(MAY_WAIT.matcher(finding.text()).replaceFirst(" " + waits));
   }
 
   static String of(Finding finding, Timeline timeline) {

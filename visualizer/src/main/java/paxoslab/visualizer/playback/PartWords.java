@@ -1,11 +1,9 @@
 package paxoslab.visualizer.playback;
 
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import paxoslab.diagnose.Names;
 import paxoslab.diagnose.StoreText;
 import paxoslab.visualizer.playback.PartHistory.Effect;
 import paxoslab.visualizer.playback.PartHistory.Move;
@@ -112,22 +110,6 @@ public final class PartWords {
             wait.operation().op(),
             has,
             wait.object());
-  }
-
-  /** Operations each of which has what another one needs; "" if there are none. */
-  static String deadlock(List<Wait> waits, Timeline timeline) {
-    boolean all = waits.stream().allMatch(one -> waits.stream().anyMatch(other -> has(other, one)));
-    List<String> who =
-        waits.stream()
-            .map(Wait::operation)
-            .map(one -> timeline.laneName(one.client()) + "'s " + one.op())
-            .toList();
-    return all && !who.isEmpty() ? Names.listed(who) + " wait for each other" : "";
-  }
-
-  private static boolean has(Wait wait, Wait other) {
-    return wait.operation().objects().contains(other.object())
-        && !wait.object().equals(other.object());
   }
 
   /** What a server's group has for an object right after an event; empty for all other groups. */

@@ -21,7 +21,6 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Code.Line;
-import paxoslab.visualizer.playback.PartHistory.Wait;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
@@ -188,19 +187,6 @@ class EvidenceTest {
         .extracting(ProofPoint::words)
         .containsExactly(
             "c1 read a = \"1\"", "c1 read b = \"2\"", "c0 made a \"2\"", "c1 swapped old values");
-  }
-
-  @Test
-  void operationsWaitForEachOtherIfEachHasWhatAnotherNeeds() throws IOException {
-    Labs.use("shards", ProjectRoot.ofProcess());
-    Path file = ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl");
-    Timeline run = new Timeline(TraceFile.open(file).trace());
-    List<ClientOperation> swaps =
-        run.operations().all().stream().filter(one -> one.op().equals("swap")).toList();
-    Wait first = new Wait(swaps.get(0), 1, 2, 0, "b");
-    assertThat(PartWords.deadlock(List.of(first, new Wait(swaps.get(1), 2, 1, 0, "a")), run))
-        .isEqualTo("c0's swap and c1's swap wait for each other");
-    assertThat(PartWords.deadlock(List.of(first), run)).isEmpty();
   }
 
   @Test
