@@ -228,7 +228,7 @@ public final class Diagram {
 
   /** Finds the event, lane or clients under a pointer, on lanes that were drawn alone. */
   public Touch touch(DrawingOptions frame, int present, Look look) {
-    return new Touch(alone(frame, present, look), frame.hidden());
+    return new Touch(alone(frame, present, look));
   }
 
   /**

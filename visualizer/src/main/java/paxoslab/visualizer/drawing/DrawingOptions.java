@@ -1,23 +1,14 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.Set;
-
 /**
  * How a run is to be drawn.
  *
  * @param scale of texts and marks: 1 at a desk, up to 2 for a room
  * @param spacing what distances along the lanes mean
  * @param zoom how wide steps are: 1 as they can be read, less to see more of a run
- * @param hidden the lanes that somebody doesn't want to see: they share one thin row
  */
 public record DrawingOptions(
-    double width,
-    double height,
-    Theme theme,
-    double scale,
-    Spacing spacing,
-    double zoom,
-    Set<Integer> hidden) {
+    double width, double height, Theme theme, double scale, Spacing spacing, double zoom) {
   /** Below this there is no room for a diagram beside its table. */
   public static final int MIN_WIDTH = 640;
 
@@ -41,11 +32,10 @@ public record DrawingOptions(
   public DrawingOptions {
     width = Math.max(1, width);
     height = Math.max(1, height);
-    hidden = Set.copyOf(hidden);
   }
 
   public DrawingOptions(double width, double height, Theme theme, double scale) {
-    this(width, height, theme, scale, Spacing.ORDER, 1, Set.of());
+    this(width, height, theme, scale, Spacing.ORDER, 1);
   }
 
   /** A frame whose texts grow with the picture. */
@@ -56,18 +46,14 @@ public record DrawingOptions(
   }
 
   public DrawingOptions with(Spacing other) {
-    return new DrawingOptions(width, height, theme, scale, other, zoom, hidden);
+    return new DrawingOptions(width, height, theme, scale, other, zoom);
   }
 
   public DrawingOptions zoomed(double other) {
-    return new DrawingOptions(width, height, theme, scale, spacing, other, hidden);
+    return new DrawingOptions(width, height, theme, scale, spacing, other);
   }
 
   public DrawingOptions scaled(double by) {
-    return new DrawingOptions(width, height, theme, scale * by, spacing, zoom, hidden);
-  }
-
-  public DrawingOptions hiding(Set<Integer> lanes) {
-    return new DrawingOptions(width, height, theme, scale, spacing, zoom, lanes);
+    return new DrawingOptions(width, height, theme, scale * by, spacing, zoom);
   }
 }

@@ -50,7 +50,7 @@ final class Framing {
     if (strip != null) {
       Viewport view = strip(frame, lanes, strip);
       // Two runs have no room for a row of idle clients that says nothing.
-      boolean empty = !view.folded().isEmpty() && IdleClients.words(view, frame.hidden()).isEmpty();
+      boolean empty = !view.folded().isEmpty() && IdleClients.words(view).isEmpty();
       double high = lanes.height() + Viewport.THIN * frame.scale();
       return empty ? strip(frame, new Box(lanes.x(), lanes.y(), lanes.width(), high), strip) : view;
     }
@@ -63,12 +63,12 @@ final class Framing {
         Viewport.of(timeline, axis, lanes, frame.scale(), axis.at(present), frame.zoom());
     if (look.isForClass() && look.kept() != null) {
       view = room.in(view.whole(), look.kept());
-      return IdleClients.fold(view, frame.hidden(), look.kept());
+      return IdleClients.fold(view, look.kept());
     }
     view = room.in(whole(view, frame, NARROWER), shown(present, look));
     boolean ends = look.kept() == null ? look.endsNow() : view.leastZoom() < 1;
     view = timeline.size() > 0 && ends ? view.endingAt(present) : view;
-    return IdleClients.fold(view, frame.hidden(), shown(present, look));
+    return IdleClients.fold(view, shown(present, look));
   }
 
   /** Of two runs, a lane has the same place in both. */
@@ -76,8 +76,7 @@ final class Framing {
     Viewport view =
         Viewport.of(timeline, strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
     view = whole(view, frame, strip.parting() < 0 ? NARROWEST : 0);
-    return IdleClients.fold(
-        view.ordered(LaneOrder.plain(timeline.laneNames().size())), frame.hidden(), null);
+    return IdleClients.fold(view.ordered(LaneOrder.plain(timeline.laneNames().size())), null);
   }
 
   private Axis axis(DrawingOptions.Spacing spacing) {

@@ -2,8 +2,6 @@ package paxoslab.visualizer.drawing;
 
 import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
@@ -18,10 +16,9 @@ final class IdleClients {
 
   private IdleClients() {}
 
-  /** The same view, with what may share a lane, or is hidden, sharing one. */
-  static Viewport fold(Viewport view, Set<Integer> hidden, @Nullable BitSet shown) {
+  /** The same view, with those that may share a lane sharing one. */
+  static Viewport fold(Viewport view, @Nullable BitSet shown) {
     BitSet folded = view.timeline().hasClients() ? idle(view, shown) : new BitSet();
-    hidden.forEach(folded::set);
     return folded.isEmpty() ? view : view.folding(folded);
   }
 
@@ -49,10 +46,10 @@ final class IdleClients {
   }
 
   /** Writes left of the lanes who has none. */
-  static void draw(Sketch sketch, Viewport view, Set<Integer> hidden) {
+  static void draw(Sketch sketch, Viewport view) {
     Box row = view.thinRow();
     Mark.Font font = sketch.font(14, false);
-    String words = words(view, hidden);
+    String words = words(view);
     double left = sketch.px(LaneHeads.INSET);
     double wide = sketch.width(words, font) + sketch.px(10);
     sketch.box(new Box(left, row.y(), wide, row.height()), 0, sketch.theme().ground());
@@ -61,10 +58,7 @@ final class IdleClients {
   }
 
   /** How many share a row, in words, and whether they wait for an answer all the while. */
-  static String words(Viewport view, Set<Integer> hidden) {
-    if (!hidden.isEmpty()) {
-      return "hidden: " + names(view, hidden);
-    }
+  static String words(Viewport view) {
     BitSet folded = view.folded();
     int all = folded.cardinality();
     long waiting =
@@ -81,13 +75,5 @@ final class IdleClients {
     return waiting == 0
         ? clients + "idle here"
         : waiting == all ? clients + "waiting here" : clients + waiting + " of them waiting here";
-  }
-
-  /** Those that are hidden, or if none are, all that share a row. */
-  static String names(Viewport view, Set<Integer> hidden) {
-    return view.folded().stream()
-        .filter(lane -> hidden.isEmpty() || hidden.contains(lane))
-        .mapToObj(view.timeline()::laneName)
-        .collect(Collectors.joining(", "));
   }
 }

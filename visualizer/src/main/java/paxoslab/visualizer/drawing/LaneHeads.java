@@ -135,7 +135,7 @@ final class LaneHeads extends Marks {
       first &= !cells;
     }
     if (!view.folded().isEmpty()) {
-      IdleClients.draw(sketch, view, frame.hidden());
+      IdleClients.draw(sketch, view);
     }
   }
 

@@ -2,12 +2,11 @@ package paxoslab.visualizer.drawing;
 
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Finds what lies under a pointer on a run's lanes. */
-public record Touch(Viewport view, Set<Integer> hidden) {
+public record Touch(Viewport view) {
   /** So far from an event a click still means it. */
   private static final double NEAR = 28;
 
@@ -37,22 +36,17 @@ public record Touch(Viewport view, Set<Integer> hidden) {
     return nearest;
   }
 
-  /** The lane whose name stands at a point left of the lanes; empty for none. */
-  public OptionalInt headAt(double x, double y) {
-    double near = Math.min(NEAR, view.laneHeight() / 2);
-    return IntStream.range(0, view.timeline().laneNames().size())
-        .filter(lane -> x < view.area().x() && Math.abs(view.y(lane) - y) < near)
-        .findFirst();
-  }
-
-  /** The lanes in the thin row, if it is at a height: hidden ones, or clients that do nothing. */
+  /** The clients in the thin row, if it is at a height. */
   public Optional<String> idleAt(double y) {
     Box row = view.thinRow();
     if (view.folded().isEmpty() || y < row.y() || y > row.bottom()) {
       return Optional.empty();
     }
-    String words = IdleClients.words(view, hidden);
-    String names = hidden.isEmpty() ? ": " + IdleClients.names(view, hidden) : "";
-    return Optional.of((words.isEmpty() ? "idle here" : words) + names);
+    String words = IdleClients.words(view);
+    String names =
+        view.folded().stream()
+            .mapToObj(view.timeline()::laneName)
+            .collect(Collectors.joining(", "));
+    return Optional.of((words.isEmpty() ? "idle here" : words) + ": " + names);
   }
 }

@@ -1,9 +1,6 @@
 package paxoslab.visualizer.view;
 
-import java.util.List;
 import java.util.OptionalInt;
-import javafx.scene.control.ContextMenu;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -27,27 +24,18 @@ record Controls(LabPane window, RunFiles files) {
   // ---- clicks in the picture ----
 
   void listenTo(LanesView lanes) {
-    ContextMenu menu = new ContextMenu();
-    lanes.setOnMouseClicked(
-        click -> {
-          menu.getItems().setAll(click(lanes, click.getX(), click.getY()));
-          if (!menu.getItems().isEmpty()) {
-            menu.show(lanes, click.getScreenX(), click.getScreenY());
-          }
-        });
+    lanes.setOnMouseClicked(click -> click(lanes, click.getX(), click.getY()));
   }
 
-  /** Goes to the event at a point; returns what can be done with the lane whose name is there. */
-  List<MenuItem> click(LanesView lanes, double x, double y) {
-    OptionalInt lane = lanes.touch().headAt(x, y);
+  /** Goes to the event at a point; without one, shows all events alike. */
+  void click(LanesView lanes, double x, double y) {
     OptionalInt event = lanes.eventAt(x, y);
     window.screens().spotlight.off();
-    if (lane.isEmpty() && event.isPresent()) {
+    if (event.isPresent()) {
       window.player.goTo(event.getAsInt());
       window.screens().spotlight.toggleCauses();
     }
     window.focus();
-    return lane.isPresent() ? lanes.hiding(lane.getAsInt()) : List.of();
   }
 
   // ---- where to go ----

@@ -153,21 +153,6 @@ class DiagramTest {
   }
 
   @Test
-  void aHiddenLaneSharesAThinRowThatSaysSo() {
-    Diagram diagram = new Diagram(new Timeline(Samples.brokenPromise()), MEASURE);
-    DrawingOptions frame = new DrawingOptions(1000, 500, Theme.DARK, 1);
-    assertThat(texts(diagram.drawLanes(frame, FINDING, Look.ALL))).contains("p0", "p1", "p2");
-    DrawingOptions less = frame.hiding(Set.of(1));
-    assertThat(texts(diagram.drawLanes(less, FINDING, Look.ALL)))
-        .contains("p0", "p2", "hidden: p1")
-        .doesNotContain("p1");
-    assertThat(diagram.touch(less, FINDING, Look.ALL).headAt(30, 420))
-        .as("a click there")
-        .hasValue(1);
-    assertThat(diagram.touch(less, FINDING, Look.ALL).idleAt(420)).hasValue("hidden: p1");
-  }
-
-  @Test
   void aRunWithoutEventsCanBeShownWhereSomebodyChoosesHowItGoesOn() {
     Finding finding = new Finding("x", Severity.HARD, -1, 1, "No peer starts.", List.of(), null);
     Header header = Samples.healthy().header();
@@ -397,9 +382,6 @@ class DiagramTest {
     List<String> narrow =
         texts(diagram.drawColumns(new DrawingOptions(240, 560, Theme.DARK, 1), FINDING, Look.ALL));
     assertThat(narrow).contains("promised", "accepted", "5").doesNotContain("promised 5");
-    DrawingOptions frame = new DrawingOptions(240, 560, Theme.DARK, 1).hiding(Set.of(2));
-    List<String> fewer = texts(diagram.drawColumns(frame, FINDING, Look.ALL));
-    assertThat(fewer).as("p2's numbers are hidden, too").hasSizeLessThan(narrow.size() - 2);
   }
 
   @Test

@@ -3,7 +3,6 @@ package paxoslab.visualizer.drawing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareArgs;
 import paxoslab.trace.Trace;
@@ -121,10 +120,6 @@ class IdleClientsTest {
     assertThat(diagram.touch(FRAME, run.size() - 1, Look.ALL).idleAt(SHARED_ROW).orElseThrow())
         .startsWith("19 more clients, idle here: c0, c1, c2, c3, c5,");
     assertThat(diagram.touch(FRAME, run.size() - 1, Look.ALL).idleAt(300)).isEmpty();
-    DrawingOptions less = FRAME.hiding(Set.of(0));
-    assertThat(diagram.touch(less, run.size() - 1, Look.ALL).idleAt(SHARED_ROW))
-        .as("idle clients come back by themselves")
-        .hasValue("hidden: s0");
   }
 
   @Test
