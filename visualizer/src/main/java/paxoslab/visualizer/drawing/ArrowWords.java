@@ -125,7 +125,6 @@ final class ArrowWords extends Marks {
 
   /** True if the peer that tells a decision has the word at its sign. */
   private boolean isNamed(Arrow arrow) {
-
     // In a store's run without a lecture there may be no room for words at its signs.
     boolean told = !timeline.foldsPaxos() || plan.look().stops() != null;
     return told

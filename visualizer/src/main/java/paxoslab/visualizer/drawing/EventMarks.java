@@ -61,7 +61,9 @@ final class EventMarks extends Marks {
   }
 
   private void drawPoint(int i, TraceEvent e, Point at) {
-    boolean past = i <= plan.present() && plan.isLit(i);
+    boolean past =
+        i <= plan.present()
+            && (plan.isLit(i) || (plan.look().parts() && e instanceof TraceEvent.Kill));
     int text = past ? theme.text() : theme.faint(theme.text(), 0.3);
     boolean completes = e instanceof TraceEvent.Result r && r.isStores();
     boolean barred = isOperation(e) && plan.hasBars(); // Its bar begins or ends here.
@@ -166,8 +168,8 @@ final class EventMarks extends Marks {
     int lane = timeline.lane(i);
     if (text.isEmpty() || !plan.inShort(i).isEmpty() || view.isFolded(lane) || !plan.isKept(i)) {
       return;
-    } else if (plan.isShared(i) && !(e instanceof TraceEvent.Kill)) {
-      return;
+    } else if (plan.look().parts() && !plan.isLit(i) && !(e instanceof TraceEvent.Kill)) {
+      return; // Two runs have room only for words on what is bright.
     }
     boolean starts = e instanceof TraceEvent.Call;
     boolean now = i == plan.present() && !plan.look().isForClass();

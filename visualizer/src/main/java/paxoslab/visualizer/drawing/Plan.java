@@ -71,12 +71,6 @@ record Plan(
     return look.lit() == null || look.lit().get(index);
   }
 
-  /** True for what two runs share, where the picture has room only for words on the rest. */
-  boolean isShared(int index) {
-    Strip strip = look.strip();
-    return strip != null && index < strip.parting() && !isLit(Math.max(0, index));
-  }
-
   boolean isKept(int index) {
     return shown == null || shown.get(index);
   }

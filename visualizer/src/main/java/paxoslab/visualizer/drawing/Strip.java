@@ -16,11 +16,6 @@ import java.util.List;
  */
 public record Strip(
     Axis axis, double middle, int message, boolean open, List<End> ends, int parting) {
-  /** Of a run in which nobody chooses. */
-  public static Strip of(Axis axis, double middle) {
-    return new Strip(axis, middle, -1, false, List.of(), -1);
-  }
-
   /** How a message's way can end, and where in the free room that is drawn. */
   public enum End {
     ARRIVES("arrives", 0.17),

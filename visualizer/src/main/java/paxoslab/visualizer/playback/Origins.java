@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import paxoslab.api.Request;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
@@ -34,12 +35,7 @@ public final class Origins {
         continue;
       }
       vote.ifPresent(counted::add);
-      for (int id : new int[] {event.cause(), event.send()}) {
-        int before = timeline.indexOf(id);
-        if (before >= 0) {
-          led.set(before);
-        }
-      }
+      IntStream.of(timeline.cause(i), timeline.sent(i)).filter(at -> at >= 0).forEach(led::set);
     }
     for (int i = Math.max(0, led.nextSetBit(0)); i < led.length(); i++) {
       TraceEvent event = timeline.event(i);

@@ -205,7 +205,8 @@ final class Asking {
 
   /** Goes to where an earlier or a later message is under way. */
   private void move(int by) {
-    Optional<Integer> next = branches.nextChoice(by, asked);
+    Optional<Integer> next =
+        branches.now().nearest(branches.window.index(), by, one -> one.message() != asked);
     branches.window.say(
         next.isPresent() ? "" : "There is no " + (by < 0 ? "earlier" : "later") + " message.");
     asked = next.isPresent() ? TraceEvent.NONE : asked;
@@ -215,7 +216,7 @@ final class Asking {
   /** Asks about the next message under way, or about the one before. */
   void next(int by) {
     // The first press leaves the prepared steps.
-    int step = branches.isPrepared() && !decides ? 0 : by;
+    int step = !branches.now().upcoming().isEmpty() && !decides ? 0 : by;
     decides = true;
     asked()
         .map(

@@ -43,7 +43,7 @@ final class Branches {
   final LabPane window;
   final HandTools tools = new HandTools(this);
   final CompareView view = new CompareView(tools);
-  private final Asking asking = new Asking(this, view);
+  final Asking asking = new Asking(this, view);
   private final Playing playing;
 
   /** The run that was opened. */
@@ -84,11 +84,6 @@ final class Branches {
     return playing.work();
   }
 
-  /** The run that somebody plays on; null unless it is on the screen. */
-  @Nullable Branch run() {
-    return session == null ? null : session.shown();
-  }
-
   /** True while somebody can choose. */
   boolean isOn() {
     return session != null && window.screens().compares();
@@ -103,9 +98,9 @@ final class Branches {
     return session != null && isOn() && (session.isByHand() || session.shown().number() > 0);
   }
 
-  /** True while a prepared schedule has a next step. */
-  boolean isPrepared() {
-    return session != null && !session.upcoming().isEmpty();
+  /** For what is done on the screen of somebody who chooses. */
+  Session now() {
+    return Objects.requireNonNull(session);
   }
 
   // ---- to begin, to leave, to come back ----
@@ -235,35 +230,23 @@ final class Branches {
     return action != null;
   }
 
-  Optional<Integer> nextChoice(int by, int asked) {
-    return Objects.requireNonNull(session)
-        .nearest(window.index(), by, one -> one.message() != asked);
-  }
-
-  void askAboutAnother() {
-    asking.next(1);
-  }
-
   // ---- steps ----
 
   /** Plays on from the run that is shown. */
   private void play(Function<Session, Optional<Branch>> move) {
-    Session from = session;
-    if (from != null) {
-      playing.play(
-          "",
-          () -> move.apply(from),
-          run ->
-              run.ifPresentOrElse(
-                  next -> show(from, next, next.standsAt()),
-                  () ->
-                      window.say("Nothing is due: no timer runs, and nobody waits for a reply.")));
-    }
+    Session from = now();
+    playing.play(
+        "",
+        () -> move.apply(from),
+        run ->
+            run.ifPresentOrElse(
+                next -> show(from, next, next.standsAt()),
+                () -> window.say("Nothing is due: no timer runs, and nobody waits for a reply.")));
   }
 
   void play(Change change) {
     if (change.asItRan()) {
-      Timeline run = Objects.requireNonNull(session).shown().timeline();
+      Timeline run = now().shown().timeline();
       window.player.goTo(run.lastOfStep(Math.max(change.after(), window.index() + 1)));
     } else {
       play(from -> Optional.of(from.tree().play(from.shown(), change)));
@@ -279,8 +262,8 @@ final class Branches {
     Change all = asking.moment().all();
     if (all != null) {
       play(all);
-    } else if (session != null && !session.isByHand()) {
-      window.player.goTo(session.shown().lastStep());
+    } else if (!isByHand()) {
+      window.player.goTo(now().shown().lastStep());
     }
   }
 
@@ -306,41 +289,31 @@ final class Branches {
   }
 
   void undo() {
-    if (session != null) {
-      Session from = session;
-      from.shown().parent().ifPresent(before -> show(from, before, from.back()));
-    }
+    now().shown().parent().ifPresent(before -> show(now(), before, now().back()));
   }
 
-  /** The run that was played last from this one; null for none. */
-  private @Nullable Branch next(Session now) {
-    return now.tree().tree().stream()
-        .filter(run -> run.parent().filter(parent -> parent == now.shown()).isPresent())
-        .max(Comparator.comparingInt(Branch::number))
-        .orElse(null);
+  /** The run that was played last from the one that is shown. */
+  private Optional<Branch> next() {
+    return now().tree().tree().stream()
+        .filter(run -> run.parent().equals(Optional.of(now().shown())))
+        .max(Comparator.comparingInt(Branch::number));
   }
 
   void redo() {
-    Branch next = session == null ? null : next(session);
-    if (next != null) {
-      show(Objects.requireNonNull(session), next, next.standsAt());
-    }
+    next().ifPresent(next -> show(now(), next, next.standsAt()));
   }
 
   /** The rest that can be done, and the runs that were played so far. */
   List<MenuItem> offered() {
-    Session now = session;
+    Session now = now();
     List<MenuItem> items = new ArrayList<>();
     Change hold = asking.moment().hold();
-    if (now == null) {
-      return items;
-    }
     if (now.isByHand()) {
       items.addAll(tools.network(now.shown(), asking.asked()));
     } else if (hold != null) {
       items.add(Styles.item(hold.text(), () -> play(hold)));
     }
-    if (next(now) != null) {
+    if (next().isPresent()) {
       items.add(Styles.item("Redo (Ctrl+Y)", this::redo));
     }
     if (now.shown().number() > 0) {
@@ -355,23 +328,22 @@ final class Branches {
   }
 
   void save() {
-    if (session != null && session.shown().number() > 0) {
-      Header header = session.shown().trace().header();
-      String name = header.scenario() + "-" + header.seed() + "-" + session.shown().number();
+    Branch run = now().shown();
+    if (run.number() > 0) {
+      Header header = run.trace().header();
+      String name = header.scenario() + "-" + header.seed() + "-" + run.number();
       RunFiles.askWhere(window, "Save this run", name + ".jsonl").ifPresent(this::save);
     }
   }
 
   void save(Path file) {
-    if (session == null) {
-      return;
-    } else if (!file.toString().matches(".*\\.jsonl(\\.gz)?")) {
+    if (!file.toString().matches(".*\\.jsonl(\\.gz)?")) {
       window.say("can't save " + file + ": use a name that ends in .jsonl or .jsonl.gz");
       return;
     }
     try {
-      session.shown().save(file);
-      saved = session.shown();
+      now().shown().save(file);
+      saved = now().shown();
       window.say("saved " + file + "; ./lab replay plays it again");
     } catch (IOException e) {
       window.say("can't save " + file + ": " + FileTrouble.inWords(e));

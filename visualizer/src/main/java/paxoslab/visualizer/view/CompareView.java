@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
@@ -54,9 +55,6 @@ final class CompareView extends BorderPane {
 
   /** True if both runs were recorded, and step together. */
   private boolean together;
-
-  /** True if the words speak of a rule that the open run breaks. */
-  private boolean proves;
 
   /** What is said of both runs, and of each; without words of its own the upper one is hidden. */
   record Words(String heading, String detail, Tale upper, Tale lower) {
@@ -128,7 +126,6 @@ final class CompareView extends BorderPane {
   /** Says what happens, and what one can choose, or which steps prove a mistake. */
   void tell(Words words, @Nullable Finding broken, List<Node> boxes) {
     said = words;
-    proves = broken != null;
     headline.say(
         new Slide(words.heading(), Slide.Kind.TELLS, broken, List.of(), 0), words.detail());
     headline.boxes.show(boxes);
@@ -143,16 +140,15 @@ final class CompareView extends BorderPane {
     if (!together) {
       return;
     }
-    RunScreen upper = compared();
-    Both both = both(run.timeline().selection().all(), upper.timeline().selection().all(), null);
+    Both both =
+        both(run.timeline().selection().all(), compared().timeline().selection().all(), null);
     double place = run.timeline().size() == 0 ? 0 : both.axis.at(run.index());
     int shown =
         run.playhead().atEnd() ? both.others.length() : both.theirs.firstFrom(Math.nextUp(place));
-    lower.strip(run, run.index(), Look.ALL.keeping(both.kept).in(Strip.of(both.axis, place)));
-    above.lanes.strip(
-        upper,
-        Math.max(0, shown - 1),
-        Look.ALL.keeping(both.others).in(Strip.of(both.theirs, place)));
+    Function<Axis, Strip> strip = axis -> new Strip(axis, place, -1, false, List.of(), -1);
+    lower.strip(run, run.index(), Look.ALL.keeping(both.kept).in(strip.apply(both.axis)));
+    Look theirs = Look.ALL.keeping(both.others).in(strip.apply(both.theirs));
+    above.lanes.strip(compared(), Math.max(0, shown - 1), theirs);
   }
 
   /**
@@ -172,7 +168,10 @@ final class CompareView extends BorderPane {
     double length = Math.max(Math.max(axis.length(), LEAST), free);
 
     // Numbers in the picture need words that speak of them.
-    Look look = proves ? Look.ALL : Look.ALL.marking(List.of());
+    Look look =
+        timeline.trace().failure().isPresent() && ends.isEmpty()
+            ? Look.ALL
+            : Look.ALL.marking(List.of());
     lower.strip(
         run,
         run.index(),

@@ -38,7 +38,9 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
     for (Arrow arrow : run.arrows()) {
       boolean underway = arrow.start() <= now && (arrow.end() < 0 || arrow.end() > now);
       // By hand every step is somebody's choice.
-      if (arrow.start() == message || (isByHand() && !arrow.loopback())) {
+      boolean beside = message >= 0 && run.column(arrow.start()) == run.column(message);
+      if (arrow.start() == message
+          || ((isByHand() || (beside && !underway)) && !arrow.loopback())) {
         arrow.addTo(kept);
       } else if (underway && !isByHand()) {
         kept.clear(arrow.start()); // No other loose end competes with the choice.

@@ -2,7 +2,6 @@ package paxoslab.visualizer.view;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.application.Platform;
@@ -55,7 +54,7 @@ final class HandTools extends VBox {
     this.branches = branches;
     back = button("Back to the run", "Esc", branches::toggle);
     undo = button("Undo", "Ctrl+Z", branches::undo);
-    another = button("Another message", "Tab", branches::askAboutAnother);
+    another = button("Another message", "Tab", () -> branches.asking.next(1));
     all = button("Deliver all", "Enter", branches::deliverAll);
     propose.setPopupSide(Side.TOP);
     propose.getStyleClass().add("framed");
@@ -153,7 +152,7 @@ final class HandTools extends VBox {
 
   /** Asks what the application of a peer calls. */
   void ask() {
-    Branch run = Objects.requireNonNull(branches.run());
+    Branch run = branches.now().shown();
     asked = run;
     peer.getItems().setAll(living(run).map(run.timeline()::laneName).toList());
     peer.getSelectionModel().selectFirst();

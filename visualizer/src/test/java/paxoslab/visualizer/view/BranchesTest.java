@@ -111,7 +111,7 @@ class BranchesTest {
     LabPane pane = opened(17);
     press(pane, KeyCode.TAB);
     press(pane, KeyCode.DIGIT2);
-    Branch branch = pane.branches().run();
+    Branch branch = pane.branches().now().shown();
     assertThat(branch.title()).isEqualTo("drop promise 3 from p1 to p0");
     assertThat(pane.run().timeline()).isSameAs(branch.timeline());
     assertThat(said(pane).heading())
@@ -155,14 +155,14 @@ class BranchesTest {
     press(pane, KeyCode.W);
     press(pane, KeyCode.DIGIT2);
 
-    assertThat(pane.branches().run().title()).startsWith("drop add(");
+    assertThat(pane.branches().now().shown().title()).startsWith("drop add(");
   }
 
   @Test
   void theEndThatCameTrueLeadsOnInTheSameRun() throws Exception {
     LabPane pane = opened(1);
     // On to where the message that is asked about arrives next.
-    while (pane.branches().run().at(pane.index()).waiting().stream()
+    while (pane.branches().now().shown().at(pane.index()).waiting().stream()
         .noneMatch(
             message ->
                 message.ends().get(0).asItRan() && said(pane).heading().contains(message.text()))) {
@@ -170,7 +170,7 @@ class BranchesTest {
     }
     int before = pane.index();
     press(pane, KeyCode.DIGIT1);
-    assertThat(pane.branches().run().number()).isZero();
+    assertThat(pane.branches().now().shown().number()).isZero();
     assertThat(pane.index()).isGreaterThan(before);
   }
 
