@@ -67,7 +67,7 @@ class Scenes {
     raft.kill(old);
     raft.heal();
     leaderAfter(term(raft), raft);
-    raft.run(millis(50));
+    raft.run(millis(150));
   }
 
   @Lesson(id = "old-leader", title = "A leader that was replaced comes back")

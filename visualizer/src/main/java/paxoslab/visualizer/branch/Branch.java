@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveRun;
@@ -12,6 +13,7 @@ import paxoslab.sim.Choices;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
+import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
@@ -135,9 +137,8 @@ public final class Branch {
       List<Integer> all = Milestone.of(timeline, 0).stream().map(Milestone::index).toList();
       List<Integer> own =
           all.stream().filter(i -> !(timeline.event(i) instanceof TraceEvent.Result)).toList();
-      List<Integer> broken = trace().failure().map(timeline::indexOf).stream().toList();
-      needed =
-          Origins.withReplies(timeline, !broken.isEmpty() ? broken : own.isEmpty() ? all : own);
+      Set<Integer> proof = Evidence.of(timeline).numbers().keySet();
+      needed = Origins.withReplies(timeline, !proof.isEmpty() ? proof : own.isEmpty() ? all : own);
     }
     boolean inner = !timeline.isClient(message.from()) && !timeline.isClient(message.to());
     int sent = timeline.indexOf(message.message());

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.branch;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -30,7 +31,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   /** Of so many milestones after a choice one may have needed its message. */
   private static final int NEAR = 8;
 
-  private static final String SAME = "the same mistake shows";
+  private static final String EARLY = "The rule breaks before your choice makes a difference.";
 
   /**
    * That of the change that leads to a branch.
@@ -56,19 +57,23 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     String title = branch.before().number() == 0 ? "As it ran" : "Before this choice";
     Tale upper = before.tale(title, after, List.of());
     // The steps of a mistake that both runs share have the same numbers in both.
-    List<ProofPoint> shared =
-        upper.steps().stream()
-            .filter(step -> upper.broken() && step.number() > 0 && step.index() < parting)
-            .toList();
-    Tale lower = after.tale(change.title(), before, shared);
+    List<ProofPoint> shared = upper.steps().stream().filter(one -> one.index() < parting).toList();
+    Tale lower = after.tale(change.title(), before, upper.broken() ? shared : List.of());
 
     String result;
     String detail;
     if (lower.broken()) {
-      result = breaks(was, is, upper, lower);
-      boolean moved = result.equals(SAME) && !upper.verdict().contains(lower.verdict());
-      String early = first.same() ? "The rule breaks before your choice makes a difference." : "";
-      detail = moved ? "This time " + inSentence(lower.verdict()) + "." : early;
+      boolean same = upper.verdict().contains(lower.verdict());
+      String verdict =
+          lower.verdict().substring(0, 1).toLowerCase(Locale.ROOT) + lower.verdict().substring(1);
+      String another = broke == null ? "a rule breaks: " : "the mistake shows in another way: ";
+      boolean again = same || rule(was).equals(rule(is));
+      result = again ? "the same mistake shows" : another + verdict;
+      if (before.choosesTwice() && !after.choosesTwice()) {
+        detail = "The run stops there, before a second value is chosen.";
+      } else {
+        detail = first.same() ? EARLY : again && !same ? "This time " + verdict + "." : "";
+      }
     } else if (broke != null) {
       result = "the mistake stays hidden";
       detail = hidden(broke, before);
@@ -82,35 +87,17 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         Evidence.asHeadline(change.condition() + result), detail.strip(), upper, lower);
   }
 
-  /** Two rules tell that two values are chosen, whether or not peers have learned them. */
-  private static String breaks(Timeline was, Timeline is, Tale upper, Tale lower) {
-    Optional<String> before = rule(was);
-    String verdict = lower.verdict();
-    if (upper.verdict().contains(verdict) || before.equals(rule(is))) {
-      return SAME;
-    }
-    return (before.isEmpty() ? "a rule breaks: " : "the mistake shows in another way: ")
-        + inSentence(verdict);
-  }
-
   private static Optional<String> rule(Timeline run) {
     return run.trace().failure().map(Finding::rule);
-  }
-
-  private static String inSentence(String verdict) {
-    return verdict.substring(0, 1).toLowerCase(Locale.ROOT) + verdict.substring(1);
   }
 
   /** Why a mistake doesn't show, and that it is there all the same. */
   private static String hidden(Finding broke, Way before) {
     Arrow chosen = before.chosen();
     Timeline run = before.run();
-    boolean brought =
-        chosen != null
-            && chosen.isHeard()
-            && Origins.of(run, List.of(run.indexOf(broke))).get(chosen.end());
+    BitSet led = Origins.of(run, List.of(run.indexOf(broke)));
     String why =
-        chosen != null && brought
+        chosen != null && chosen.isHeard() && led.get(chosen.end())
             ? "It was this message to " + run.laneName(chosen.to()) + " that brought it to light."
             : "Only some orders of messages show it.";
     // Where two values are reported, no line is to blame.

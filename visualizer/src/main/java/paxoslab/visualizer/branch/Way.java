@@ -198,11 +198,11 @@ record Way(
         steps.merge(step.index(), step.words(), (first, second) -> first + ". " + second);
       }
     }
-    Tale tale = Tale.of(title, verdict, broken != null, steps);
-    return chosen == null ? tale : tale.given(chosen.start(), fate(chosen, choice));
+    return Tale.of(
+        title, chosen == null ? "" : fate(chosen, choice), verdict, broken != null, steps);
   }
 
-  private boolean choosesTwice() {
+  boolean choosesTwice() {
     List<Milestone> chosen = Milestone.decisions(run, 0);
     return chosen.size() == 2 && chosen.get(0).question().equals(chosen.get(1).question());
   }
@@ -220,28 +220,33 @@ record Way(
     // Where a mistake has lost a value, this is how the value lives on.
     messages().stream()
         .filter(one -> one.end() >= parting && run.bringsValue(one.start()) && other.goal == null)
-        .forEach(one -> steps.put(one.end(), fate(one, null)));
+        .forEach(one -> steps.put(one.end(), reports(one)));
     if (retry != null) {
       String to = run.isClient(retry.from()) ? " to " + run.laneName(retry.to()) : "";
       String sends = run.laneName(retry.from()) + " sends " + Offers.label(retry, run) + to;
       steps.put(retry.start(), after(retry.start()) + sends);
     }
-    if (goal != null
-        && choice == null
-        && run.isPaxosAlone()
-        && other.goal != null
-        && !goal.isSameAs(other.goal)) {
-      // The proposer that wins in the other run has learned this value here.
-      ahead.stream()
-          .limit(LEARNERS)
-          .reduce((earlier, later) -> later)
-          .ifPresent(one -> steps.put(one.index(), one.step()));
+    boolean wins = goal != null && other.goal != null && !goal.isSameAs(other.goal);
+    if (wins && choice == null && run.isPaxosAlone()) {
+      // The proposer that wins in the other run learns this value here.
+      Milestone learns = ahead.get(Math.min(ahead.size(), LEARNERS) - 1);
+      steps.put(learns.index(), learns.step());
     }
     if (goal != null) {
       steps.keySet().removeIf(i -> i >= parting && run.column(i) == run.column(goal.index()));
       steps.put(goal.index(), (delay(other) == 0 ? "" : after(goal.index())) + goal.step());
     }
     return steps;
+  }
+
+  private String reports(Arrow promise) {
+    String[] words = Offers.label(promise, run).split(", had \\d+ ", 2);
+    return "%s still hears of %s: %s's %s has reported it"
+        .formatted(
+            run.laneName(promise.to()),
+            words[words.length - 1],
+            run.laneName(promise.from()),
+            words[0]);
   }
 
   private String after(int index) {

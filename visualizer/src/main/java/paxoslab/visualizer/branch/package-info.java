@@ -13,7 +13,7 @@
  * <p>Needs no screen. Imports {@code paxoslab.api}, {@code paxoslab.explore}, {@code
  * paxoslab.faults}, {@code paxoslab.host}, {@code paxoslab.junit}, {@code paxoslab.rules}, {@code
  * paxoslab.sim}, {@code paxoslab.solution}, {@code paxoslab.store}, {@code paxoslab.trace} and the
- * visualizer's {@code playback}.
+ * visualizer's {@code playback} and {@code drawing}.
  *
  * <pre>{@code
  * WhatIf whatIf = WhatIf.of(trace, SolutionFinder.find("reference", root));

@@ -68,11 +68,12 @@ final class Legend extends Marks {
     if (plan.look().kept() == null || sketch.hasDashes()) {
       line("on its way", theme.second(), 4);
     }
-    if (!timeline.table().log().isEmpty()) {
+    if (view.area().x() <= LaneHeads.names(sketch, timeline)) {
+      return; // There is no table to explain.
+    } else if (!timeline.table().log().isEmpty()) {
       entries.add(new Entry("log: " + time + " and entry, filled if committed", 0, at -> {}));
     } else if (Holdings.areVotes(timeline) && plan.acceptors().manyInstances()) {
-      entries.add(
-          new Entry("#" + plan.lastInstance() + ": instance " + plan.lastInstance(), 0, at -> {}));
+      entries.add(new Entry("#%d: instance %<d".formatted(plan.lastInstance()), 0, at -> {}));
     }
   }
 

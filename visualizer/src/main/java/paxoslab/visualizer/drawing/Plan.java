@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -192,7 +193,9 @@ record Plan(
     boolean leads = timeline.roles().begins(timeline).anyMatch(i -> i == index);
     boolean tells =
         (event instanceof TraceEvent.Send && !leads && !timeline.isClient(timeline.lane(index)))
-            || (focus().isEmpty() && timeline.bringsValue(index));
+            || (focus().isEmpty()
+                && timeline.bringsValue(index)
+                && index >= Objects.requireNonNull(look.strip()).parting());
     return Milestone.decisions(timeline, acceptors().instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
         .map(Milestone::words)

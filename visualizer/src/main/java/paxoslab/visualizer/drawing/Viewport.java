@@ -141,12 +141,7 @@ record Viewport(
 
   /** The middle of an event's column; one past the last event is the diagram's end. */
   double x(int index) {
-    return xAt(axis.at(index));
-  }
-
-  /** A place of the axis, which more than one run may share. */
-  double xAt(double place) {
-    return area.x() + (place - firstColumn) * columnWidth;
+    return area.x() + (axis.at(index) - firstColumn) * columnWidth;
   }
 
   /** The middle of a lane. */

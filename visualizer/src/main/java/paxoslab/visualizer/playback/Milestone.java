@@ -19,6 +19,7 @@ import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Messages;
+import paxoslab.wire.Value;
 
 /**
  * Something that a run achieves: a value is chosen or learned, a server takes charge or gets an
@@ -36,10 +37,6 @@ public record Milestone(String question, String words, String step, String never
 
   /** The question of what is chosen in an instance begins with these words. */
   public static final String CHOSEN = " is chosen";
-
-  private Milestone(String question, String words, String never, int index) {
-    this(question, words, words, never, index);
-  }
 
   /**
    * Those of a run, in the order of time.
@@ -62,7 +59,7 @@ public record Milestone(String question, String words, String step, String never
   /** Leaders answer the same question if as many have led before them. */
   private static Milestone leader(int index, int before, Timeline run) {
     String words = run.roles().at(index, run.lane(index)).of(run.laneName(run.lane(index)));
-    return new Milestone("leader " + before, words, "no new server is in charge", index);
+    return new Milestone("leader " + before, words, words, "no new server is in charge", index);
   }
 
   /** A client's answer, a peer that learns, or a new entry of a log; null for other events. */
@@ -70,22 +67,25 @@ public record Milestone(String question, String words, String step, String never
     String who = run.laneName(Math.max(0, run.lane(index)));
     if (run.event(index) instanceof Result result && result.isStores()) {
       int number = run.operations().at(index).map(ClientOperation::number).orElse(index);
-      String answer =
-          result.value() == null ? "its answer" : "the answer " + run.words(result.value(), VALUE);
-      return new Milestone(
-          who + "/" + number, who + " gets " + answer, who + " has no answer", index);
+      Value value = result.value();
+      String words =
+          who
+              + (value == null
+                  ? " gets its answer"
+                  : " gets the answer " + run.words(value, VALUE));
+      return new Milestone(who + "/" + number, words, words, who + " has no answer", index);
     } else if (run.event(index) instanceof Result result
         && result.isChosen()
         && run.isPaxosAlone()) {
       String where = instance(result.seq(), usual);
       String words = who + " learns " + run.words(result.value(), VALUE) + where;
-      return new Milestone(who + where, words, who + " has learned nothing" + where, index);
+      return new Milestone(who + where, words, words, who + " has learned nothing" + where, index);
     }
     Matcher adds = ADDS.matcher(run.table().log().isEmpty() ? "" : run.table().told(index));
     String words = adds.matches() ? who + " gets " + adds.group(1) + " into its log" : "";
     return words.isEmpty()
         ? null
-        : new Milestone(words, words, who + " lacks " + adds.group(1), index);
+        : new Milestone(words, words, words, who + " lacks " + adds.group(1), index);
   }
 
   public boolean isSameAs(@Nullable Milestone other) {

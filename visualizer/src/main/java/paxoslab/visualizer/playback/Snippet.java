@@ -95,7 +95,7 @@ public record Snippet(String file, List<Row> rows) {
             .reduce((earlier, later) -> later)
             .orElse(null);
     if (head == null || !text.orElse("").matches("return (?!true|false|null)[a-z]\\w*;")) {
-      return text.map(own -> line.number() + "  " + own);
+      return text.map(own -> "line " + line.number() + ": " + own);
     }
     String method = head.text().replaceFirst(".*?(\\w+)\\(.*", "$1");
     return Optional.of("in %s, lines %d to %d".formatted(method, head.first(), line.number()));

@@ -68,7 +68,7 @@ final class Boxes extends VBox {
     RunScreen run = window.run();
     Finding broken = slide.broken();
     ProofPoint cause =
-        broken == null || !withLine || run.code().staffs()
+        broken == null || run.code().staffs()
             ? null
             : cause(slide.boxes(), run.places().of(broken), run.timeline());
     List<Node> boxes = new ArrayList<>();
@@ -90,6 +90,7 @@ final class Boxes extends VBox {
         box.getStyleClass().add("cause");
         Line.of(broken.where())
             .flatMap(line -> Snippet.inOneRow(run.code(), line))
+            .filter(code -> withLine || !code.startsWith("line "))
             .ifPresent(code -> words.getChildren().add(Styles.text(code, "source")));
       }
       boxes.add(box);

@@ -18,7 +18,6 @@ import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.drawing.Strip.End;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
-import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -108,10 +107,10 @@ final class CompareView extends BorderPane {
     tell(words, null, List.of());
   }
 
-  private Tale tale(RunScreen of, String there) {
+  private static Tale tale(RunScreen of, String there) {
     Header header = of.timeline().trace().header();
     String title = TopBar.title(header) + ", seed " + header.seed();
-    return new Tale(title, "", false, List.of(new ProofPoint(0, parting.index(), there, false)));
+    return new Tale(title, there, "", false, List.of());
   }
 
   /** Shows the run that is open, and above it the run to compare it with, if that differs. */

@@ -38,15 +38,42 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
     for (Arrow arrow : run.arrows()) {
       boolean underway = arrow.start() <= now && (arrow.end() < 0 || arrow.end() > now);
       // By hand every step is somebody's choice.
-      boolean beside = message >= 0 && run.column(arrow.start()) == run.column(message);
       if (arrow.start() == message
-          || ((isByHand() || (beside && !underway)) && !arrow.loopback())) {
+          || ((isByHand() || (isBeside(arrow) && !underway)) && !arrow.loopback())) {
         arrow.addTo(kept);
       } else if (underway && !isByHand()) {
         kept.clear(arrow.start()); // No other loose end competes with the choice.
       }
     }
+    addReplies(kept, 0);
     return kept;
+  }
+
+  /** True where a lab's client gets the answer to what it asked before the runs part. */
+  private boolean isAnswer(int index) {
+    return !run.isPaxos()
+        && run.operations().at(index).stream()
+            .anyMatch(o -> o.result() == index && o.call() < parting);
+  }
+
+  private boolean isTold(int index) {
+    return told.stream().anyMatch(step -> run.column(step) == run.column(index));
+  }
+
+  /** True for the message that is decided about, and for its refusal. */
+  private boolean isChosen(Arrow arrow) {
+    return arrow.start() == message || arrow.refuses(message, run);
+  }
+
+  private boolean isBeside(Arrow arrow) {
+    return message >= 0 && run.column(arrow.start()) == run.column(message);
+  }
+
+  /** No client shall seem to get its answer before another server has its entry. */
+  private void addReplies(BitSet kept, int first) {
+    List<Integer> answers = kept.stream().filter(this::isAnswer).boxed().toList();
+    answers.forEach(i -> run.operations().at(i).ifPresent(one -> kept.set(one.call())));
+    Origins.withReplies(run, answers).stream().filter(i -> i >= first).forEach(kept::set);
   }
 
   /** The last steps before the runs part, and what leads to the events that are told. */
@@ -59,15 +86,14 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
     kept.or(run.selection().needed(told));
     BitSet all = isByHand() ? until(run.size()) : run.selection().all();
     int end = isByHand() ? run.size() : Math.max(parting, kept.length());
-    // A crash that follows closely is seen in both runs.
+    // A crash or an answer that follows closely is seen in both runs.
     int last =
         all.stream()
             .filter(i -> i >= end)
             .limit(Look.STEPS)
-            .filter(i -> run.event(i) instanceof TraceEvent.Kill)
-            .map(i -> i + 1)
-            .findFirst()
-            .orElse(end);
+            .filter(i -> run.event(i) instanceof TraceEvent.Kill || isAnswer(i))
+            .limit(2)
+            .reduce(end, (any, i) -> i + 1);
     // A server's term or log would change without a cause, so there all that matters is drawn.
     boolean few =
         all.get(parting, last).stream().map(run::column).distinct().count() * run.laneNames().size()
@@ -77,22 +103,12 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
         .filter(i -> i >= first && i < last)
         .filter(i -> i < parting || whole || run.event(i) instanceof TraceEvent.Kill)
         .forEach(kept::set);
-    // Nor shall a client get its answer before anybody else has its entry.
-    List<Integer> answers =
-        kept.stream()
-            .filter(
-                i -> i >= parting && run.event(i) instanceof TraceEvent.Result && !run.isPaxos())
-            .boxed()
-            .toList();
-    Origins.withReplies(run, answers).stream().filter(i -> i >= first).forEach(kept::set);
+    addReplies(kept, first);
+    run.arrows().stream().filter(this::isChosen).forEach(arrow -> arrow.addTo(kept));
+    // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     run.arrows().stream()
-        .filter(arrow -> arrow.start() == message || arrow.refuses(message, run))
-        .forEach(arrow -> arrow.addTo(kept));
-    // Between low lanes, a server's messages to itself would hide what matters.
-    run.arrows().stream()
-        .filter(arrow -> arrow.loopback() && arrow.end() >= 0)
-        .filter(arrow -> told.stream().noneMatch(i -> run.column(i) == run.column(arrow.end())))
-        .forEach(arrow -> kept.clear(arrow.end()));
+        .filter(a -> a.end() >= 0 && (a.loopback() ? !isTold(a.end()) : a.isLost() && !isBeside(a)))
+        .forEach(a -> kept.clear(a.end()));
     return kept;
   }
 
@@ -115,11 +131,7 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
     }
     told.forEach(index -> lit.set(run.firstOfStep(index), index + 1));
     run.arrows().stream()
-        .filter(
-            a ->
-                a.start() == message
-                    || a.refuses(message, run)
-                    || (a.isHeard() && lit.get(a.end()) && !a.loopback()))
+        .filter(a -> isChosen(a) || (a.isHeard() && lit.get(a.end()) && !a.loopback()))
         .toList()
         .forEach(arrow -> arrow.addTo(lit));
     return lit;

@@ -8,7 +8,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import javafx.application.Platform;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
@@ -83,13 +82,6 @@ record RunCards(Consumer<Path> open, Executor background) {
     background.execute(() -> read(mistake.trace(), picture, verdict, false));
     String name = "See what went wrong in " + mistake.lesson();
     return Styles.clickable(card, name, () -> open.accept(mistake.trace()), "card", "mistake");
-  }
-
-  /** A run without a picture. */
-  Button row(Path trace, String text) {
-    Button row = Styles.button(Icon.PLAY, text, "Open " + trace, () -> open.accept(trace), "row");
-    row.setMinWidth(0);
-    return row;
   }
 
   /** Draws a run in small, and gives a label its lecture's last words, or else its headline. */

@@ -26,6 +26,9 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   /** In virtual microseconds: a lecture has left behind what was sent earlier. */
   private static final long RECENT = 100_000;
 
+  /** So many steps are searched for a message: in a long run each takes time. */
+  private static final int NEAR = 60;
+
   Session(WhatIf tree, @Nullable TwoClusters two) {
     this(tree, two, tree.original());
   }
@@ -120,6 +123,7 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     return Stream.iterate(from, i -> i >= 0 && i < run.size(), i -> i + by)
         .map(run::lastOfStep)
         .distinct()
+        .limit(NEAR)
         .filter(i -> !shown.at(i).waiting().isEmpty())
         .filter(i -> wanted.and(one -> matters(run, one)).test(first(shown.at(i).waiting())))
         .findFirst();

@@ -152,13 +152,12 @@ final class Styles {
     return disc;
   }
 
-  /** A line of a numbered list; 0 for what somebody has chosen. */
+  /** A line of a numbered list. */
   static HBox step(int number, String words) {
-    Node disc = number > 0 ? disc(number) : label("→", "given");
     // A number or a value stays with its word. A label would cut its last line off by rounding.
     Text text = new Text(words.replaceAll(" (?=\\d|\"\\w{1,6}\")", "\u00a0"));
     text.getStyleClass().add("words");
-    HBox step = new HBox(disc, new TextFlow(text));
+    HBox step = new HBox(disc(number), new TextFlow(text));
     step.getStyleClass().add("step");
     return step;
   }

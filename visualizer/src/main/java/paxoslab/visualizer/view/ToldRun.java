@@ -33,7 +33,9 @@ final class ToldRun extends BorderPane {
     Styles.shown(words, !tale.equals(Tale.NONE));
     getStyleClass().setAll(words.isVisible() ? "above" : "alone");
     words.getStyleClass().setAll("tale", tale.broken() ? "wrong" : "kept");
-    words.getChildren().setAll(Styles.text(tale.title(), "heading"));
+    Label given = Styles.text(tale.given(), "second");
+    Styles.shown(given, !tale.given().isEmpty());
+    words.getChildren().setAll(new VBox(Styles.text(tale.title(), "heading"), given));
     if (!tale.verdict().isEmpty()) {
       Label verdict = Styles.text(tale.verdict(), "verdict");
       verdict.setGraphic((tale.broken() ? Icon.WRONG : Icon.RIGHT).node());

@@ -39,13 +39,11 @@ class ConsequenceTest {
         .isEqualTo("If prepare 5 from p2 to p1 is lost, p2 learns \"first\", but 530 ms later");
     assertThat(came.detail())
         .isEqualTo("p2 waits, and tries again. In both runs, \"first\" is chosen.");
-    assertThat(steps(came.before()))
-        .containsExactly("Prepare 5 from p2 reaches p1", "After 4 ms, p2 learns \"first\"");
+    assertThat(came.before().given()).isEqualTo("Prepare 5 from p2 reaches p1");
+    assertThat(steps(came.before())).containsExactly("After 4 ms, p2 learns \"first\"");
+    assertThat(came.after().given()).isEqualTo("Prepare 5 from p2 to p1 is lost");
     assertThat(steps(came.after()))
-        .containsExactly(
-            "Prepare 5 from p2 to p1 is lost",
-            "After 530 ms, p2 sends prepare 8",
-            "After 534 ms, p2 learns \"first\"");
+        .containsExactly("After 530 ms, p2 sends prepare 8", "After 534 ms, p2 learns \"first\"");
   }
 
   @Test
@@ -81,12 +79,23 @@ class ConsequenceTest {
   }
 
   @Test
+  void twoValuesAreToldAlikeInBothRunsWhicheverRuleNoticesThem() throws Exception {
+    Consequence came = of("docs/gallery/03-why-promises", "deliver prepare 3 from p0 to p2 twice");
+    assertThat(came.heading()).endsWith("comes twice, the same mistake shows");
+    assertThat(steps(came.after()))
+        .isEqualTo(steps(came.before()))
+        .containsExactly(
+            "\"v0\" is chosen: p0 and p2 accepted it at ballot 3",
+            "\"v1\" is chosen: p0 and p1 accepted it at ballot 4");
+  }
+
+  @Test
   void aMistakeThatNoLongerShowsKeepsItsProof() throws Exception {
     Consequence came = of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0");
     assertThat(came.heading()).endsWith("is lost, the mistake stays hidden");
     assertThat(came.detail()).as("no line is to blame").endsWith("The code is still wrong.");
     assertThat(came.before().verdict()).isEqualTo("Two values were chosen");
-    assertThat(came.before().steps()).hasSize(3);
+    assertThat(came.before().steps()).hasSize(2);
     assertThat(came.after().verdict()).isEqualTo("No rule breaks");
   }
 }

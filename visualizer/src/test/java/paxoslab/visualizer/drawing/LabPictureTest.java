@@ -59,7 +59,7 @@ class LabPictureTest {
             "voted for s2",
             "voted for s0",
             "vote in term 1?",
-            "leads term 1, 2 of 3 votes");
+            "leads term 1, by 2 of 3 votes");
   }
 
   @Test

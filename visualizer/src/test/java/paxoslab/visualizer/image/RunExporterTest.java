@@ -156,7 +156,7 @@ class RunExporterTest {
     Path file = directory.resolve("run.svg");
     Trace trace = TraceFile.open(run).trace();
     RunExporter.write(trace, Code.NONE, ExportKind.SVG, file, options, percent -> {});
-    assertThat(file).content().contains("leads term 2, 3 of 5 votes");
+    assertThat(file).content().contains("leads term 2, by 3 of 5 votes");
   }
 
   private static String attribute(ImageReader reader, int frame, String node, String name)

@@ -121,6 +121,26 @@ class AcceptorsTest {
   }
 
   @Test
+  void aValueIsGoneFromTheStepOnInWhichThePeerLostIt() {
+    int accepted = answer(new AcceptArgs(0, 3, X), new AcceptReply(true, 3));
+    int loses = answer(new PrepareArgs(0, 6), new PrepareReply(true, 6, 3, X));
+    int promise = answer(new PrepareArgs(0, 8), new PrepareReply(true, 8, -1, null));
+    builder.finding("promise-honest", promise, 1, "p1 reported nothing.", List.of());
+    Trace run = builder.build();
+    Finding lost =
+        run.findings()
+            .get(0)
+            .because(Cause.STATE_LOST.id())
+            .marking(List.of(accepted, loses, promise));
+    Acceptors acceptors =
+        new Acceptors(
+            new Timeline(new Trace(run.header(), run.choices(), run.events(), List.of(lost))));
+
+    assertThat(acceptors.at(accepted, 0, 1).va()).isEqualTo(X);
+    assertThat(acceptors.at(loses, 0, 1).va()).isNull();
+  }
+
+  @Test
   void aPromiseTakesBackNoAcceptanceUnlessThePeerLostIt() {
     answer(new AcceptArgs(0, 3, X), new AcceptReply(true, 3));
     int promise = answer(new PrepareArgs(0, 8), new PrepareReply(true, 8, -1, null));

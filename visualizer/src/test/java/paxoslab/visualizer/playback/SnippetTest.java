@@ -8,6 +8,18 @@ import org.junit.jupiter.api.Test;
 
 class SnippetTest {
   @Test
+  void aLineThatOnlyReturnsAVariableStandsForItsMethod() {
+    List<String> lines =
+        List.of(
+            "Reply vote(Args args) {", "  Reply reply = new Reply(true);", "  return reply;", "}");
+    Code code = new Code(Map.of("Server.java", lines), false, false);
+    assertThat(Snippet.inOneRow(code, new Code.Line("Server.java", 3)))
+        .hasValue("in vote, lines 1 to 3");
+    assertThat(Snippet.inOneRow(code, new Code.Line("Server.java", 2)))
+        .hasValue("line 2: Reply reply = new Reply(true);");
+  }
+
+  @Test
   void aMethodOfOneStatementIsShownWholeSoThatWhatIsMissingIsSeen() {
     List<String> lines =
         List.of("int seen;", "void forget(int min) {", "  var old = all.headMap(min);", "", "}");
