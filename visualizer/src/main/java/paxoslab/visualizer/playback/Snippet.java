@@ -110,10 +110,11 @@ public record Snippet(String file, List<Row> rows) {
     StringBuilder text = new StringBuilder();
     int first = 0;
     for (int i = 0; i < lines.size(); i++) {
-      if (lines.get(i).strip().matches(NO_CODE)) {
+      String line = lines.get(i).strip();
+      if (line.matches(NO_CODE)) {
         continue;
       }
-      String words = lines.get(i).strip().replace('\t', ' ').replaceFirst("\\s+//.*", "");
+      String words = line.replace('\t', ' ').replaceFirst("\\s+//.*", "");
       if (text.isEmpty()) {
         first = i;
       } else if (!text.toString().endsWith("(") && !words.matches("[.)].*")) {
