@@ -47,7 +47,7 @@ public record Change(Kind kind, String words, int message, int after, Map<String
     };
   }
 
-  /** What becomes of its message, such as {@code is lost}; empty if it is about none. */
+  /** The fate of its message, such as {@code is lost}; empty if it concerns no message. */
   public String fate() {
     return switch (kind) {
       case DELIVER -> "arrives";

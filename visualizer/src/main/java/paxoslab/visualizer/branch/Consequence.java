@@ -19,7 +19,7 @@ import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * What came of a choice: the first thing in which a branch ends otherwise than the run before it.
+ * The outcome of a choice: the first difference between a branch and the run before it.
  *
  * @param heading in one sentence, such as {@code If accept 3 "a" from p0 to p1 is lost, "b" is
  *     chosen instead}
@@ -147,7 +147,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     return way.ahead().stream().limit(NEAR).filter(one -> way.to(one.question()).needsChosen());
   }
 
-  /** What stays as it was although the answer to a question changes, in a sentence; or "". */
+  /** A sentence on the result that stays although the answer to a question changes; or "". */
   private static String unharmed(Way was, Way is, String question) {
     Timeline run = was.run();
     Optional<String> chosen = Milestone.chosen(run).filter(any -> run.isPaxosAlone());

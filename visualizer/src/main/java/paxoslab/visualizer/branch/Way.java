@@ -126,10 +126,7 @@ record Way(
 
   /** True for a request that a timer or a timeout brings about, after the runs have parted. */
   private boolean followsWait(Arrow message) {
-    int cause = run.cause(message.start());
-    while (cause >= 0 && run.event(cause) instanceof TraceEvent.Disk) {
-      cause = run.cause(cause);
-    }
+    int cause = Origins.trigger(run, message.start());
     return cause >= parting
         && (run.event(cause) instanceof TraceEvent.Timer
             || run.event(cause) instanceof TraceEvent.Timeout);

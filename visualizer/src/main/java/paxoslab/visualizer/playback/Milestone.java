@@ -92,7 +92,7 @@ public record Milestone(String question, String words, String step, String never
     return other != null && words.equals(other.words);
   }
 
-  /** What was chosen last in a run, such as {@code "a" is chosen}. */
+  /** The last decision of a run, such as {@code "a" is chosen}. */
   public static Optional<String> chosen(Timeline run) {
     return decisions(run, 0).stream().reduce((earlier, later) -> later).map(Milestone::words);
   }

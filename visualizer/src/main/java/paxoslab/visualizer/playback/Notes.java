@@ -242,7 +242,7 @@ public final class Notes {
     return all().get(event);
   }
 
-  /** What to show, by the ids of the events: the lecture's notes with the lecturer's own. */
+  /** The lecture's notes with the lecturer's own, by the ids of their events. */
   public TreeMap<Integer, Note> all() {
     TreeMap<Integer, Note> all = lecture == null ? new TreeMap<>() : lecture.all();
     notes.forEach((event, own) -> all.merge(event, own, Note::and));

@@ -69,6 +69,15 @@ public final class Origins {
     return of(timeline, all);
   }
 
+  /** The index of an event's cause, past any waits for the disk; -1 if it has none. */
+  public static int trigger(Timeline timeline, int index) {
+    int cause = timeline.cause(index);
+    while (cause >= 0 && timeline.event(cause) instanceof TraceEvent.Disk) {
+      cause = timeline.cause(cause);
+    }
+    return cause;
+  }
+
   /** The request to which a proposer hears a promise or an acceptance; empty for all else. */
   private static Optional<Request<?>> votedFor(Timeline timeline, int heard) {
     return timeline.event(heard) instanceof TraceEvent.DeliverReply arrival

@@ -112,7 +112,7 @@ public final class PartWords {
             wait.object());
   }
 
-  /** What a server's group has for an object right after an event; empty for all other groups. */
+  /** An object's value in a server's group right after an event; empty for all other groups. */
   public Optional<String> held(String object, int index, int lane) {
     int owner = parts.first();
     for (Move move : parts.moves(parts.part(object))) {

@@ -63,10 +63,7 @@ public final class Roles {
     Map<Integer, Integer> timeouts = new HashMap<>();
     for (int i = 0; i < timeline.size(); i++) {
       if (timeline.event(i) instanceof TraceEvent.Send) {
-        int cause = timeline.indexOf(timeline.event(i).cause());
-        while (cause >= 0 && timeline.event(cause) instanceof TraceEvent.Disk) {
-          cause = timeline.indexOf(timeline.event(cause).cause());
-        }
+        int cause = Origins.trigger(timeline, i);
         if (cause >= 0 && timeline.event(cause) instanceof TraceEvent.Timer) {
           timeouts.putIfAbsent(cause, i);
         }

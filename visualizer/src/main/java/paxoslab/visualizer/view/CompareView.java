@@ -55,7 +55,7 @@ final class CompareView extends BorderPane {
   /** True if both runs were recorded, and step together. */
   private boolean together;
 
-  /** What is said of both runs, and of each; without words of its own the upper one is hidden. */
+  /** The words on both runs, and on each; without words of its own the upper run is hidden. */
   record Words(String heading, String detail, Tale upper, Tale lower) {
     Words(String heading, String detail) {
       this(heading, detail, Tale.NONE, Tale.NONE);

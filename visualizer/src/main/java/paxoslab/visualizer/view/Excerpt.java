@@ -112,12 +112,12 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
     return kept;
   }
 
-  /** What leads to the events that are told. */
+  /** The events that lead to those that are told. */
   private BitSet way() {
     BitSet few = run.selection().only(told);
     BitSet way =
         run.trace().failure().isEmpty() || isByHand() ? Origins.withReplies(run, told) : few;
-    // What a peer of Paxos tells itself needs no arrow, nor what a store's servers agree on.
+    // A Paxos peer's messages to itself need no arrows, nor does a store's agreement.
     way.and(run.isPaxos() ? few : way);
     return way;
   }

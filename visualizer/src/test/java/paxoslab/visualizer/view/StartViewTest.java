@@ -66,7 +66,7 @@ class StartViewTest {
     assertThat(titles()).containsExactly("Raft");
   }
 
-  /** What the cards of the lab that is selected open. */
+  /** The runs that the selected lab's cards open. */
   private static List<String> cards(LabPane pane) {
     Toolkit.layout(pane);
     return pane.lookupAll(".page .card").stream().map(Node::getAccessibleText).toList();
