@@ -18,9 +18,11 @@ import paxoslab.faults.FaultFile;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.LessonMethod;
+import paxoslab.junit.LessonResult;
 import paxoslab.junit.LessonRunner;
 import paxoslab.junit.Nightly;
 import paxoslab.junit.RunOptions;
+import paxoslab.junit.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 
@@ -75,12 +77,43 @@ class MendingTest {
         versions.stream().parallel().map(version -> grade(student, version, lessons)).toList();
 
     List<Integer> earned = gradings.stream().map(Grading::earned).toList();
-    assertThat(earned).doesNotHaveDuplicates().isSorted().endsWith(gradings.get(0).points());
+    assertThat(earned)
+        .as(() -> changes(gradings))
+        .doesNotHaveDuplicates()
+        .isSorted()
+        .endsWith(gradings.get(0).points());
     for (int i = 0; i < mistakes.size(); i++) {
       assertThat(gradings.get(i).mistakes())
           .as("the report on " + mistakes.get(i).title())
           .anyMatch(named(mistakes.get(i)));
     }
+  }
+
+  /** The lessons whose points change with each mend, and those that still fail after the last. */
+  private static String changes(List<Grading> gradings) {
+    StringBuilder text = new StringBuilder();
+    for (int mend = 1; mend < gradings.size(); mend++) {
+      List<LessonResult> results = gradings.get(mend).results();
+      for (int i = 0; i < results.size(); i++) {
+        LessonResult before = gradings.get(mend - 1).results().get(i);
+        LessonResult after = results.get(i);
+        if (before.earned() != after.earned() || (mend == gradings.size() - 1 && !after.passed())) {
+          text.append(
+              "mend %d, %s: %s -> %s%n"
+                  .formatted(mend, after.lesson().id(), verdict(before), verdict(after)));
+        }
+      }
+    }
+    return text.toString();
+  }
+
+  private static String verdict(LessonResult result) {
+    return result.earned()
+        + result
+            .firstFailure()
+            .flatMap(SeedRun::failure)
+            .map(failure -> " (" + failure.rule() + ": " + failure.text() + ")")
+            .orElse("");
   }
 
   private static Predicate<Mistake> named(FaultFile mended) {
