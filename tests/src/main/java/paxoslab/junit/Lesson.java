@@ -29,4 +29,10 @@ public @interface Lesson {
 
   /** The number of seeds that it runs by default. */
   int seeds() default 5;
+
+  /**
+   * The ids of rules whose breach is only noted here: it costs nothing, and the run goes on. So a
+   * run for class can show the wrong answer that a mistake leads to.
+   */
+  String[] noted() default {};
 }
