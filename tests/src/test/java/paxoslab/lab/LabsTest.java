@@ -106,7 +106,8 @@ class LabsTest {
     for (Path run : runs) {
       Trace trace = TraceReader.read(run).trace();
       Trace bare = new Trace(trace.header(), List.of(), trace.events(), List.of());
-      List<Finding> judged = new Assignment(null, lab).judge(bare, true);
+      List<Finding> found = new Assignment(null, lab).judge(bare, true);
+      List<Finding> judged = lab.explained(found, trace.header(), trace.events());
       if (trace.findings().isEmpty()) {
         assertThat(judged).as(run.toString()).isEmpty();
       }
