@@ -154,19 +154,25 @@ class LabPictureTest {
         .toList();
   }
 
-  /** As if c0 had no answer to its second operation, while b1 is the primary. */
+  /** As if c1 had asked before b1 became the primary, and had no answer. */
   @Test
   void whoWaitsInVainIsSeenToWaitWhileAnotherTakesCharge(@TempDir Path folder) throws IOException {
     Path gallery = ProjectRoot.ofProcess().resolve("labs/backup/gallery/split-brain.jsonl");
+    String run = Files.readString(gallery);
+    String call =
+        run.lines().filter(line -> line.startsWith("{\"id\":138,")).findAny().orElseThrow();
+    String early = call.replace("138,\"t\":3056000", "68,\"t\":1056000");
     List<String> events =
         new ArrayList<>(
-            Files.readAllLines(gallery).stream()
-                .filter(line -> !line.contains("finding") && !line.startsWith("{\"id\":184,"))
+            run.lines()
+                .filter(line -> !line.contains("finding") && !line.matches(".\"id\":1[34]8,.*"))
+                .map(line -> line.startsWith("{\"id\":68,") ? early : line)
+                .map(line -> line.replace("\"cause\":138", "\"cause\":68"))
                 .toList());
     events.add(
-        "{\"kind\":\"finding\",\"rule\":\"progress\",\"severity\":\"bound\",\"at\":269,\"peer\":4,"
+        "{\"kind\":\"finding\",\"rule\":\"progress\",\"severity\":\"bound\",\"at\":154,\"peer\":4,"
             + "\"text\":\"c1's operation 1, deposit(ada, 1), is still not complete after 3 s of"
-            + " virtual time.\",\"evidence\":[148,180]}");
+            + " virtual time.\",\"evidence\":[68,144]}");
     Labs.use("backup", ProjectRoot.ofProcess());
     Path file = Files.write(folder.resolve("waits.jsonl"), events);
     Drawing drawing = draw(new Timeline(TraceFile.open(file).trace()));
@@ -266,11 +272,11 @@ class LabPictureTest {
     assertThat(texts(draw(new Timeline(run)))).doesNotContain("g1a hears of configuration 1");
   }
 
-  /** As if g1a had lost the key before it handed over the shard, in a run that ends there. */
+  /** As if g1c had lost the key before it handed over the shard, in a run that ends there. */
   @Test
   void aHandOverWithoutTheLatestValueIsSeenAtItsGroup(@TempDir Path folder) throws IOException {
     assertThat(texts(draw(new Timeline(ShardRuns.emptyCopy(folder)))))
-        .contains("g1a hands over an older copy: \"\", not \"1\"")
+        .contains("g1c hands over an older copy: \"\", not \"1\"")
         .doesNotContain("g2 isn't told that c0's append(a, \"1\") is done");
   }
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.junit.ProjectRoot;
@@ -57,8 +59,10 @@ class GalleryRunsTest {
   }
 
   @Test
-  void aLabsLectureWithoutAScriptSaysThatItIsOnlyARecording() throws Exception {
-    Trace shown = TraceReader.read(ROOT.resolve("labs/backup/gallery/split-brain.jsonl")).trace();
+  void aLabsLectureWithoutAScriptSaysThatItIsOnlyARecording(@TempDir Path folder) throws Exception {
+    String run = Files.readString(ROOT.resolve("labs/backup/gallery/split-brain.jsonl"));
+    Path other = Files.writeString(folder.resolve("run.jsonl"), run.replace("Split brain", "Mine"));
+    Trace shown = TraceReader.read(other).trace();
     assertThatThrownBy(() -> GalleryRuns.whatIf(shown, null, ROOT))
         .hasMessageStartingWith("This lecture is only a recording");
   }

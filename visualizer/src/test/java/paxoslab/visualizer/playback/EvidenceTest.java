@@ -153,8 +153,8 @@ class EvidenceTest {
     Labs.use("shards", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl");
     Trace trace = TraceFile.open(file).trace();
-    int asked = 201;
-    int answered = 715;
+    int asked = 182;
+    int answered = 695;
     String text =
         "c0's operation 2, swap(\"a\", \"b\"), is still not complete after 30 s of virtual time: c0's"
             + " swap and c1's swap keep being refused; they may wait for each other";
@@ -227,7 +227,7 @@ class EvidenceTest {
     for (Map.Entry<String, String> one : verdicts.entrySet()) {
       Path file = ProjectRoot.ofProcess().resolve(one.getKey() + ".jsonl");
       Trace trace = TraceFile.open(file).trace();
-      Finding broken = trace.findings().get(0);
+      Finding broken = trace.failure().orElseThrow();
       assertThat(Evidence.of(broken, new Timeline(trace)).verdict())
           .isEqualTo(one.getValue())
           .hasSizeLessThanOrEqualTo(60);
@@ -238,7 +238,9 @@ class EvidenceTest {
   void aNumberInsideATimeIsNoPieceOfTheProof() throws IOException {
     Path file = ProjectRoot.ofProcess().resolve("labs/backup/gallery/split-brain.jsonl");
     Trace trace = TraceFile.open(file).trace();
-    Evidence proof = Evidence.of(trace.findings().get(0), new Timeline(trace));
+    Finding found = trace.failure().orElseThrow();
+    Finding late = found.saying(found.text().replaceFirst("at [\\d.]+ s", "at 6.608 s"));
+    Evidence proof = Evidence.of(late, new Timeline(trace));
     assertThat(parts(proof)).isNotEmpty().noneMatch(part -> part.contains("at 6 ["));
   }
 

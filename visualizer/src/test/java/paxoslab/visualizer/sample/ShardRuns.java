@@ -21,19 +21,19 @@ public final class ShardRuns {
   public static Trace olderCopy(Path folder) throws IOException {
     List<String> lines = recorded();
     List<String> events = new ArrayList<>();
-    for (int i = 0; !lines.get(i).startsWith("{\"id\":553,"); i++) {
+    for (int i = 0; !lines.get(i).startsWith("{\"id\":440,"); i++) {
       events.add(lines.get(i));
     }
     events.stream()
-        .filter(line -> line.startsWith("{\"id\":486,"))
-        .map(line -> line.replace("\"id\":486,\"t\":300000", "\"id\":553,\"t\":400000"))
-        .map(line -> line.replace("\"rpc\":89,\"from\":3", "\"rpc\":999,\"from\":4"))
+        .filter(line -> line.startsWith("{\"id\":370,"))
+        .map(line -> line.replace("\"id\":370,\"t\":500000", "\"id\":440,\"t\":600000"))
+        .map(line -> line.replace("\"rpc\":42,\"from\":5", "\"rpc\":999,\"from\":4"))
         .map(line -> line.replace("\"a\",\"value\":\"1\"", "\"a\",\"value\":\"\""))
         .toList()
         .forEach(events::add);
     lines.stream()
         .filter(line -> line.contains("\"rule\":\"table-goes-along\""))
-        .map(line -> line.replace("486", "553").replace("\"peer\":3", "\"peer\":4"))
+        .map(line -> line.replace("370", "440").replace("\"peer\":5", "\"peer\":4"))
         .forEach(events::add);
     return read(events, folder);
   }
@@ -42,7 +42,7 @@ public final class ShardRuns {
   public static Trace emptyCopy(Path folder) throws IOException {
     List<String> lines = recorded();
     List<String> events = new ArrayList<>();
-    for (int i = 0; !lines.get(i).startsWith("{\"id\":487,"); i++) {
+    for (int i = 0; !lines.get(i).startsWith("{\"id\":371,"); i++) {
       events.add(lines.get(i).replace(ENTRY, ""));
     }
     lines.stream().filter(line -> line.contains("\"table-goes-along\"")).forEach(events::add);
@@ -51,7 +51,7 @@ public final class ShardRuns {
 
   /** The next owner of a shard answers as if it held nothing, and nobody had asked it again. */
   public static Trace withoutKeys(Path folder) throws IOException {
-    String again = ".*\"(id|send)\":(549|552|1032)[,}].*";
+    String again = ".*\"(id|send)\":611[,}].*";
     List<String> events =
         new ArrayList<>(
             recorded().stream()
@@ -59,8 +59,8 @@ public final class ShardRuns {
                 .map(line -> line.replace("\"value\":\"11\"", "\"value\":\"\""))
                 .toList());
     events.add(
-        "{\"kind\":\"finding\",\"rule\":\"linearizable\",\"severity\":\"hard\",\"at\":1426,"
-            + "\"peer\":10,\"text\":\"get(a) returned nothing.\",\"evidence\":[2,1426]}");
+        "{\"kind\":\"finding\",\"rule\":\"linearizable\",\"severity\":\"hard\",\"at\":712,"
+            + "\"peer\":10,\"text\":\"get(a) returned nothing.\",\"evidence\":[60,712]}");
     return read(events, folder);
   }
 

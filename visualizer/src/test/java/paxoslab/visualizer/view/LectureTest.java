@@ -221,13 +221,13 @@ class LectureTest {
         ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl"),
         pane -> {
           assertThat(words(pane).keySet()).noneMatch(word -> word.startsWith("c1 read "));
-          pane.player.goTo(pane.run().timeline().indexOf(637));
+          pane.player.goTo(pane.run().timeline().indexOf(617));
           press(pane, KeyCode.PAGE_DOWN, "");
           assertThat(words(pane).keySet()).anyMatch(word -> word.startsWith("c1 read b = \"2\""));
           assertThat(told(pane))
               .as("without the id of its lesson")
               .contains("Two keys change together")
-              .doesNotContain("W13");
+              .doesNotContain("half-a-swap");
         });
   }
 

@@ -1,0 +1,46 @@
+package shards.hidden.gallery;
+
+import static paxoslab.graded.Durations.millis;
+import static paxoslab.graded.MessageFilter.repliesTo;
+
+import paxoslab.junit.Lesson;
+import paxoslab.junit.Servers;
+import paxoslab.junit.Service;
+import shards.api.AppendArgs;
+import shards.api.ShardedStore;
+
+/** Short runs for a lecture on shards. Each goes on until a client reads a wrong value. */
+class Scenes {
+  @Lesson(
+      id = "append-twice",
+      title = "A reply is lost, and then the shard moves",
+      noted = "table-goes-along")
+  void appendTwice(@Servers(value = 3, clients = 2) Service<ShardedStore> store) {
+    // So that all of g2 have the shard when c0 asks again. The script names a timer that ends
+    // meanwhile, or the shortened run would lack this wait.
+    store.run(millis(200));
+    store.rule(repliesTo(AppendArgs.class).from(store.node("g1a")).lost());
+    store.client(0).tell(c -> c.append("a", "1"));
+    store.client(1).ask(c -> c.join(2)); // g2 gets half of the shards, among them that of key a.
+    store.await();
+    store.run(millis(1));
+    store.client(1).ask(c -> c.get("a"));
+    store.await();
+  }
+
+  @Lesson(
+      id = "half-a-swap",
+      title = "Two keys change together, or not at all",
+      noted = "swap-at-once")
+  void halfASwap(@Servers(value = 2, clients = 2) Service<ShardedStore> store) {
+    store.client(0).tell(c -> c.put("a", "1"));
+    store.client(1).tell(c -> c.put("b", "2"));
+    store.await();
+    store.client(0).tell(c -> c.swap("a", "b"));
+    store.client(1).tell(c -> c.swap("b", "a"));
+    store.await();
+    store.run(millis(1));
+    store.client(0).ask(c -> c.get("b"));
+    store.await();
+  }
+}
