@@ -17,6 +17,7 @@ import paxoslab.junit.LessonMethod;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
+import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.WhatIf;
@@ -40,6 +41,14 @@ class ScriptedRunsTest {
     return scripts.stream();
   }
 
+  static Stream<Path> lectures() throws IOException {
+    List<Path> runs = new ArrayList<>();
+    for (String lab : Labs.names(ROOT)) {
+      runs.addAll(Shelf.of(Labs.find(lab, ROOT), ROOT).runFiles());
+    }
+    return runs.stream();
+  }
+
   @ParameterizedTest
   @MethodSource("scripts")
   void eachRunHasTheMomentsOfItsScript(Path file) throws IOException {
@@ -59,26 +68,30 @@ class ScriptedRunsTest {
 
   /** Else a class can't ask what would happen if a message were lost. */
   @ParameterizedTest
-  @MethodSource("scripts")
-  void correctServersPlayTheSameRunAgain(Path file) throws Exception {
-    Trace trace = TraceFile.open(run(file)).trace();
-    if (trace.failure().isEmpty()) {
-      Branch again = GalleryRuns.whatIf(trace, null, ROOT).original();
-      assertThat(again.trace().events()).hasSameSizeAs(trace.events());
-    }
-  }
-
-  @Test
-  void aClassCanLoseAVote() throws Exception {
-    Trace election = TraceFile.open(ROOT.resolve("labs/raft/gallery/01-election.jsonl")).trace();
-    WhatIf whatIf = GalleryRuns.whatIf(election, null, ROOT);
+  @MethodSource("lectures")
+  void eachLectureOfALabCanBePlayedOn(Path file) throws Exception {
+    Trace trace = TraceFile.open(file).trace();
+    WhatIf whatIf = GalleryRuns.whatIf(trace, null, ROOT);
     Branch original = whatIf.original();
-    int asked = original.timeline().size() - 1;
+    assertThat(original.trace().events()).hasSameSizeAs(trace.events());
+    assertThat(original.trace().failure().map(Finding::rule))
+        .isEqualTo(trace.failure().map(Finding::rule));
+    int asked = 0;
     while (original.changes(asked).isEmpty()) {
-      asked--;
+      asked++;
     }
     Branch other = whatIf.play(original, original.changes(asked).get(0));
     assertThat(other.trace().events()).isNotEqualTo(original.trace().events());
+  }
+
+  @Test
+  void aSceneGoesOnAfterALawThatItOnlyNotes() throws Exception {
+    Trace shown = TraceFile.open(ROOT.resolve("labs/backup/gallery/split-brain.jsonl")).trace();
+    Trace played = GalleryRuns.whatIf(shown, null, ROOT).original().trace();
+    assertThat(played.findings())
+        .extracting(Finding::rule)
+        .containsExactly("backup-first", "linearizable");
+    assertThat(played.failure().map(Finding::rule)).contains("linearizable");
   }
 
   @Test
