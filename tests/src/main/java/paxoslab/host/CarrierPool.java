@@ -88,7 +88,7 @@ public final class CarrierPool implements AutoCloseable {
   void setMemoryAside() {
     // The garbage of earlier runs must not hide the memory that this one keeps.
     if (filled || HeapWatch.used() > HeapWatch.MOST_BYTES) {
-      System.gc();
+      FullCollection.run();
     }
     if (filled) {
       runsThatFilled++;

@@ -55,7 +55,7 @@ final class HeapWatch {
       usedBeforeTurn = used();
     }
     if (excess == null && excess(used()) != null) {
-      System.gc();
+      FullCollection.run();
       long kept = kept();
       excess = excess(kept);
       usedBeforeTurn = Math.min(usedBeforeTurn, kept);

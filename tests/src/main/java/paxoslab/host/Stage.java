@@ -169,7 +169,7 @@ public final class Stage {
   void collectGarbage() {
     long turn = turns.get();
     if (turn != lastAudit + TICKS_A_TURN) {
-      System.gc();
+      FullCollection.run();
     }
     lastAudit = turn;
   }

@@ -235,6 +235,18 @@ class ArchitectureTest {
   }
 
   @Test
+  void noVerdictRestsOnACollectionThatJavaMayDrop() {
+    noClasses()
+        .that()
+        .resideInAPackage("paxoslab.host..")
+        .and()
+        .doNotHaveFullyQualifiedName("paxoslab.host.FullCollection")
+        .should()
+        .callMethod(System.class, "gc")
+        .check(main);
+  }
+
+  @Test
   void virtualTimeIsIndependentOfFloatingPointLibraries() {
     noClasses()
         .that()
