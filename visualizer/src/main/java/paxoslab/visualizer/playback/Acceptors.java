@@ -1,10 +1,8 @@
 package paxoslab.visualizer.playback;
 
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +31,8 @@ public final class Acceptors {
   private final Timeline timeline;
   private final Matter matter;
   private final Disks disks;
-  private final Map<Acceptor, ChangingValue<AcceptorState>> states = new HashMap<>();
+  private final ChangingValues<Acceptor, AcceptorState> states =
+      new ChangingValues<>(AcceptorState.UNKNOWN);
   private final boolean manyInstances;
   private @Nullable Forgetting forgetting;
 
@@ -50,17 +49,12 @@ public final class Acceptors {
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
       book.see(event);
-      int told = told(i, book.handling());
-      if (told >= 0) {
-        ChangingValue<AcceptorState> state =
-            states.computeIfAbsent(
-                new Acceptor(told, timeline.lane(i)),
-                any -> new ChangingValue<>(AcceptorState.UNKNOWN));
-        AcceptorState before = state.at(i);
-        state.add(i, after(before, event));
+      Acceptor told = new Acceptor(told(i, book.handling()), timeline.lane(i));
+      if (told.instance() >= 0) {
+        boolean differs = states.set(i, told, after(states.at(i, told), event));
         // That nothing is decided yet is no news.
-        boolean pending = event instanceof TraceEvent.Result r && r.fate() == Fate.PENDING;
-        changes.set(i, !pending && !state.at(i).equals(before));
+        changes.set(
+            i, differs && !(event instanceof TraceEvent.Result r && r.fate() == Fate.PENDING));
       } else if (disks.forgets(i)) {
         forget(i);
       }
@@ -76,12 +70,9 @@ public final class Acceptors {
 
   /** What a peer has told in a life that has ended says nothing of what it knows in the next. */
   private void forget(int crash) {
-    states.forEach(
-        (acceptor, state) -> {
-          if (acceptor.peer() == timeline.lane(crash)) {
-            state.add(crash, AcceptorState.UNKNOWN);
-          }
-        });
+    states.keys().stream()
+        .filter(acceptor -> acceptor.peer() == timeline.lane(crash))
+        .forEach(acceptor -> states.set(crash, acceptor, AcceptorState.UNKNOWN));
   }
 
   /** The indexes of the events that changed the state of a peer's acceptor. */
@@ -113,8 +104,7 @@ public final class Acceptors {
 
   /** The state of a peer's acceptor right after the event at {@code index}. */
   public AcceptorState at(int index, int instance, int peer) {
-    ChangingValue<AcceptorState> state = states.get(new Acceptor(instance, peer));
-    return state == null ? AcceptorState.UNKNOWN : state.at(index);
+    return states.at(index, new Acceptor(instance, peer));
   }
 
   /** The instance that an event is about, or -1. */

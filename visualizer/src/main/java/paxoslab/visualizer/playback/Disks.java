@@ -1,15 +1,15 @@
 package paxoslab.visualizer.playback;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
@@ -19,8 +19,10 @@ import paxoslab.wire.Value;
 
 /** What the peers' disks hold at every event, and which crashes leave a peer nothing else. */
 public final class Disks {
+  private static final Entry NOTHING = new Entry("", null, null, -1);
+
+  private final List<TraceEvent> events;
   private final Map<Integer, Shelf> shelves = new HashMap<>();
-  private final BitSet forgetting = new BitSet();
 
   /**
    * What a disk has under one name.
@@ -40,90 +42,70 @@ public final class Disks {
 
   /** One peer's disk. */
   private static final class Shelf {
-    private final Map<String, ChangingValue<Entry>> entries = new HashMap<>();
-    private final Map<String, @Nullable Value> safe = new HashMap<>();
+    private final ChangingValues<String, Entry> entries = new ChangingValues<>(NOTHING);
     private final List<Write> open = new ArrayList<>();
 
     void see(int index, Disk disk) {
       if (disk.op() == DiskOp.SYNCED) {
-        keep(index, write -> write.event() < disk.cause());
+        close(index, write -> write.event() < disk.cause(), true);
       } else if (disk.op() == DiskOp.LOST) {
-        if (open.removeIf(write -> write.event() == disk.cause()) && disk.name() != null) {
-          changed(index, disk.name());
-        }
+        close(index, write -> write.event() == disk.cause(), false);
       } else if (disk.name() != null) {
         open.add(new Write(disk.id(), disk.name(), disk.value()));
-        changed(index, disk.name());
+        change(index, disk.name(), entries.at(index, disk.name()).safe());
       }
     }
 
-    /** These writes survive every crash from now on. */
-    void keep(int index, Predicate<Write> kept) {
-      List<Write> now = open.stream().filter(kept).toList();
-      open.removeAll(now);
-      for (Write write : now) {
-        safe.put(write.name(), write.value());
-        changed(index, write.name());
+    /** These writes are open no more: they survive every crash from now on, or are lost. */
+    void close(int index, Predicate<Write> which, boolean survive) {
+      List<Write> closed = open.stream().filter(which).toList();
+      open.removeAll(closed);
+      for (Write write : closed) {
+        change(
+            index, write.name(), survive ? write.value() : entries.at(index, write.name()).safe());
       }
     }
 
-    private void changed(int index, String name) {
-      Write last = null;
-      for (Write write : open) {
-        last = write.name().equals(name) ? write : last;
-      }
-      entries
-          .computeIfAbsent(name, any -> new ChangingValue<>(new Entry(name, null, null, -1)))
-          .add(index, new Entry(name, safe.get(name), last, index));
+    private void change(int index, String name, @Nullable Value safe) {
+      Write last =
+          open.stream().filter(w -> w.name().equals(name)).reduce((a, b) -> b).orElse(null);
+      entries.set(index, name, new Entry(name, safe, last, index));
     }
   }
 
   Disks(Timeline timeline) {
-    Set<Integer> lost = new HashSet<>();
-    for (int i = 0; i < timeline.size(); i++) {
-      if (timeline.event(i) instanceof Disk disk && disk.op() == DiskOp.LOST) {
-        lost.add(disk.cause());
-      }
-    }
-    for (int i = 0; i < timeline.size(); i++) {
-      TraceEvent event = timeline.event(i);
-      if (event instanceof Disk disk) {
+    events = timeline.trace().events();
+    Set<Integer> lost =
+        RunIndex.all(events, Disk.class)
+            .filter(disk -> disk.op() == DiskOp.LOST)
+            .map(Disk::cause)
+            .collect(Collectors.toSet());
+    for (int i = 0; i < events.size(); i++) {
+      if (events.get(i) instanceof Disk disk) {
         shelves.computeIfAbsent(disk.peer(), peer -> new Shelf()).see(i, disk);
-      } else if (event instanceof Kill kill && shelves.containsKey(kill.peer())) {
-        shelves.get(kill.peer()).keep(i, write -> !lost.contains(write.event()));
-      }
-    }
-    findCrashes(timeline);
-  }
-
-  /** A peer that is killed loses its memory, unless it turns out to have been only slow. */
-  private void findCrashes(Timeline timeline) {
-    Map<Integer, Boolean> memories = new HashMap<>();
-    for (int i = timeline.size() - 1; i >= 0; i--) {
-      TraceEvent event = timeline.event(i);
-      if (event instanceof Restart restart) {
-        memories.put(restart.peer(), restart.memory());
-      } else if (event instanceof Kill kill) {
-        Boolean memory = memories.remove(kill.peer());
-        forgetting.set(i, memory == null ? shelves.containsKey(kill.peer()) : !memory);
+      } else if (events.get(i) instanceof Kill kill && shelves.containsKey(kill.peer())) {
+        shelves.get(kill.peer()).close(i, write -> !lost.contains(write.event()), true);
       }
     }
   }
 
-  /** True if the event at {@code index} leaves a peer with its disk alone. */
+  /** True if an event leaves a peer with its disk alone: it is killed, and wasn't only slow. */
   boolean forgets(int index) {
-    return forgetting.get(index);
+    return events.get(index) instanceof Kill kill
+        && RunIndex.all(events.subList(index, events.size()), Restart.class)
+            .filter(back -> back.peer() == kill.peer())
+            .findFirst()
+            .map(back -> !back.memory())
+            .orElse(shelves.containsKey(kill.peer()));
   }
 
   /** What a peer's disk holds right after the event at {@code index}, what changed last first. */
   public List<Entry> at(int index, int peer) {
-    Shelf shelf = shelves.get(peer);
-    return shelf == null
-        ? List.of()
-        : shelf.entries.values().stream()
-            .map(entry -> entry.at(index))
-            .filter(entry -> entry.safe() != null || entry.open() != null)
-            .sorted(Comparator.comparingInt(Entry::changed).reversed().thenComparing(Entry::name))
-            .toList();
+    ChangingValues<String, Entry> entries = shelves.getOrDefault(peer, new Shelf()).entries;
+    return entries.keys().stream()
+        .map(name -> entries.at(index, name))
+        .filter(entry -> entry.safe() != null || entry.open() != null)
+        .sorted(Comparator.comparingInt(Entry::changed).reversed().thenComparing(Entry::name))
+        .toList();
   }
 }

@@ -1,8 +1,6 @@
 package paxoslab.visualizer.playback;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import paxoslab.api.SeqArgs;
 import paxoslab.trace.TraceEvent;
@@ -16,10 +14,10 @@ public final class Forgetting {
   private int begins = Integer.MAX_VALUE;
 
   /** By lane, the last answer to min(). */
-  private final Map<Integer, ChangingValue<Integer>> min = new HashMap<>();
+  private final ChangingValues<Integer, Integer> min = new ChangingValues<>(0);
 
   /** By a peer and another one, up to which instance the first knows the second to be done. */
-  private final Map<List<Integer>, ChangingValue<Integer>> done = new HashMap<>();
+  private final ChangingValues<List<Integer>, Integer> done = new ChangingValues<>(TraceEvent.NONE);
 
   Forgetting(Timeline timeline) {
     this.timeline = timeline;
@@ -32,14 +30,14 @@ public final class Forgetting {
           && timeline.carries(timeline.indexOf(heard.send())) instanceof SeqArgs says) {
         tell(i, heard.to(), heard.from(), says.seq());
       } else if (event instanceof TraceEvent.Result result && result.op().equals("min")) {
-        min.computeIfAbsent(result.peer(), any -> new ChangingValue<>(0)).add(i, result.number());
+        min.set(i, result.peer(), result.number());
       }
     }
   }
 
   private void tell(int index, int knows, int peer, int seq) {
-    ChangingValue<Integer> known = known(knows, peer);
-    known.add(index, Math.max(seq, known.at(index)));
+    List<Integer> pair = List.of(knows, peer);
+    done.set(index, pair, Math.max(seq, done.at(index, pair)));
   }
 
   /**
@@ -50,19 +48,15 @@ public final class Forgetting {
     if (present < begins || timeline.hasClients() || timeline.killedAt(lane) <= present) {
       return "";
     }
-    int keeps = min.containsKey(lane) ? min.get(lane).at(present) : 0;
+    int keeps = min.at(present, lane);
     String silent =
         timeline.peerLanes().stream()
-            .filter(peer -> known(lane, peer).at(present) < keeps)
+            .filter(peer -> done.at(present, List.of(lane, peer)) < keeps)
             .map(timeline::laneName)
             .collect(Collectors.joining(" and "));
     // Above 0, all have said that they are done with lower ones.
     String missing = keeps > 0 ? "done " + keeps : "done";
     return "min %d%s"
         .formatted(keeps, silent.isEmpty() ? "" : ", no %s from %s".formatted(missing, silent));
-  }
-
-  private ChangingValue<Integer> known(int lane, int peer) {
-    return done.computeIfAbsent(List.of(lane, peer), any -> new ChangingValue<>(TraceEvent.NONE));
   }
 }

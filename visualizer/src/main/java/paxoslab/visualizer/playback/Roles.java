@@ -14,7 +14,7 @@ import paxoslab.wire.Value;
  * messages tell: it follows the highest number that it has sent or received.
  */
 public final class Roles {
-  private final Map<Integer, ChangingValue<Role>> roles = new HashMap<>();
+  private final ChangingValues<Integer, Role> roles = new ChangingValues<>(Role.NONE);
   private final BitSet changes = new BitSet();
   private final Charge charge;
 
@@ -85,15 +85,13 @@ public final class Roles {
   }
 
   private void set(int index, int lane, Role role) {
-    ChangingValue<Role> known = roles.computeIfAbsent(lane, any -> new ChangingValue<>(Role.NONE));
-    changes.set(index, changes.get(index) || !known.at(index).equals(role));
-    known.add(index, role);
+    changes.set(index, roles.set(index, lane, role) || changes.get(index));
   }
 
   /** What the run's servers count: {@code view} or {@code term}; "" if nothing. */
   public String time() {
-    return roles.values().stream()
-        .map(role -> role.at(Integer.MAX_VALUE).time())
+    return roles.keys().stream()
+        .map(lane -> at(Integer.MAX_VALUE, lane).time())
         .filter(time -> !time.isEmpty())
         .findFirst()
         .orElse("");
@@ -101,8 +99,7 @@ public final class Roles {
 
   /** The role that a server believes it has right after an event. */
   public Role at(int index, int lane) {
-    ChangingValue<Role> role = roles.get(lane);
-    return role == null ? Role.NONE : role.at(index);
+    return roles.at(index, lane);
   }
 
   /**

@@ -16,11 +16,11 @@ import paxoslab.wire.Value;
 public final class ServerLog {
   private final String head;
   private final String time;
-  private final Map<Integer, ChangingValue<List<Entry>>> logs = new HashMap<>();
-  private final Map<Integer, ChangingValue<Integer>> commits = new HashMap<>();
+  private final ChangingValues<Integer, List<Entry>> logs = new ChangingValues<>(List.of());
+  private final ChangingValues<Integer, Integer> commits = new ChangingValues<>(0);
 
   /** How many of its first entries a server has replaced by a snapshot. */
-  private final Map<Integer, ChangingValue<Integer>> snapshots = new HashMap<>();
+  private final ChangingValues<Integer, Integer> snapshots = new ChangingValues<>(0);
 
   /** The indexes of the events at which a server commits an entry that it didn't hear to be so. */
   private final BitSet decides = new BitSet();
@@ -60,12 +60,12 @@ public final class ServerLog {
 
   /** True if no server has an entry when the run ends. */
   public boolean isEmpty() {
-    return logs.values().stream().allMatch(log -> log.at(Integer.MAX_VALUE).isEmpty());
+    return logs.keys().stream().allMatch(lane -> at(Integer.MAX_VALUE, lane).isEmpty());
   }
 
   /** The entries that a server has right after an event. */
   public List<Entry> at(int index, int lane) {
-    return log(lane).at(index);
+    return logs.at(index, lane);
   }
 
   /** The same with one entry in place of all that are in its snapshot. */
@@ -78,10 +78,6 @@ public final class ServerLog {
     Entry snapshot =
         new Entry("snapshot " + dropped, all.get(dropped - 1).number(), new Value.Nil());
     return Stream.concat(Stream.of(snapshot), all.stream().skip(dropped)).toList();
-  }
-
-  private ChangingValue<List<Entry>> log(int lane) {
-    return logs.computeIfAbsent(lane, any -> new ChangingValue<>(List.of()));
   }
 
   /**
@@ -107,7 +103,7 @@ public final class ServerLog {
       }
       place++;
     }
-    log(lane).add(index, List.copyOf(log));
+    logs.set(index, lane, List.copyOf(log));
   }
 
   private Entry entry(Value value) {
@@ -120,11 +116,7 @@ public final class ServerLog {
 
   /** So many of the entries that a server has right after an event are only in its snapshot. */
   public int inSnapshot(int index, int lane) {
-    return Math.min(snapshot(lane).at(index), at(index, lane).size());
-  }
-
-  private ChangingValue<Integer> snapshot(int lane) {
-    return snapshots.computeIfAbsent(lane, any -> new ChangingValue<>(0));
+    return Math.min(snapshots.at(index, lane), at(index, lane).size());
   }
 
   /** A server has a snapshot of so many entries; a server that had one of them first knows them. */
@@ -132,12 +124,12 @@ public final class ServerLog {
     if (count < inSnapshot(index, lane)) {
       cut(index, lane, Math.max(0, count));
     }
-    snapshots.keySet().stream()
+    snapshots.keys().stream()
         .filter(other -> other != lane && inSnapshot(index, other) >= count)
         .findFirst()
         .map(other -> at(index, other).stream().limit(count).map(Entry::value).toList())
         .ifPresent(entries -> put(index, lane, lane, 0, entries));
-    snapshot(lane).add(index, Math.max(0, count));
+    snapshots.set(index, lane, Math.max(0, count));
   }
 
   /** A server keeps its log, although what it is sent at an event replaces a part of that. */
@@ -146,7 +138,7 @@ public final class ServerLog {
     List<Entry> own = at(index - 1, lane);
     String sent = at(index, lane).get(place).text();
     keeps.put(index, "keeps \"%s\", not \"%s\"".formatted(own.get(place).text(), sent));
-    log(lane).add(index, own);
+    logs.set(index, lane, own);
   }
 
   /** How many of a server's first entries are the same before and after an event. */
@@ -158,7 +150,7 @@ public final class ServerLog {
 
   /** A server deletes all entries but so many. */
   void cut(int index, int lane, int count) {
-    log(lane).add(index, List.copyOf(at(index, lane).subList(0, count)));
+    logs.set(index, lane, List.copyOf(at(index, lane).subList(0, count)));
   }
 
   /** After a crash a server has only the entries that are on its disk. */
@@ -178,14 +170,14 @@ public final class ServerLog {
    * @param own true if it is the first to say so, as the one that decides it
    */
   void commit(int index, int lane, int count, boolean own) {
-    decides.set(index, decides.get(index) || (own && count > committed(lane).at(index)));
-    committed(lane).add(index, count);
+    decides.set(index, decides.get(index) || (own && count > committed(index, lane)));
+    commits.set(index, lane, count);
   }
 
   /** A server answers a client, which shows that it knows what a majority has to be committed. */
   void answer(int index, int lane, List<Integer> servers) {
     List<Entry> own = at(index, lane);
-    for (int count = own.size(); count > committed(lane).at(index); count--) {
+    for (int count = own.size(); count > committed(index, lane); count--) {
       List<Entry> first = own.subList(0, count);
       long have =
           servers.stream()
@@ -194,18 +186,14 @@ public final class ServerLog {
               .filter(log -> log.subList(0, first.size()).equals(first))
               .count();
       if (2 * have > servers.size()) {
-        committed(lane).add(index, count);
+        commits.set(index, lane, count);
       }
     }
   }
 
   /** So many of its first entries a server knows to be committed right after an event. */
   public int committed(int index, int lane) {
-    return committed(lane).at(index);
-  }
-
-  private ChangingValue<Integer> committed(int lane) {
-    return commits.computeIfAbsent(lane, any -> new ChangingValue<>(0));
+    return commits.at(index, lane);
   }
 
   /** What a server does to its log at an event: {@code adds "a"}; "" if nothing. */
@@ -219,7 +207,7 @@ public final class ServerLog {
       return keeps.get(index);
     }
     int same = unchanged(index, lane);
-    int count = Math.min(now.size(), committed(lane).at(index));
+    int count = Math.min(now.size(), committed(index, lane));
     boolean commits = decides.get(index) && count > 0;
     if (same < before.size() && same == now.size()) {
       return "loses \"" + before.get(same).text() + '"';

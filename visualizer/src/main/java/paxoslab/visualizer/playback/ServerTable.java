@@ -40,7 +40,9 @@ public final class ServerTable {
   /** By the type of a record that stands for a log's first entries: the part that counts them. */
   private final Map<String, String> snapshots = new HashMap<>();
 
-  private final Map<List<Integer>, ChangingValue<Cell>> cells = new HashMap<>();
+  /** By lane and place. */
+  private final ChangingValues<List<Integer>, Cell> cells = new ChangingValues<>(Cell.EMPTY);
+
   private ServerLog log = new ServerLog("", "");
 
   /**
@@ -134,7 +136,7 @@ public final class ServerTable {
           .ifPresent(count -> log.snapshot(index, write.peer(), count));
     } else if (event instanceof TraceEvent.Kill kill) {
       for (int place = 0; place < heads.size(); place++) {
-        cell(kill.peer(), place).add(index, Cell.EMPTY);
+        cells.set(index, List.of(kill.peer(), place), Cell.EMPTY);
       }
       if (disks.forgets(index) && timeline.run().comesBack(kill)) {
         List<Disks.Entry> disk = disks.at(index, kill.peer());
@@ -226,16 +228,12 @@ public final class ServerTable {
     int with = Records.number(record, column.with()).orElse(Integer.MAX_VALUE);
     if (column.place() >= 0) {
       String text = told instanceof Value.Text name ? name.text() : String.valueOf(told);
-      cell(lane, column.place()).add(index, new Cell(text, with));
+      cells.set(index, List.of(lane, column.place()), new Cell(text, with));
     } else if (told instanceof Value.Sequence entries) {
       log.put(index, lane, source, with, entries.items());
       Records.number(record, column.committed())
           .ifPresent(count -> log.commit(index, lane, count, lane == source));
     }
-  }
-
-  private ChangingValue<Cell> cell(int lane, int place) {
-    return cells.computeIfAbsent(List.of(lane, place), any -> new ChangingValue<>(Cell.EMPTY));
   }
 
   /** Such as {@code voted for s2}: what a server does at an event; "" if no column tells. */
@@ -350,7 +348,7 @@ public final class ServerTable {
     if (!isDeclared(place)) {
       return now < 0 ? "–" : String.valueOf(now);
     }
-    Cell cell = cell(lane, place).at(index);
+    Cell cell = cells.at(index, List.of(lane, place));
     return now > cell.until() ? Cell.EMPTY.text() : cell.text();
   }
 }

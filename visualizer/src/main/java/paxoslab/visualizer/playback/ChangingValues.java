@@ -1,0 +1,39 @@
+package paxoslab.visualizer.playback;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Values that change at some events: one for each key, such as a lane. */
+final class ChangingValues<K, V> {
+  private final Map<K, NavigableMap<Integer, V>> changes = new HashMap<>();
+  private final V first;
+
+  /** Each key has the value {@code first} until it changes. */
+  ChangingValues(V first) {
+    this.first = first;
+  }
+
+  /** A key has a value from an event on, whose indexes must rise; true if it had another one. */
+  boolean set(int index, K key, V value) {
+    boolean differs = !at(index, key).equals(value);
+    if (differs) {
+      changes.computeIfAbsent(key, any -> new TreeMap<>()).put(index, value);
+    }
+    return differs;
+  }
+
+  /** The value of a key right after the event at {@code index}. */
+  V at(int index, K key) {
+    var last = changes.getOrDefault(key, Collections.emptyNavigableMap()).floorEntry(index);
+    return last == null ? first : last.getValue();
+  }
+
+  /** The keys whose value has changed. */
+  Set<K> keys() {
+    return changes.keySet();
+  }
+}
