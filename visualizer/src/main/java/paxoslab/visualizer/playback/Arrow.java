@@ -65,6 +65,16 @@ public record Arrow(
         && run.sent(run.cause(start)) == request;
   }
 
+  /** True if its sender handled one of some events when it left. */
+  boolean follows(BitSet events, Timeline run) {
+    return run.cause(start) >= 0 && events.get(run.cause(start));
+  }
+
+  /** False for a message between servers. */
+  boolean isOfClient(Timeline run) {
+    return run.isClient(from) || run.isClient(to);
+  }
+
   public boolean isHeard() {
     return outcome == Outcome.DELIVERED;
   }

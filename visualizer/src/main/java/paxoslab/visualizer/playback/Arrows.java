@@ -3,28 +3,36 @@ package paxoslab.visualizer.playback;
 import java.util.AbstractList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.RandomAccess;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.Arrow.Outcome;
 
 /** The ways of all messages, in the order in which they leave. */
 public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
-  private static final int BLOCK = 64;
+  private static final Comparator<Arrow> ORDER =
+      Comparator.comparingInt(Arrow::start).thenComparing(Arrow::copy);
 
   private final Timeline timeline;
   private final List<Arrow> all = new ArrayList<>();
   private final List<Arrow> open;
 
-  /** For each block of events the first arrow that ends there or later: a search begins with it. */
-  private final int[] firsts;
+  /**
+   * By the event that it reaches, each arrow that ends later than all before: a search begins
+   * there.
+   */
+  private final NavigableMap<Integer, Integer> firsts = new TreeMap<>();
 
   /** Joins each message's departure to its arrival or loss; the copy that left first ends first. */
   Arrows(Timeline timeline) {
@@ -45,15 +53,12 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
     underway.forEach(
         (start, copies) ->
             copies.forEach(copy -> all.add(arrow(start, -1, Outcome.IN_FLIGHT, copy))));
-    all.sort(Comparator.comparingInt(Arrow::start).thenComparing(Arrow::copy));
+    all.sort(ORDER);
     open = all.stream().filter(arrow -> arrow.end() < 0).toList();
-    firsts = new int[timeline.size() / BLOCK + 2];
-    Arrays.fill(firsts, all.size());
-    for (int i = all.size() - 1; i >= 0; i--) {
-      firsts[reach(all.get(i)) / BLOCK] = i;
-    }
-    for (int block = firsts.length - 2; block >= 0; block--) {
-      firsts[block] = Math.min(firsts[block], firsts[block + 1]);
+    for (int i = 0; i < size(); i++) {
+      if (firsts.ceilingKey(reach(get(i))) == null) {
+        firsts.put(reach(get(i)), i);
+      }
     }
   }
 
@@ -103,21 +108,32 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
    * first}, in order. One that never ends counts as ending where it leaves.
    */
   public List<Arrow> crossing(int first, int last) {
-    List<Arrow> found = new ArrayList<>();
-    for (int i = firsts[first / BLOCK]; i < size() && get(i).start() <= last; i++) {
-      if (reach(get(i)) >= first) {
-        found.add(get(i));
-      }
-    }
-    return found;
+    var begin = firsts.ceilingEntry(first);
+    return all.subList(begin == null ? size() : begin.getValue(), size()).stream()
+        .takeWhile(arrow -> arrow.start() <= last)
+        .filter(arrow -> reach(arrow) >= first)
+        .toList();
   }
 
   /** Those that left at or before an event and end at or after it, or never, in order. */
   public List<Arrow> underway(int index) {
-    List<Arrow> found = crossing(index, index);
-    found.removeIf(arrow -> arrow.end() < 0);
-    open.stream().takeWhile(arrow -> arrow.start() <= index).forEach(found::add);
-    found.sort(Comparator.comparingInt(Arrow::start).thenComparing(Arrow::copy));
-    return found;
+    Stream<Arrow> ending = crossing(index, index).stream().filter(arrow -> arrow.end() >= 0);
+    return Stream.concat(ending, open.stream().takeWhile(arrow -> arrow.start() <= index))
+        .sorted(ORDER)
+        .toList();
+  }
+
+  /** The indexes of the events at which some of them leave and end. */
+  BitSet events(Predicate<Arrow> which) {
+    BitSet events = new BitSet();
+    all.stream().filter(which).forEach(arrow -> arrow.addTo(events));
+    return events;
+  }
+
+  /** The same for some requests, and for the answers to those that arrive. */
+  BitSet withAnswers(Predicate<Arrow> requests) {
+    BitSet events = events(requests);
+    events.or(events(a -> a.kind() == Kind.REPLY && a.follows(events, timeline)));
+    return events;
   }
 }

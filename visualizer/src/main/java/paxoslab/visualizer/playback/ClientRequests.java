@@ -33,16 +33,7 @@ final class ClientRequests {
         timeline.operations().at(i).map(one -> heard.get(List.of(lane, one))).ifPresent(sent::set);
       }
     }
-    BitSet asking = new BitSet();
-    for (Arrow arrow : timeline.arrows()) {
-      int asked = timeline.cause(arrow.start());
-      boolean answers = arrow.kind() == Arrow.Kind.REPLY && asked >= 0 && asking.get(asked);
-      boolean asks = sent.get(arrow.start()) && arrow.outcome() != Arrow.Outcome.LOST;
-      if (arrow.end() >= 0 && (asks || answers)) {
-        arrow.addTo(asking);
-      }
-    }
-    return asking;
+    return timeline.arrows().withAnswers(a -> sent.get(a.start()) && a.end() >= 0 && !a.isLost());
   }
 
   /**

@@ -63,14 +63,9 @@ record Effects(Timeline timeline) {
 
   /** The messages for which a client of a store waited in vain. */
   private BitSet losses() {
-    BitSet losses = new BitSet();
-    for (Arrow arrow : timeline.arrows()) {
-      boolean client = timeline.isClient(arrow.from()) || timeline.isClient(arrow.to());
-      if (timeline.isPaxos() && client && arrow.isLost()) {
-        arrow.addTo(losses);
-      }
-    }
-    return losses;
+    return timeline
+        .arrows()
+        .events(a -> timeline.isPaxos() && a.isLost() && a.isOfClient(timeline));
   }
 
   static boolean asksForVote(Arrow arrow) {

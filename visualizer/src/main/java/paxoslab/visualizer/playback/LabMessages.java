@@ -16,13 +16,8 @@ final class LabMessages {
 
   /** All of a short run that breaks no rule: how the protocol works is what it can show. */
   static BitSet ofProtocol(Timeline timeline) {
-    BitSet all = new BitSet();
-    if (!timeline.isPaxos()
-        && timeline.trace().findings().isEmpty()
-        && timeline.arrows().size() <= READABLE) {
-      timeline.arrows().forEach(arrow -> arrow.addTo(all));
-    }
-    return all;
+    boolean passes = !timeline.isPaxos() && timeline.trace().findings().isEmpty();
+    return timeline.arrows().events(any -> passes && timeline.arrows().size() <= READABLE);
   }
 
   /**
@@ -34,14 +29,13 @@ final class LabMessages {
     BitSet copies = new BitSet();
     Matter matter = new Matter(timeline);
     for (Arrow arrow : timeline.isPaxos() ? List.<Arrow>of() : timeline.arrows()) {
-      int handled = timeline.cause(arrow.start());
       int asked = matter.sentAt(arrow.start());
       copies.set(Math.max(0, arrow.end()), arrow.copy());
       if (arrow.end() < proof.length()
           && !arrow.copy()
           && !arrow.loopback()
           && !timeline.table().asksForVote(arrow.start())
-          && (arrow.kind() == Arrow.Kind.REQUEST || handled < 0 || !copies.get(handled))
+          && (arrow.kind() == Arrow.Kind.REQUEST || !arrow.follows(copies, timeline))
           && (proof.get(arrow.start()) || (arrow.isLost() && asked >= 0 && proof.get(asked)))) {
         arrow.addTo(shown);
       }
@@ -58,10 +52,9 @@ final class LabMessages {
     }
     List<Arrow> lost =
         timeline.arrows().stream()
-            .filter(arrow -> arrow.isLost() && !arrow.copy())
+            .filter(arrow -> arrow.isLost() && !arrow.copy() && !arrow.isOfClient(timeline))
             .filter(arrow -> arrow.start() > first && arrow.end() < timeline.indexOf(finding))
             .filter(arrow -> arrow.from() == finding.peer() || arrow.to() == finding.peer())
-            .filter(arrow -> !timeline.isClient(arrow.from()) && !timeline.isClient(arrow.to()))
             .toList();
     return lost.size() <= FEW ? lost : List.of();
   }

@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -78,13 +79,7 @@ final class Replicated {
 
   /** The refusals that a server hears at some events, with the requests that were refused. */
   BitSet refused(Collection<Integer> topic) {
-    BitSet refused = new BitSet();
-    Matter matter = new Matter(timeline);
-    timeline.arrows().stream()
-        .filter(arrow -> arrow.rejected() && arrow.isHeard() && topic.contains(arrow.end()))
-        .filter(arrow -> matter.sentAt(arrow.start()) >= 0)
-        .forEach(arrow -> addRoundTrip(arrow, refused));
-    return refused;
+    return roundTrips(reply -> reply.rejected() && topic.contains(reply.end()));
   }
 
   /**
@@ -92,22 +87,7 @@ final class Replicated {
    * it begins.
    */
   BitSet idle(Collection<Integer> topic) {
-    BitSet idle = new BitSet();
-    for (Arrow arrow : timeline.arrows()) {
-      boolean asks = arrow.kind() == Arrow.Kind.REQUEST && arrow.end() >= 0;
-      if (asks && !timeline.isClient(arrow.from()) && !timeline.isClient(arrow.to())) {
-        boolean changes = arrow.isHeard() && !table.log().told(arrow.end(), arrow.to()).isEmpty();
-        if (!changes) {
-          arrow.addTo(idle);
-        }
-      }
-    }
-    for (Arrow arrow : timeline.arrows()) {
-      int asked = arrow.kind() == Arrow.Kind.REPLY ? timeline.cause(arrow.start()) : -1;
-      if (asked >= 0 && idle.get(asked)) {
-        arrow.addTo(idle);
-      }
-    }
+    BitSet idle = timeline.arrows().withAnswers(this::isIdle);
     for (int index : topic) {
       idle.clear(index);
       idle.clear(Math.max(0, timeline.sent(index)));
@@ -115,29 +95,33 @@ final class Replicated {
     return idle;
   }
 
+  private boolean isIdle(Arrow arrow) {
+    boolean asks =
+        arrow.kind() == Arrow.Kind.REQUEST && arrow.end() >= 0 && !arrow.isOfClient(timeline);
+    return asks && (!arrow.isHeard() || table.log().told(arrow.end(), arrow.to()).isEmpty());
+  }
+
   /**
    * What servers without a log asked each other before they answered a client at one of these
    * events, such as whether the backup has the copy.
    */
   BitSet asked(BitSet shown) {
-    BitSet asked = new BitSet();
     if (timeline.isPaxos() || !table.log().isEmpty()) {
-      return asked;
+      return new BitSet();
     }
-    timeline.arrows().stream()
-        .filter(arrow -> arrow.kind() == Arrow.Kind.REPLY && arrow.isHeard())
-        .filter(arrow -> !timeline.isClient(arrow.to()) && !arrow.loopback())
-        .filter(arrow -> answersClient(arrow.end(), shown))
-        .forEach(arrow -> addRoundTrip(arrow, asked));
-    return asked;
+    return roundTrips(
+        a -> !timeline.isClient(a.to()) && !a.loopback() && answersClient(a.end(), shown));
   }
 
-  /** Adds the events at which a reply and its request leave and arrive. */
-  private void addRoundTrip(Arrow reply, BitSet events) {
-    int heard = timeline.cause(reply.start());
-    reply.addTo(events);
-    events.set(heard);
-    events.set(Math.max(0, timeline.sent(heard)));
+  /** The events at which some replies that are heard, and their requests, leave and arrive. */
+  private BitSet roundTrips(Predicate<Arrow> which) {
+    BitSet events =
+        timeline.arrows().events(a -> a.kind() == Arrow.Kind.REPLY && a.isHeard() && which.test(a));
+    // A reply's cause is the arrival of its request; an arrival has none.
+    int[] handled = events.stream().map(timeline::cause).filter(i -> i >= 0).toArray();
+    IntStream.of(handled).forEach(events::set);
+    IntStream.of(handled).map(timeline::sent).filter(i -> i >= 0).forEach(events::set);
+    return events;
   }
 
   /**
@@ -145,28 +129,23 @@ final class Replicated {
    * that brings a server to another term, and the answer with which a client's bar ends.
    */
   BitSet effects(BitSet shown) {
-    BitSet effects = new BitSet();
-    Roles roles = timeline.roles();
-    for (Arrow arrow : timeline.arrows()) {
-      if (!table.log().isEmpty() && arrow.isHeard() && arrow.end() < shown.length()) {
-        int step = shown.nextSetBit(timeline.firstOfStep(arrow.start()));
-        boolean teaches =
-            step <= timeline.lastOfStep(arrow.start())
-                && roles.at(arrow.end(), arrow.to()).number()
-                    > roles.at(arrow.end() - 1, arrow.to()).number();
-        boolean answers =
-            timeline.operations().at(arrow.end()).stream()
-                .anyMatch(
-                    one ->
-                        shown.get(one.call())
-                            && timeline.lastOfStep(arrow.end()) >= one.result()
-                            && !one.isPending());
-        if (teaches || (answers && timeline.isClient(arrow.to()))) {
-          arrow.addTo(effects);
-        }
-      }
-    }
-    return effects;
+    Predicate<Arrow> matters = a -> teaches(a, shown) || endsBar(a, shown);
+    return table.log().isEmpty()
+        ? new BitSet()
+        : timeline.arrows().events(a -> a.isHeard() && a.end() < shown.length() && matters.test(a));
+  }
+
+  private boolean teaches(Arrow arrow, BitSet shown) {
+    int step = shown.nextSetBit(timeline.firstOfStep(arrow.start()));
+    return step <= timeline.lastOfStep(arrow.start())
+        && timeline.roles().rises(arrow.end(), arrow.to());
+  }
+
+  private boolean endsBar(Arrow arrow, BitSet shown) {
+    return timeline.isClient(arrow.to())
+        && timeline.operations().at(arrow.end()).stream()
+            .filter(one -> shown.get(one.call()) && !one.isPending())
+            .anyMatch(one -> one.result() <= timeline.lastOfStep(arrow.end()));
   }
 
   /** True if what a server hears at an event leads to an answer to a client in the same step. */

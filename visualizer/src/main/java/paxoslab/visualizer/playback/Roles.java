@@ -102,6 +102,11 @@ public final class Roles {
     return roles.at(index, lane);
   }
 
+  /** True if an event brings a server to a later view or term. */
+  boolean rises(int index, int lane) {
+    return at(index, lane).number() > at(index - 1, lane).number();
+  }
+
   /**
    * The indexes of the events at which somebody learned of another view or term, from the first
    * operation or fault on: what was before is set-up. A run without any is about elections.

@@ -303,11 +303,9 @@ public final class ServerTable {
 
   /** True where a server's timer begins an election. */
   public boolean beginsElection(int index) {
-    int lane = timeline.lane(index);
-    Roles roles = timeline.roles();
     return timeline.event(index) instanceof TraceEvent.Timer
         && hasVotes()
-        && roles.at(index, lane).number() > roles.at(index - 1, lane).number();
+        && timeline.roles().rises(index, timeline.lane(index));
   }
 
   /** True for the answer yes to a server that asks for a vote. */
