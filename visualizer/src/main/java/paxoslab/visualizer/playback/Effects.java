@@ -7,10 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.PrepareReply;
-import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Messages;
 
 /** Finds the events of a run that have an effect; {@link Selection} adds what led to them. */
 record Effects(Timeline timeline) {
@@ -38,9 +36,8 @@ record Effects(Timeline timeline) {
     Matter matter = new Matter(timeline);
     for (int i = 0; i < timeline.size(); i++) {
       Record reply = matter.answer(i);
-      Request<?> request = matter.asked(i);
-      if (reply != null && request != null && isOfAcceptor(reply) && !Wording.ok(reply)) {
-        Object round = List.of(Messages.seq(request), Messages.ballot(request));
+      if (reply != null && isOfAcceptor(reply) && !Wording.ok(reply) && matter.asked(i) != null) {
+        Object round = List.of(matter.instance(i), matter.ballot(i));
         refusals.set(i, rounds.add(List.of(timeline.event(i).getClass(), reply.getClass(), round)));
       }
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoublePredicate;
 import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,9 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.PrepareReply;
-import paxoslab.api.Request;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Messages;
 
 /**
  * A search for events. All terms must hold:
@@ -126,11 +125,7 @@ public final class EventQuery {
   }
 
   private IntPredicate peer(String name) {
-    int lane = timeline.laneNames().indexOf(name);
-    if (lane < 0) {
-      throw new IllegalArgumentException(
-          "peer:%s: this run has %s".formatted(name, String.join(", ", timeline.laneNames())));
-    }
+    int lane = lane("peer", name, timeline.laneNames());
     return i -> timeline.lane(i) == lane || sender(i) == lane;
   }
 
@@ -142,15 +137,19 @@ public final class EventQuery {
   }
 
   private IntPredicate client(String name) {
-    int lane = timeline.laneNames().indexOf(name);
-    if (!timeline.isClient(lane)) {
-      List<String> clients = new ArrayList<>(timeline.laneNames());
-      timeline.peerLanes().forEach(peer -> clients.remove(timeline.laneName(peer)));
-      throw new IllegalArgumentException(
-          "client:%s: this run has %s"
-              .formatted(name, clients.isEmpty() ? "no clients" : String.join(", ", clients)));
-    }
+    List<String> clients = new ArrayList<>(timeline.laneNames());
+    timeline.peerLanes().forEach(peer -> clients.remove(timeline.laneName(peer)));
+    int lane = lane("client", name, clients);
     return operation(o -> o.client() == lane);
+  }
+
+  /** The lane with a name, which has to be one of those that a kind of term knows. */
+  private int lane(String term, String name, List<String> known) {
+    if (!known.contains(name)) {
+      String all = known.isEmpty() ? "no " + term + "s" : String.join(", ", known);
+      throw new IllegalArgumentException("%s:%s: this run has %s".formatted(term, name, all));
+    }
+    return timeline.laneNames().indexOf(name);
   }
 
   private IntPredicate operation(Predicate<ClientOperation> wanted) {
@@ -199,19 +198,12 @@ public final class EventQuery {
           case ">" -> value -> value > wanted;
           default -> value -> value < wanted;
         };
-    return switch (term.group(1)) {
-      case "n" ->
-          i -> {
-            Request<?> request = matter.asked(i);
-            int n = request == null ? -1 : Messages.ballot(request);
-            return n >= 0 && holds.test(n);
-          };
-      case "seq" ->
-          i -> {
-            int seq = matter.instance(i);
-            return seq >= 0 && holds.test(seq);
-          };
-      default -> i -> holds.test(timeline.time(i) / 1_000.0);
-    };
+    IntToDoubleFunction number =
+        switch (term.group(1)) {
+          case "n" -> matter::ballot;
+          case "seq" -> matter::instance;
+          default -> i -> timeline.time(i) / 1_000.0;
+        };
+    return i -> number.applyAsDouble(i) >= 0 && holds.test(number.applyAsDouble(i));
   }
 }

@@ -4,9 +4,7 @@ import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
-import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
-import paxoslab.wire.Messages;
 
 /**
  * The events of one thread through a run.
@@ -29,7 +27,7 @@ public record Followed(String words, BitSet events) {
     IntFunction<@Nullable Object> thread =
         switch (by) {
           case INSTANCE -> i -> instance(matter, i);
-          case BALLOT -> i -> ballot(matter.asked(i));
+          case BALLOT -> i -> ballot(matter, i);
           case VALUE -> matter::value;
         };
     Object followed = timeline.size() == 0 ? null : thread.apply(index);
@@ -49,9 +47,8 @@ public record Followed(String words, BitSet events) {
     return seq < 0 || matter.asked(index) instanceof SeqArgs ? null : "instance " + seq;
   }
 
-  private static @Nullable String ballot(@Nullable Request<?> request) {
-    return request == null || Messages.ballot(request) < 0
-        ? null
-        : "ballot " + Messages.ballot(request) + " of instance " + Messages.seq(request);
+  private static @Nullable String ballot(Matter matter, int index) {
+    int ballot = matter.ballot(index);
+    return ballot < 0 ? null : "ballot " + ballot + " of " + instance(matter, index);
   }
 }

@@ -24,6 +24,12 @@ record Matter(Timeline timeline) {
     return event instanceof TraceEvent.Result result && result.fate() != null ? result.seq() : -1;
   }
 
+  /** The ballot that is asked for; or -1. */
+  int ballot(int index) {
+    Request<?> request = asked(index);
+    return request == null ? -1 : Messages.ballot(request);
+  }
+
   /** The value that is proposed, accepted, reported or chosen; or null. */
   @Nullable Object value(int index) {
     TraceEvent event = timeline.event(index);

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.api.AcceptReply;
 import paxoslab.api.PrepareReply;
 import paxoslab.api.Request;
 import paxoslab.diagnose.TraceIndex;
@@ -17,7 +16,6 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Messages;
 
 /**
  * A trace, indexed for watching. Events are known by index (0 is the first); their place along the
@@ -364,14 +362,6 @@ public final class Timeline {
   /** The request that a Reply answers, if the trace holds it. */
   public Optional<Request<?>> requestOf(TraceEvent.Reply reply) {
     return lookUp.request(reply).map(TraceEvent.Send::msg);
-  }
-
-  /**
-   * The ballot that a peer promises or accepts, whatever it writes into its reply; or refuses at.
-   */
-  public int ballot(TraceEvent.Reply reply) {
-    int told = reply.msg() instanceof PrepareReply p ? p.n() : ((AcceptReply) reply.msg()).n();
-    return Wording.ok(reply.msg()) ? requestOf(reply).map(Messages::ballot).orElse(told) : told;
   }
 
   private int laneOf(TraceEvent e) {
