@@ -1,5 +1,6 @@
 package paxoslab.visualizer.playback;
 
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 /** Values that change at some events: one for each key, such as a lane. */
 final class ChangingValues<K, V> {
   private final Map<K, NavigableMap<Integer, V>> changes = new HashMap<>();
+  private final BitSet indexes = new BitSet();
   private final V first;
 
   /** Each key has the value {@code first} until it changes. */
@@ -22,6 +24,7 @@ final class ChangingValues<K, V> {
     boolean differs = !at(index, key).equals(value);
     if (differs) {
       changes.computeIfAbsent(key, any -> new TreeMap<>()).put(index, value);
+      indexes.set(index);
     }
     return differs;
   }
@@ -30,6 +33,11 @@ final class ChangingValues<K, V> {
   V at(int index, K key) {
     var last = changes.getOrDefault(key, Collections.emptyNavigableMap()).floorEntry(index);
     return last == null ? first : last.getValue();
+  }
+
+  /** The indexes of the events at which any of them changes. */
+  BitSet changes() {
+    return (BitSet) indexes.clone();
   }
 
   /** The keys whose value has changed. */

@@ -6,8 +6,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Sentences;
+import paxoslab.visualizer.playback.Roles.Role;
 import paxoslab.wire.Value;
 
 /**
@@ -32,14 +34,6 @@ final class Charge {
    */
   private record Sentence(String who, String words, String time, String number) {}
 
-  /**
-   * Who is in charge since when.
-   *
-   * @param who the server's name; "" if the record tells only the number
-   * @param words such as {@code primary of view}
-   */
-  record Told(String who, String words, String time, int number) {}
-
   Charge(Optional<Lab> lab) {
     lab.map(Lab::leaders)
         .orElse(Map.of())
@@ -54,22 +48,34 @@ final class Charge {
         : Optional.empty();
   }
 
-  Optional<Told> told(Value.Struct record) {
+  /** The role of a server that sends or gets a message: it follows the highest number. */
+  Role after(Role before, String server, @Nullable Record message) {
+    Role role = before;
+    for (Value.Struct record : Records.within(Records.body(message), Value.Struct.class).toList()) {
+      role = news(role, server, record).orElse(role);
+    }
+    return role;
+  }
+
+  private Optional<Role> news(Role known, String server, Value.Struct record) {
     String type = record.type().replaceFirst(".*[.$]", "");
     if (!declared) {
       sentences.computeIfAbsent(type, any -> guess(type, record));
     }
     Sentence sentence = sentences.getOrDefault(type, Optional.empty()).orElse(null);
     if (sentence != null && Records.part(record, sentence.who()) instanceof Value.Text who) {
+      boolean own = who.text().equals(server);
       return Records.number(record, sentence.number())
-          .map(n -> new Told(who.text(), sentence.words(), sentence.time(), n));
+          .filter(n -> n > known.number() || (n == known.number() && !who.text().isEmpty()))
+          .map(n -> new Role(own ? sentence.words() + " " + n : "", sentence.time(), n));
     }
     // A candidate's request has the term, too.
     return sentences.values().stream()
         .flatMap(Optional::stream)
         .map(Sentence::time)
-        .flatMap(time -> Records.number(record, time).map(n -> new Told("", "", time, n)).stream())
-        .findFirst();
+        .flatMap(time -> Records.number(record, time).map(n -> new Role("", time, n)).stream())
+        .findFirst()
+        .filter(role -> role.number() > known.number());
   }
 
   private static Optional<Sentence> guess(String type, Value.Struct record) {

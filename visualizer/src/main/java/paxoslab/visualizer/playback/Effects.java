@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.PrepareReply;
-import paxoslab.api.SeqArgs;
 import paxoslab.trace.TraceEvent;
 
 /** Finds the events of a run that have an effect; {@link Selection} adds what led to them. */
@@ -16,13 +15,14 @@ record Effects(Timeline timeline) {
   /** Their indexes. */
   BitSet all(Acceptors acceptors) {
     BitSet effects = acceptors.changes();
+    effects.or(acceptors.forgetting().changes());
     effects.or(timeline.roles().changes(timeline));
     for (int i = 0; i < timeline.size(); i++) {
       if (isEffect(timeline.event(i))) {
         effects.set(i);
       }
     }
-    Stream.of(refusals(), dones(), losses(), LabMessages.ofProtocol(timeline)).forEach(effects::or);
+    Stream.of(refusals(), losses(), LabMessages.ofProtocol(timeline)).forEach(effects::or);
     return effects;
   }
 
@@ -42,20 +42,6 @@ record Effects(Timeline timeline) {
       }
     }
     return refusals;
-  }
-
-  /** Where a peer first hears how far another one is done: on this depends what it may forget. */
-  private BitSet dones() {
-    BitSet dones = new BitSet();
-    Set<Object> told = new HashSet<>();
-    for (Arrow arrow : timeline.arrows()) {
-      if (arrow.isHeard()
-          && timeline.carries(arrow.start()) instanceof SeqArgs done
-          && told.add(List.of(arrow.from(), arrow.to(), done.seq()))) {
-        dones.set(arrow.end());
-      }
-    }
-    return dones;
   }
 
   /** The messages for which a client of a store waited in vain. */

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.playback;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import paxoslab.api.SeqArgs;
@@ -33,6 +34,11 @@ public final class Forgetting {
         min.set(i, result.peer(), result.number());
       }
     }
+  }
+
+  /** Where a peer first knows how far one is done: on this depends what it may forget. */
+  BitSet changes() {
+    return done.changes();
   }
 
   private void tell(int index, int knows, int peer, int seq) {

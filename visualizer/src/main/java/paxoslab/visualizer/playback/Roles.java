@@ -5,9 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Value;
 
 /**
  * Which server of a lab is in charge, as far as it knows, and in which view or term it is. Its
@@ -15,8 +13,6 @@ import paxoslab.wire.Value;
  */
 public final class Roles {
   private final ChangingValues<Integer, Role> roles = new ChangingValues<>(Role.NONE);
-  private final BitSet changes = new BitSet();
-  private final Charge charge;
 
   /**
    * The role that a server believes it has.
@@ -40,7 +36,7 @@ public final class Roles {
   }
 
   Roles(Timeline timeline) {
-    charge = new Charge(timeline.lab());
+    Charge charge = new Charge(timeline.lab());
     Map<Integer, Integer> timeouts = timeline.isPaxos() ? Map.of() : timeouts(timeline);
     for (int i = 0; i < timeline.size() && !timeline.isPaxos(); i++) {
       int lane = timeline.lane(i);
@@ -48,9 +44,10 @@ public final class Roles {
       int sent = timeline.carries(own) != null ? own : timeline.indexOf(timeline.event(i).send());
       boolean told = !(Timeline.isOnTheWay(timeline.event(i)) || timeline.isClient(lane));
       if (lane >= 0 && sent >= 0 && told && !(timeline.event(i) instanceof TraceEvent.Timeout)) {
-        see(i, lane, timeline.laneName(lane), Records.body(timeline.carries(sent)));
+        roles.set(
+            i, lane, charge.after(at(i, lane), timeline.laneName(lane), timeline.carries(sent)));
       } else if (timeline.event(i) instanceof TraceEvent.Kill) {
-        set(i, lane, Role.NONE);
+        roles.set(i, lane, Role.NONE);
       }
     }
   }
@@ -70,22 +67,6 @@ public final class Roles {
       }
     }
     return timeouts;
-  }
-
-  private void see(int index, int lane, String name, @Nullable Value message) {
-    for (Value.Struct record : Records.within(message, Value.Struct.class).toList()) {
-      Charge.Told told = charge.told(record).orElse(null);
-      int known = at(index, lane).number();
-      if (told != null
-          && (told.number() > known || (told.number() == known && !told.who().isEmpty()))) {
-        String words = told.who().equals(name) ? told.words() + " " + told.number() : "";
-        set(index, lane, new Role(words, told.time(), told.number()));
-      }
-    }
-  }
-
-  private void set(int index, int lane, Role role) {
-    changes.set(index, roles.set(index, lane, role) || changes.get(index));
   }
 
   /** What the run's servers count: {@code view} or {@code term}; "" if nothing. */
@@ -117,7 +98,7 @@ public final class Roles {
             .filter(i -> isBeginning(timeline.event(i)))
             .findFirst()
             .orElse(0);
-    BitSet told = (BitSet) changes.clone();
+    BitSet told = roles.changes();
     told.clear(0, begin);
     return told;
   }
@@ -130,11 +111,11 @@ public final class Roles {
 
   /** The indexes of the events at which a server takes charge. */
   public IntStream begins(Timeline timeline) {
-    return changes.stream().filter(i -> at(i, timeline.lane(i)).leads());
+    return roles.changes().stream().filter(i -> at(i, timeline.lane(i)).leads());
   }
 
   /** The indexes at which this server learned so. */
   public List<Integer> changes(Timeline timeline, int lane) {
-    return changes.stream().filter(i -> timeline.lane(i) == lane).boxed().toList();
+    return roles.changes().stream().filter(i -> timeline.lane(i) == lane).boxed().toList();
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import paxoslab.visualizer.playback.Roles.Role;
+import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 import paxoslab.wire.Value.Field;
 
@@ -16,13 +18,17 @@ class ChargeTest {
   void aViewNamesItsPrimary() {
     Field primary = new Field("primary", new Value.Text("b1"));
     Value.Struct view = new Value.Struct("View", List.of(NUMBER, primary));
-    assertThat(new Charge(Optional.empty()).told(view))
-        .contains(new Charge.Told("b1", "primary of view", "view", 3));
+    assertThat(role("b1", view)).isEqualTo(new Role("primary of view 3", "view", 3));
+    assertThat(role("b2", view)).isEqualTo(new Role("", "view", 3));
   }
 
   @Test
   void aRecordWithoutALeaderNamesNobody() {
     Value.Struct entry = new Value.Struct("Entry", List.of(NUMBER));
-    assertThat(new Charge(Optional.empty()).told(entry)).isEmpty();
+    assertThat(role("b1", entry)).isEqualTo(Role.NONE);
+  }
+
+  private static Role role(String server, Value.Struct heard) {
+    return new Charge(Optional.empty()).after(Role.NONE, server, new LabRequest(heard));
   }
 }
