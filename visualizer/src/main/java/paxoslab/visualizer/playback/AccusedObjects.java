@@ -45,7 +45,7 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
         Evidence.main(timeline.trace())
             .flatMap(finding -> accused(finding, timeline))
             .map(ClientOperation::key)
-            .or(() -> operations.keys().stream().findFirst())
+            .or(() -> operations.all().stream().findFirst().map(ClientOperation::key))
             .orElse("");
     List<String> all =
         Stream.concat(

@@ -9,11 +9,9 @@ import paxoslab.wire.Value;
  * A client's operation as it was asked of a server. To the servers, two are the same if client and
  * number are, whatever the application asked for.
  *
- * @param clientId the client's name for itself
- * @param opId the client's number for the operation
  * @param operation what the application asked the client for
  */
-public record Asked(String clientId, long opId, ClientOperation operation) {
+public record Asked(Id id, ClientOperation operation) {
 
   /** The client and operation behind a request; empty for a message between peers. */
   static Optional<Id> id(Request<?> request) {
@@ -31,6 +29,8 @@ public record Asked(String clientId, long opId, ClientOperation operation) {
         : Optional.empty();
   }
 
-  /** How a server tells operations apart. */
-  record Id(String clientId, long opId) {}
+  /**
+   * How a server tells operations apart: by the client's name for itself, and its number for each.
+   */
+  public record Id(String clientId, long opId) {}
 }

@@ -50,23 +50,10 @@ public final class Operations {
     this.timeline = timeline;
     this.matter = new Matter(timeline);
     if (timeline.hasClients()) {
-      collect();
+      ClientLog.of(timeline.trace().events())
+          .forEach(
+              seen -> add(seen.call(), seen.isComplete() ? seen.result() : null, seen.sends()));
       name();
-    }
-  }
-
-  /** The clients' operations and requests. */
-  private void collect() {
-    for (var seen : ClientLog.of(timeline.trace().events())) {
-      Result result = seen.isComplete() ? seen.result() : null;
-      Send asked =
-          seen.sends().stream()
-              .filter(send -> Asked.id(send.msg()).isPresent())
-              .findFirst()
-              .orElse(null);
-      ClientOperation operation = operation(seen.call(), result, asked);
-      all.add(operation);
-      seen.sends().forEach(send -> asked(send, operation));
     }
   }
 
@@ -89,19 +76,28 @@ public final class Operations {
     }
   }
 
-  private ClientOperation operation(Call call, @Nullable Result result, @Nullable Send asked) {
+  /** Adds a client's operation with its requests. */
+  private void add(Call call, @Nullable Result result, List<Send> sends) {
     List<String> objects = objects(call);
-    return new ClientOperation(
-        call.peer(),
-        call.seq(),
-        call.op(),
-        objects.get(0),
-        objects,
-        text(call.value()),
-        result == null ? "" : text(result.value()),
-        timeline.indexOf(call.id()),
-        result == null ? -1 : timeline.indexOf(result.id()),
-        timeline.isPaxos() ? "" : words(call, asked, objects));
+    List<Send> named = sends.stream().filter(send -> Asked.id(send.msg()).isPresent()).toList();
+    ClientOperation operation =
+        new ClientOperation(
+            call.peer(),
+            call.seq(),
+            call.op(),
+            objects.get(0),
+            objects,
+            text(call.value()),
+            result == null ? "" : text(result.value()),
+            timeline.indexOf(call.id()),
+            result == null ? -1 : timeline.indexOf(result.id()),
+            timeline.isPaxos() ? "" : words(call, named, objects));
+    all.add(operation);
+    for (Send send : named) {
+      Asked asked = new Asked(Asked.id(send.msg()).orElseThrow(), operation);
+      bySend.put(timeline.indexOf(send.id()), asked);
+      byId.computeIfAbsent(asked.id(), any -> new LinkedHashSet<>()).add(asked);
+    }
   }
 
   /** The objects that an operation touches, as its lab says or its parts suggest. */
@@ -117,9 +113,9 @@ public final class Operations {
   }
 
   /** What another lab's client does, in the lab's words; objects are names rather than texts. */
-  private static String words(Call call, @Nullable Send asked, List<String> objects) {
+  private static String words(Call call, List<Send> requests, List<String> objects) {
     String words =
-        asked != null && asked.msg() instanceof LabRequest request
+        !requests.isEmpty() && requests.get(0).msg() instanceof LabRequest request
             ? Words.of(request.body()).orElseGet(() -> StoreText.call(call))
             : StoreText.call(call);
     for (String object : objects) {
@@ -141,15 +137,6 @@ public final class Operations {
 
   private static String text(@Nullable Value value) {
     return value instanceof Value.Text t ? t.text() : "";
-  }
-
-  private void asked(Send send, ClientOperation operation) {
-    Asked.Id id = Asked.id(send.msg()).orElse(null);
-    if (id != null) {
-      Asked asked = new Asked(id.clientId(), id.opId(), operation);
-      bySend.put(timeline.indexOf(send.id()), asked);
-      byId.computeIfAbsent(id, key -> new LinkedHashSet<>()).add(asked);
-    }
   }
 
   // ---- from a value to the operations that it stands for ----
@@ -210,10 +197,6 @@ public final class Operations {
     return List.copyOf(all);
   }
 
-  public List<String> keys() {
-    return all.stream().map(ClientOperation::key).distinct().toList();
-  }
-
   public List<ClientOperation> on(String key) {
     return all.stream().filter(operation -> operation.key().equals(key)).toList();
   }
@@ -256,7 +239,7 @@ public final class Operations {
       return "";
     }
     int done = chosenAt(asked.operation());
-    return done >= 0 && done < index ? "opId " + asked.opId() + " is done already" : "";
+    return done >= 0 && done < index ? "opId " + asked.id().opId() + " is done already" : "";
   }
 
   /**
@@ -265,12 +248,12 @@ public final class Operations {
    */
   public String number(int index) {
     Asked asked = bySend.get(index);
-    return asked != null
-            && bySend.values().stream()
-                .filter(other -> other.clientId().equals(asked.clientId()))
-                .anyMatch(other -> other.opId() != asked.opId())
-        ? "opId " + asked.opId()
-        : "";
+    if (asked == null) {
+      return "";
+    }
+    long numbers =
+        byId.keySet().stream().filter(id -> id.clientId().equals(asked.id().clientId())).count();
+    return numbers > 1 ? "opId " + asked.id().opId() : "";
   }
 
   /** The operation that a client's request is about. */

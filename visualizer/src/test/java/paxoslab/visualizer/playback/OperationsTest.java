@@ -38,7 +38,7 @@ class OperationsTest {
     assertThat(run.event(get.result())).isInstanceOf(TraceEvent.Result.class);
     assertThat(get.read()).isEqualTo("a");
     assertThat(one("append(k, \"c\")").isPending()).isTrue();
-    assertThat(operations.keys()).containsExactly("k");
+    assertThat(operations.all()).extracting(ClientOperation::key).containsOnly("k");
   }
 
   @Test
