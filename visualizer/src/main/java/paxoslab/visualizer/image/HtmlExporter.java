@@ -16,13 +16,13 @@ import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.Drawing;
 import paxoslab.visualizer.drawing.DrawingOptions;
 import paxoslab.visualizer.drawing.Look;
-import paxoslab.visualizer.drawing.Theme;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Code;
@@ -65,6 +65,7 @@ final class HtmlExporter {
   private final Code code;
   private final Code.Places places;
   private final Excerpt shown;
+  private final SnapshotOptions options;
   private final Stops stops;
 
   /** By step its event. One at which a lecture asks has two steps: the question, and the answer. */
@@ -89,7 +90,7 @@ final class HtmlExporter {
    *
    * @param code the sources that were played
    * @param shown the events that it shows, one step each
-   * @param options its proportions
+   * @param options its proportions, and the event and theme at which it opens
    */
   HtmlExporter(Timeline timeline, Code code, Excerpt shown, SnapshotOptions options) {
     // The staff's code is in no page that a student may get.
@@ -97,6 +98,7 @@ final class HtmlExporter {
     this.places = new Code.Places(timeline);
     this.timeline = timeline;
     this.shown = shown;
+    this.options = options;
     this.stops = Stops.of(timeline);
     for (int index : shown.indexes()) {
       Note note = stops.notes().get(index);
@@ -112,14 +114,8 @@ final class HtmlExporter {
     this.height = Math.max(LEAST, WIDE * options.height() / options.width()) * more;
   }
 
-  /**
-   * The page's text.
-   *
-   * @param first the id of the event at which it opens, if it is one of them
-   * @param theme in which it opens
-   * @param percent is told how much is done
-   */
-  String page(int first, Theme theme, IntConsumer percent) throws IOException {
+  /** The page's text; {@code percent} is told how much of it is done. */
+  String page(IntConsumer percent) throws IOException {
     List<List<Integer>> lanes = new ArrayList<>();
     List<List<Integer>> columns = new ArrayList<>();
     Map<String, Integer> words = new LinkedHashMap<>();
@@ -171,13 +167,13 @@ final class HtmlExporter {
     page.put("findings", findings);
     page.put("stops", IntStream.range(0, indexes.size()).filter(isStop).toArray());
     page.put("asks", asks);
-    page.put("first", Math.max(0, ids.indexOf(first)));
+    page.put("first", Math.max(0, ids.indexOf(first())));
     Header header = timeline.trace().header();
     String title = (header.scenario() + " " + header.title()).strip() + ", seed " + header.seed();
     Map<String, String> texts =
         Map.ofEntries(
             Map.entry("@TITLE@", SvgPainter.escaped(title)),
-            Map.entry("@THEME@", theme.name().toLowerCase(Locale.ROOT)),
+            Map.entry("@THEME@", options.theme().name()),
             Map.entry("@WIDTH@", String.valueOf(Math.round(width))),
             Map.entry("@HEIGHT@", String.valueOf(Math.round(height))),
             Map.entry("@NARROW@", String.valueOf(Math.round(NARROW))),
@@ -189,6 +185,18 @@ final class HtmlExporter {
             Map.entry("@PAGE@", GSON.toJson(page)),
             Map.entry("@TRACE@", SavedPage.element(timeline.trace(), code)));
     return filled("replay.html", texts);
+  }
+
+  /** The id of the event at which it opens: where a lecture begins, or else where a rule breaks. */
+  private int first() {
+    int usual =
+        Stream.concat(
+                stops.notes().keySet().stream(),
+                Evidence.main(timeline.trace()).map(timeline::indexOf).stream())
+            .filter(indexes::contains)
+            .findFirst()
+            .orElse(shown.focus());
+    return options.at() == TraceEvent.NONE ? timeline.event(usual).id() : options.at();
   }
 
   /** The phase of the message that arrives at an event, or nothing. */
@@ -204,19 +212,15 @@ final class HtmlExporter {
     Evidence.of(timeline)
         .numbers()
         .forEach((index, number) -> proof.put(indexes.indexOf(index), number));
-    proof.remove(-1);
-    proof.values().removeIf(number -> number == 0);
+    proof.entrySet().removeIf(step -> step.getKey() < 0 || step.getValue() == 0);
     return proof;
   }
 
   /** Most marks stay from one event to the next, so each is written once, and has a number. */
   private List<Integer> numbers(
       double wide, double high, Function<DrawingOptions, Drawing> picture) {
-    return inks
-        .draw(theme -> picture.apply(new DrawingOptions(wide, high, theme, 1)))
-        .marks()
-        .stream()
-        .map(mark -> SvgPainter.element(mark, inks))
+    Drawing drawing = inks.draw(theme -> picture.apply(new DrawingOptions(wide, high, theme, 1)));
+    return PageInks.elements(drawing)
         .map(element -> marks.computeIfAbsent(element, any -> marks.size()))
         .toList();
   }

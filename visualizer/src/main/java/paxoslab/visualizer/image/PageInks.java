@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Drawing;
 import paxoslab.visualizer.drawing.Mark;
 import paxoslab.visualizer.drawing.Theme;
@@ -14,7 +15,7 @@ import paxoslab.visualizer.drawing.Theme;
  * The inks of the drawings on a page that has two themes. Both draw the same marks, each with inks
  * of its own; a mark names the pair, and the page's style says which of the two counts.
  */
-final class PageInks implements SvgPainter.Inks {
+final class PageInks {
   /** By an ink of the dark theme, that of the same mark in the light one. */
   private final Map<Integer, Integer> inks = new LinkedHashMap<>();
 
@@ -30,10 +31,11 @@ final class PageInks implements SvgPainter.Inks {
     return dark;
   }
 
-  /** A class that gives the ink of the theme. */
-  @Override
-  public String attribute(String property, int argb) {
-    return " class=\"%c%x\"".formatted(property.charAt(0), argb);
+  /** The marks as SVG, each with a class that gives it the ink of the theme. */
+  static Stream<String> elements(Drawing drawing) {
+    SvgPainter.Inks classes =
+        (property, ink) -> " class=\"%c%x\"".formatted(property.charAt(0), ink);
+    return drawing.marks().stream().map(mark -> SvgPainter.element(mark, classes));
   }
 
   /**

@@ -7,9 +7,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntConsumer;
-import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
@@ -30,7 +28,7 @@ import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Writes a run for eyes or programs that are not the lab's; needs no screen. */
-public final class RunExporter {
+public record RunExporter(Timeline timeline, SnapshotOptions options) {
   /** A page of so many steps takes a browser some tens of megabytes. */
   private static final int MOST_STEPS = 1_000;
 
@@ -48,7 +46,9 @@ public final class RunExporter {
   /** Mermaid refuses longer texts unless it is set up to take them. */
   private static final int MERMAID_TEXT = 50_000;
 
-  private RunExporter() {}
+  private static RunExporter of(Trace trace, SnapshotOptions options) {
+    return new RunExporter(new Timeline(trace, options.notes()), options);
+  }
 
   /**
    * Writes a file, which is either complete or, if writing fails, what it was before.
@@ -70,28 +70,32 @@ public final class RunExporter {
     if (trace.events().isEmpty()) {
       throw new IllegalArgumentException("the trace holds no events; there is nothing to show");
     }
-    Timeline timeline = new Timeline(trace, options.notes());
+    RunExporter run = of(trace, options);
+    Excerpt shown = run.excerpt(kind);
     switch (kind) {
       case PNG -> WholeFile.write(file, out -> ImageIO.write(image(trace, options), "png", out));
       case SVG -> WholeFile.write(file, svg(trace, options));
-      case GIF -> {
-        Excerpt shown = options.range().excerpt(timeline, MOST_FRAMES, options.at(), "a GIF");
-        WholeFile.write(file, out -> frames(timeline, shown.indexes(), options, out, percent));
-        return shown.leftOut();
-      }
-      case HTML -> {
-        return html(timeline, code, file, options, percent);
-      }
-      case MMD -> {
-        return mermaid(timeline, file, options);
-      }
+      case GIF -> WholeFile.write(file, out -> run.frames(shown.indexes(), out, percent));
+      case HTML ->
+          WholeFile.write(file, new HtmlExporter(run.timeline, code, shown, options).page(percent));
+      case MMD -> WholeFile.write(file, new MermaidExporter(run.timeline).text(shown));
       case SHIVIZ -> {
         StringBuilder log = new StringBuilder();
         ShivizLog.write(trace, log);
         WholeFile.write(file, log.toString());
       }
     }
-    return Optional.empty();
+    return shown.leftOut();
+  }
+
+  /** The events that a form has room for. */
+  private Excerpt excerpt(ExportKind kind) {
+    return switch (kind) {
+      case GIF -> options.range().excerpt(timeline, MOST_FRAMES, options.at(), "a GIF");
+      case HTML -> options.range().excerpt(timeline, MOST_STEPS, options.at(), "a page");
+      case MMD -> forMermaid(timeline.size());
+      case PNG, SVG, SHIVIZ -> new Excerpt(0, timeline.size(), 0, Optional.empty());
+    };
   }
 
   /**
@@ -110,35 +114,29 @@ public final class RunExporter {
   }
 
   public static BufferedImage image(Trace trace, SnapshotOptions options) {
-    return ImagePainter.paint(drawing(trace, options, ImagePainter.measure()));
+    return ImagePainter.paint(of(trace, options).drawing(ImagePainter.measure()));
   }
 
   static String svg(Trace trace, SnapshotOptions options) {
     Header header = trace.header();
     String title = (header.scenario() + " " + header.title()).strip();
-    return SvgPainter.paint(drawing(trace, options, SvgPainter.measure()), title);
+    return SvgPainter.paint(of(trace, options).drawing(SvgPainter.measure()), title);
   }
 
   /**
    * The steps that changed something, or if they are many and lead to a broken rule, those that
    * prove it; the last frame is shown three times as long as the others.
    */
-  private static void frames(
-      Timeline timeline,
-      List<Integer> indexes,
-      SnapshotOptions options,
-      OutputStream out,
-      IntConsumer percent)
+  private void frames(List<Integer> indexes, OutputStream out, IntConsumer percent)
       throws IOException {
-    DrawingOptions size = frame(options);
+    DrawingOptions size = frame();
     Diagram diagram = new Diagram(timeline, ImagePainter.measure());
     // The last picture has all colours.
     int last = indexes.get(indexes.size() - 1);
-    List<Integer> steps = steps(timeline, indexes, timeline.selection().all());
+    List<Integer> steps = steps(indexes, timeline.selection().all());
     Finding broken = Evidence.main(timeline.trace()).orElse(null);
     if (steps.size() > FEW && broken != null && indexes.contains(timeline.indexOf(broken))) {
-      Set<Integer> proof = Evidence.of(timeline).numbers().keySet();
-      steps = steps(timeline, indexes, timeline.selection().only(proof));
+      steps = steps(indexes, timeline.selection().only(Evidence.of(timeline).numbers().keySet()));
     }
     BufferedImage begin = ImagePainter.paint(diagram.draw(size, steps.get(0)));
     BufferedImage end = ImagePainter.paint(diagram.draw(size, last));
@@ -152,66 +150,41 @@ public final class RunExporter {
   }
 
   /** The last event of each step that is shown, and the last of all. */
-  private static List<Integer> steps(Timeline timeline, List<Integer> indexes, BitSet shown) {
+  private List<Integer> steps(List<Integer> indexes, BitSet shown) {
     int last = indexes.get(indexes.size() - 1);
     BitSet ends = new BitSet();
     shown.stream().map(timeline::lastOfStep).forEach(ends::set);
     return indexes.stream().filter(i -> i == last || ends.get(i)).toList();
   }
 
-  /** All events, or as many as Mermaid takes. */
-  private static Optional<String> mermaid(Timeline timeline, Path file, SnapshotOptions options)
-      throws IOException {
-    int most = timeline.size();
-    while (true) {
-      Excerpt shown = options.range().excerpt(timeline, most, options.at(), "Mermaid");
-      String diagram = new MermaidExporter(timeline).text(shown);
-      if (diagram.length() <= MERMAID_TEXT || most == 1) {
-        WholeFile.write(file, diagram);
-        return shown.leftOut();
-      }
-      int events = shown.end() - shown.first();
-      most = Math.max(1, (int) ((long) events * MERMAID_TEXT / diagram.length() * 95 / 100));
-    }
+  /** At most so many events, and as many as Mermaid takes. */
+  private Excerpt forMermaid(int most) {
+    Excerpt shown = options.range().excerpt(timeline, most, options.at(), "Mermaid");
+    int length = new MermaidExporter(timeline).text(shown).length();
+    long fewer = (long) (shown.end() - shown.first()) * MERMAID_TEXT / length * 95 / 100;
+    return length <= MERMAID_TEXT || most == 1 ? shown : forMermaid((int) Math.max(1, fewer));
   }
 
-  private static Optional<String> html(
-      Timeline timeline, Code code, Path file, SnapshotOptions options, IntConsumer percent)
-      throws IOException {
-    Excerpt shown = options.range().excerpt(timeline, MOST_STEPS, options.at(), "a page");
-    // It opens where a lecture begins, or else where a rule breaks.
-    int first =
-        Stream.concat(
-                Stops.of(timeline).notes().keySet().stream(),
-                Evidence.main(timeline.trace()).map(timeline::indexOf).stream())
-            .filter(index -> index >= shown.first() && index < shown.end())
-            .findFirst()
-            .orElse(shown.focus());
-    int at = options.at() == TraceEvent.NONE ? timeline.event(first).id() : options.at();
-    HtmlExporter page = new HtmlExporter(timeline, code, shown, options);
-    WholeFile.write(file, page.page(at, options.theme(), percent));
-    return shown.leftOut();
-  }
-
-  private static Drawing drawing(Trace trace, SnapshotOptions options, TextMeasure measure) {
-    Timeline timeline = new Timeline(trace, options.notes());
+  private Drawing drawing(TextMeasure measure) {
+    DrawingOptions size = frame();
     Diagram diagram = new Diagram(timeline, measure);
     Stops stops = Stops.of(timeline);
     boolean asked = options.at() != TraceEvent.NONE;
     int stop =
         asked || stops.notes().isEmpty() ? timeline.indexOf(options.at()) : stops.notes().lastKey();
     if (stops.notes().containsKey(stop)) {
-      DrawingOptions size = frame(options);
       double high = size.height() / size.scale() / timeline.laneNames().size();
       boolean crowded = timeline.parts().isEmpty() && high < LANE;
       return diagram.drawStop(crowded ? size : size.scaled(FOR_A_CLASS), stops, stop, asked);
     }
     int usual =
-        Evidence.main(trace).map(timeline::indexOf).orElse(Math.max(0, timeline.size() - 1));
-    return diagram.draw(frame(options), asked ? timeline.indexAtOrBefore(options.at()) : usual);
+        Evidence.main(timeline.trace())
+            .map(timeline::indexOf)
+            .orElse(Math.max(0, timeline.size() - 1));
+    return diagram.draw(size, asked ? timeline.indexAtOrBefore(options.at()) : usual);
   }
 
-  private static DrawingOptions frame(SnapshotOptions options) {
+  private DrawingOptions frame() {
     return DrawingOptions.of(options.width(), options.height(), options.theme());
   }
 }

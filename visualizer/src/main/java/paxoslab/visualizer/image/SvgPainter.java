@@ -1,5 +1,6 @@
 package paxoslab.visualizer.image;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -114,11 +115,7 @@ public final class SvgPainter {
 
   /** A number with at most one decimal: no locale, no exponent. */
   private static String number(double value) {
-    long tenths = Math.round(value * 10);
-    String sign = tenths < 0 ? "-" : "";
-    long whole = Math.abs(tenths) / 10;
-    long rest = Math.abs(tenths) % 10;
-    return sign + whole + (rest == 0 ? "" : "." + rest);
+    return BigDecimal.valueOf(Math.round(value * 10), 1).stripTrailingZeros().toPlainString();
   }
 
   /** Text as XML allows it. */
