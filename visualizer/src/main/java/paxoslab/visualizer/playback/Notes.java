@@ -190,12 +190,12 @@ public final class Notes {
   private void add(Fields note) {
     Note read = Note.of(note.with("event"), note.values("marks", EVENT, Notes::event));
     Integer event = note.value("event", EVENT, Notes::event);
-    if (event != null && notes.put(event, read) != null) {
-      note.wrong("event", "event %d has two notes; make them one".formatted(event));
-    }
     read.marks.forEach(mark -> lines.put(mark, note.line("marks")));
     if (event != null) {
       lines.put(event, note.line("event"));
+      if (notes.put(event, read) != null) {
+        note.wrong("event", "event %d has two notes; make them one".formatted(event));
+      }
     }
   }
 
@@ -216,13 +216,9 @@ public final class Notes {
     if (!doubt.isEmpty()) {
       doubts.add(file + ": " + doubt);
     }
-    Set<Integer> left = new TreeSet<>(notes.keySet());
-    notes.values().forEach(note -> left.addAll(note.marks));
-    int last = TraceEvent.NONE;
-    for (TraceEvent event : run.events()) {
-      left.remove(event.id());
-      last = event.id();
-    }
+    Set<Integer> left = new TreeSet<>(lines.keySet());
+    run.events().forEach(event -> left.remove(event.id()));
+    int last = run.events().stream().mapToInt(TraceEvent::id).max().orElse(TraceEvent.NONE);
     for (int event : left) {
       String why = notes.containsKey(event) ? "has a note on" : "marks";
       doubts.add(
@@ -237,11 +233,6 @@ public final class Notes {
     return file;
   }
 
-  /** What to show at the event with this id; null if there is no note. */
-  public @Nullable Note at(int event) {
-    return all().get(event);
-  }
-
   /** The lecture's notes with the lecturer's own, by the ids of their events. */
   public TreeMap<Integer, Note> all() {
     TreeMap<Integer, Note> all = lecture == null ? new TreeMap<>() : lecture.all();
@@ -252,11 +243,6 @@ public final class Notes {
   /** The lecturer's own note on an event, which {@link #put} replaces; null if there is none. */
   public @Nullable Note own(int event) {
     return notes.get(event);
-  }
-
-  /** The ids of the events with a note, rising. */
-  public Iterable<Integer> events() {
-    return all().keySet();
   }
 
   /**

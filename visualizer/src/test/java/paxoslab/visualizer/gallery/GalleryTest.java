@@ -79,9 +79,9 @@ class GalleryTest {
       Timeline timeline = new Timeline(one.getValue());
       Notes notes = Notes.of(FOLDER.resolve(name + ".jsonl"));
       List<Note> stops = new ArrayList<>();
-      for (int event : notes.events()) {
+      for (int event : notes.all().keySet()) {
         assertThat(timeline.indexOf(event)).as("%s, event %d", name, event).isNotNegative();
-        stops.add(notes.at(event));
+        stops.add(notes.all().get(event));
       }
       assertThat(stops).as(name).hasSizeBetween(4, 6).anyMatch(stop -> !stop.ask().isEmpty());
       assertThat(stops)

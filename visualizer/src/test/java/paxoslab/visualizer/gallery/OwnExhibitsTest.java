@@ -41,8 +41,9 @@ class OwnExhibitsTest {
     Trace trace = TraceReader.read(first).trace();
     assertThat(trace.header().title()).isEqualTo("Ours: für alle");
     assertThat(second.resolveSibling("01-ours-fur-alle.png")).isNotEmptyFile();
-    assertThat(Notes.of(second).events())
-        .containsExactlyElementsOf(Notes.of(GALLERY.resolve("03-why-promises.jsonl")).events());
+    assertThat(Notes.of(second).all().keySet())
+        .containsExactlyElementsOf(
+            Notes.of(GALLERY.resolve("03-why-promises.jsonl")).all().keySet());
     assertThat(Files.readString(second.resolveSibling("README.md")))
         .startsWith("# Runs of this course\n\n## 1. Ours: für alle\n\n**Ask:** Watch p0. Why?\n")
         .contains("## 2. Again", "./lab view docs/gallery/yours/02-again.jsonl");
@@ -68,8 +69,9 @@ class OwnExhibitsTest {
     OwnExhibits own = own();
 
     Notes added = Notes.of(own.add(trace, "One", "One proposes.", "Why?"));
-    assertThat(added.at(first)).isEqualTo(asked);
-    assertThat(added.at(last)).isEqualTo(new Note("", "One proposes. Why?", List.of(), 0, ""));
+    assertThat(added.all().get(first)).isEqualTo(asked);
+    assertThat(added.all().get(last))
+        .isEqualTo(new Note("", "One proposes. Why?", List.of(), 0, ""));
     assertThatThrownBy(() -> own.add(trace, "One", "", ""))
         .hasMessageContaining(
             "to replace it, delete its files first: rm " + OwnExhibits.FOLDER + "/01-one.*");

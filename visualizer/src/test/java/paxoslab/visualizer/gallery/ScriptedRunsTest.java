@@ -59,8 +59,12 @@ class ScriptedRunsTest {
     Moments moments = new Moments(script, trace);
     assertThat(moments.missing()).as(AGAIN, run).isNull();
     Notes notes = Notes.of(run);
-    assertThat(notes.events()).as(AGAIN, run).containsExactlyElementsOf(moments.notes().keySet());
-    moments.notes().forEach((at, note) -> assertThat(notes.at(at)).as(AGAIN, run).isEqualTo(note));
+    assertThat(notes.all().keySet())
+        .as(AGAIN, run)
+        .containsExactlyElementsOf(moments.notes().keySet());
+    moments
+        .notes()
+        .forEach((at, note) -> assertThat(notes.all().get(at)).as(AGAIN, run).isEqualTo(note));
     assertThat(trace.failure().isPresent()).isEqualTo(!script.fault().isEmpty());
     assertThat(run.resolveSibling(Shelf.name(file) + ".png")).isNotEmptyFile();
     assertThat(Files.readString(run)).doesNotContain(".java", "\"at\":\"");

@@ -36,10 +36,10 @@ class NotesTest {
     notes.put(12, asked);
     notes.put(3, new Note(""));
     Notes again = Notes.of(trace());
-    assertThat(again.events()).containsExactly(3, 12);
-    assertThat(again.at(12)).isEqualTo(asked);
-    assertThat(again.at(3)).isEqualTo(new Note(""));
-    assertThat(again.at(4)).isNull();
+    assertThat(again.all().keySet()).containsExactly(3, 12);
+    assertThat(again.all().get(12)).isEqualTo(asked);
+    assertThat(again.all().get(3)).isEqualTo(new Note(""));
+    assertThat(again.all().get(4)).isNull();
     assertThat(again.file()).hasFileName("run.jsonl.notes.json");
   }
 
@@ -66,14 +66,14 @@ class NotesTest {
 
     assertThat(file).hasContent(lecture);
     Notes again = Notes.of(trace());
-    assertThat(again.at(3))
+    assertThat(again.all().get(3))
         .isEqualTo(new Note("p0 asks. Wait for questions.", "Why?", List.of(), 0, "It must."));
     assertThat(again.own(3)).isEqualTo(new Note("Wait for questions."));
-    assertThat(again.events()).containsExactly(3, 5);
+    assertThat(again.all().keySet()).containsExactly(3, 5);
 
     again.put(3, null);
     again.put(5, null);
-    assertThat(Notes.of(trace()).at(3))
+    assertThat(Notes.of(trace()).all().get(3))
         .isEqualTo(new Note("p0 asks.", "Why?", List.of(), 0, "It must."));
     assertThat(again.file()).doesNotExist();
   }
@@ -110,8 +110,9 @@ class NotesTest {
   void notesAreReadAsEditorsSaveThem(String charset) throws IOException {
     Path file = write(WRITTEN, Charset.forName(charset));
     Notes notes = Notes.of(trace());
-    assertThat(notes.at(3)).isEqualTo(new Note("für alle"));
-    assertThat(notes.at(7)).isEqualTo(new Note("", "Who?", List.of("p0", "p1"), 2, "", List.of(3)));
+    assertThat(notes.all().get(3)).isEqualTo(new Note("für alle"));
+    assertThat(notes.all().get(7))
+        .isEqualTo(new Note("", "Who?", List.of("p0", "p1"), 2, "", List.of(3)));
     assertThat(notes.doubts(Samples.brokenPromise()))
         .isEqualTo(
             charset.startsWith("UTF")
@@ -129,8 +130,9 @@ class NotesTest {
           {"event": 5, "text": "x", "ask": "Who?", "choices": ["p0"], "right": 0}]}
         """,
         StandardCharsets.UTF_8);
-    assertThat(Notes.of(trace()).at(3)).isEqualTo(new Note(""));
-    assertThat(Notes.of(trace()).at(5)).isEqualTo(new Note("x", "Who?", List.of("p0"), 0, ""));
+    assertThat(Notes.of(trace()).all().get(3)).isEqualTo(new Note(""));
+    assertThat(Notes.of(trace()).all().get(5))
+        .isEqualTo(new Note("x", "Who?", List.of("p0"), 0, ""));
   }
 
   @ParameterizedTest
@@ -181,8 +183,8 @@ class NotesTest {
     Notes notes = Notes.of(trace());
     Trace run = TraceFile.open(root.resolve("docs/gallery/03-why-promises.jsonl")).trace();
     assertThat(notes.doubts(run)).isEmpty();
-    assertThat(notes.events()).containsExactly(30, 41, 62);
-    assertThat(notes.at(41).right()).isEqualTo(2);
-    assertThat(notes.at(62).marks()).containsExactly(30, 42);
+    assertThat(notes.all().keySet()).containsExactly(30, 41, 62);
+    assertThat(notes.all().get(41).right()).isEqualTo(2);
+    assertThat(notes.all().get(62).marks()).containsExactly(30, 42);
   }
 }
