@@ -2,6 +2,7 @@ package paxoslab.visualizer.gallery;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import paxoslab.explore.Scope;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.StoreRules;
@@ -12,25 +13,17 @@ import paxoslab.solution.SolutionFinder;
  * it.
  *
  * @param name of its files, beginning with its place
- * @param duel how a peer with a mistake is provoked, or null if there is a scene
+ * @param duel the peers of which some propose until two disagree, or null if there is a scene
  * @param breaks the rule that is seen to be broken, as a mistake was put into the peers; empty if
  *     none is
  * @param peers the correct solution that plays it, or that the mistake was put into
  */
-record Exhibit(String name, String title, @Nullable Duel duel, String breaks, String peers) {
+record Exhibit(String name, String title, @Nullable Scope duel, String breaks, String peers) {
   /** The gallery, relative to the project. */
   static final String FOLDER = "docs/gallery";
 
   private static final String REFERENCE = "reference";
   private static final String DURABLE = SolutionFinder.DURABLE;
-
-  /**
-   * Peers of which some propose, until two of them disagree.
-   *
-   * @param peers how many there are
-   * @param proposers how many of them propose
-   */
-  record Duel(int peers, int proposers) {}
 
   static Exhibit played(String name, String title) {
     return played(name, title, REFERENCE);
@@ -44,7 +37,8 @@ record Exhibit(String name, String title, @Nullable Duel duel, String breaks, St
     return new Exhibit(name, title, null, breaks.id(), peers);
   }
 
-  private static Exhibit duel(String name, String title, Duel duel) {
+  private static Exhibit duel(String name, String title, int peers, int proposers) {
+    Scope duel = new Scope(peers, proposers, 0);
     return new Exhibit(name, title, duel, Rules.AGREEMENT.id(), REFERENCE);
   }
 
@@ -58,14 +52,14 @@ record Exhibit(String name, String title, @Nullable Duel duel, String breaks, St
       List.of(
           played("01-one-proposer", "One proposer"),
           played("02-adoption", "Two proposers: the second adopts the first one's value"),
-          duel("03-why-promises", "Why promises", new Duel(3, 2)),
-          duel("04-why-the-highest", "Why the value of the highest ballot", new Duel(3, 3)),
+          duel("03-why-promises", "Why promises", 3, 2),
+          duel("04-why-the-highest", "Why the value of the highest ballot", 3, 3),
           played("05-duel", "Duelling proposers, and backoff"),
           played("06-lost-reply", "A reply is lost after the request was carried out"),
           played("07-partition", "Partition: a minority waits, and learns after the heal"),
           played("08-late-accept", "An accept that comes late"),
           played("09-forgetting", "Forgetting, and a straggler"),
-          duel("10-why-a-majority", "Why a majority, and not half", new Duel(4, 2)),
+          duel("10-why-a-majority", "Why a majority, and not half", 4, 2),
           played("11-out-of-order", "Instances are decided in any order"),
           played("12-stopped-peer", "A stopped peer freezes min"),
           played("13-race", "A store: two clients race for one instance"),

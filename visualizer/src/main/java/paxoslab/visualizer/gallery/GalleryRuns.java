@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import paxoslab.explore.Scope;
 import paxoslab.junit.LessonMethod;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
@@ -42,7 +43,7 @@ public final class GalleryRuns {
     }
     try {
       Solution peers = new Recorder(root).solution(exhibit);
-      Exhibit.Duel duel = exhibit.duel();
+      Scope duel = exhibit.duel();
       return WhatIf.of(
           trace,
           peers,

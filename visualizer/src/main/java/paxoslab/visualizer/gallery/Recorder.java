@@ -86,11 +86,10 @@ record Recorder(Path root) {
    * Plays a duel with the choices of a trace, and under its title. The search looked for two
    * reported values only; another course of the run is judged by all rules.
    */
-  static Trace again(Solution broken, Exhibit.Duel duel, Trace recorded) {
-    Scope scope = new Scope(duel.peers(), duel.proposers(), 0);
+  static Trace again(Solution broken, Scope duel, Trace recorded) {
     try (CarrierPool pool = new CarrierPool()) {
       Trace played =
-          new Schedules(broken, pool, scope, AGREEMENT::contains)
+          new Schedules(broken, pool, duel, AGREEMENT::contains)
               .replay(recorded.header().seed(), recorded.choiceValues(), Integer.MAX_VALUE)
               .trace();
       Header header =
