@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,7 @@ record Route(Arrow arrow, List<Point> points) {
             : Math.max(view.x(arrow.end()), start.x() + 0.6 * column);
     if (arrow.loopback()) {
       double height = Math.min(view.laneHeight() * 0.3, Math.max(10, (endX - start.x()) * 0.35));
-      return new Route(arrow, loop(start, endX, height));
+      return new Route(arrow, List.of(start, new Point(endX, start.y()))).bow(0, -height);
     }
     double way = view.y(arrow.to()) - start.y();
     double runs = view.x(view.timeline().size()) - start.x();
@@ -66,9 +67,8 @@ record Route(Arrow arrow, List<Point> points) {
     double share =
         switch (arrow.outcome()) {
           case DELIVERED -> 1;
-          case LOST, IN_FLIGHT -> {
-            yield Math.min(1, lostAfter(arrow, view, Math.abs(way)) / Math.abs(way));
-          }
+          case LOST, IN_FLIGHT ->
+              Math.min(1, lostAfter(arrow, view, Math.abs(way)) / Math.abs(way));
           case UNHEARD -> UNHEARD_AT;
         };
     double end = stays ? start.x() + (endX - start.x()) * share / LOST_AT : endX;
@@ -112,15 +112,13 @@ record Route(Arrow arrow, List<Point> points) {
   /** How far a message comes that never arrives: to a place between two lanes. */
   private static double lostAfter(Arrow arrow, Viewport view, double way) {
     double lane = view.laneHeight();
-    List<Integer> lanes = view.lanes();
-    int passed = passed(arrow, view);
-    int step = Integer.signum(lanes.indexOf(arrow.to()) - lanes.indexOf(arrow.from()));
-    int next = lanes.indexOf(arrow.from()) + step * (passed + 1);
-    boolean bar =
-        next >= 0
-            && next < lanes.size()
-            && lanes.get(next) != arrow.to()
-            && view.timeline().isClient(lanes.get(next));
+    List<Integer> ahead = between(arrow, view);
+    int[] sides = sides(arrow, view.timeline());
+    // It passes the lanes on its side of a cut; without one, none.
+    int passed =
+        (int)
+            ahead.stream().takeWhile(l -> sides != null && sides[l] == sides[arrow.from()]).count();
+    boolean bar = passed < ahead.size() && view.timeline().isClient(ahead.get(passed));
     double far = (passed + (bar ? BEFORE_BAR : LOST_AT)) * lane;
     double least = SHORTEST * view.scale();
     boolean meets = least > AT_NEXT * lane && way > (1 + LOST_AT) * lane;
@@ -146,20 +144,13 @@ record Route(Arrow arrow, List<Point> points) {
         .orElse(null);
   }
 
-  /** How many lanes a message passes before the cut that stops it; none without one. */
-  private static int passed(Arrow arrow, Viewport view) {
-    List<Integer> lanes = view.lanes();
-    int from = lanes.indexOf(arrow.from());
-    int to = lanes.indexOf(arrow.to());
-    int[] sides = sides(arrow, view.timeline());
-    int passed = 0;
-    if (sides != null && from >= 0 && to >= 0) {
-      int step = Integer.signum(to - from);
-      for (int i = from + step; i != to && sides[lanes.get(i)] == sides[arrow.from()]; i += step) {
-        passed++;
-      }
-    }
-    return passed;
+  /** The lanes between a message's sender and its receiver, in the order of its way. */
+  private static List<Integer> between(Arrow arrow, Viewport view) {
+    double from = view.y(arrow.from());
+    return view.lanes().stream()
+        .filter(lane -> (view.y(lane) - from) * (view.y(arrow.to()) - view.y(lane)) > 0)
+        .sorted(Comparator.comparing(lane -> Math.abs(view.y(lane) - from)))
+        .toList();
   }
 
   /** The same for a lost message, up to the last gap between lanes: it is plain where it went. */
@@ -182,17 +173,19 @@ record Route(Arrow arrow, List<Point> points) {
       return this;
     }
     double far = Math.min(plan.sketch().px(BOW), (end().x() - start().x()) * STEEPEST);
-    Route right = bow(far);
-    Route left = bow(-far);
+    Route right = bow(far, 0);
+    Route left = bow(-far, 0);
     return right.meetsOthers(plan, CLEAR) && !left.meetsOthers(plan, CLEAR) ? left : right;
   }
 
-  private Route bow(double far) {
+  /** The same way, with its middle so far to the right and down. */
+  private Route bow(double right, double down) {
     List<Point> bow = new ArrayList<>();
     for (int i = 0; i <= LOOP_PIECES; i++) {
       double share = (double) i / LOOP_PIECES;
       Point at = along(share);
-      bow.add(new Point(at.x() + Math.sin(Math.PI * share) * far, at.y()));
+      double swing = Math.sin(Math.PI * share);
+      bow.add(new Point(at.x() + swing * right, at.y() + swing * down));
     }
     return new Route(arrow, bow);
   }
@@ -213,16 +206,6 @@ record Route(Arrow arrow, List<Point> points) {
               double share = (at.y() - start().y()) / way;
               return share > 0 && share < 1 && Math.abs(along(share).x() - at.x()) < near;
             });
-  }
-
-  private static List<Point> loop(Point start, double endX, double height) {
-    List<Point> points = new ArrayList<>();
-    for (int i = 0; i <= LOOP_PIECES; i++) {
-      double share = (double) i / LOOP_PIECES;
-      double up = Math.sin(Math.PI * share) * height;
-      points.add(new Point(start.x() + (endX - start.x()) * share, start.y() - up));
-    }
-    return points;
   }
 
   /** True if it ends at its receiver. */

@@ -77,21 +77,17 @@ public record Theme(
     };
   }
 
-  /** The colour of a message: its phase, or that of rejects. */
-  int message(Arrow arrow) {
-    return arrow.rejected() ? reject : phase(arrow.phase());
-  }
-
   /** The colour of a view or term: three that follow each other differ. */
   int term(int number) {
     return number < 0 ? muted : new int[] {decided, prepare, accept}[number % 3];
   }
 
-  /** The colour of a message: in a lab whose servers count terms, that of its sender's. */
+  /**
+   * The colour of a message: that of rejects, of its sender's term if it has one, or of its phase.
+   */
   int message(Arrow arrow, Timeline timeline) {
-    boolean counts = !timeline.isPaxos() && !arrow.rejected() && !timeline.isClient(arrow.from());
-    int term = counts ? timeline.roles().at(arrow.start(), arrow.from()).number() : -1;
-    return term < 0 ? message(arrow) : term(term);
+    int term = timeline.roles().at(arrow.start(), arrow.from()).number();
+    return arrow.rejected() ? reject : term < 0 ? phase(arrow.phase()) : term(term);
   }
 
   /** The same ink, only {@code share} (0 to 1) as strong over the ground. */
