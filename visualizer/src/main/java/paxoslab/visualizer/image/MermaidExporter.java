@@ -23,12 +23,10 @@ final class MermaidExporter {
   private static final Pattern SIGNS = Pattern.compile("[#;<>]");
 
   private final Timeline timeline;
-  private final Captions captions;
   private final StringBuilder out = new StringBuilder("sequenceDiagram\n");
 
   MermaidExporter(Timeline timeline) {
     this.timeline = timeline;
-    this.captions = new Captions(timeline);
   }
 
   /**
@@ -55,7 +53,7 @@ final class MermaidExporter {
           .filter(arrow -> arrow.end() == index)
           .forEach(this::message);
     } else if (!(event instanceof Send || event instanceof Reply || saysLittle(event))) {
-      note(timeline.lane(index) < 0 ? all() : "n" + timeline.lane(index), captions.at(index));
+      note(timeline.lane(index), new Captions(timeline).at(index));
     }
   }
 
@@ -72,17 +70,14 @@ final class MermaidExporter {
   }
 
   private void finding(Finding finding) {
-    String over = finding.peer() < 0 ? all() : "n" + finding.peer();
-    note(over, "BROKEN " + finding.rule() + ": " + finding.text());
+    note(finding.peer(), "BROKEN " + finding.rule() + ": " + finding.text());
   }
 
-  private void note(String over, String text) {
+  /** A note over a lane, or for -1 over all. */
+  private void note(int lane, String text) {
+    int last = timeline.laneNames().size() - 1;
+    String over = lane >= 0 ? "n" + lane : last == 0 ? "n0" : "n0,n" + last;
     line("Note over %s: %s".formatted(over, safe(text)));
-  }
-
-  private String all() {
-    int last = timeline.trace().header().nodes().size() - 1;
-    return last == 0 ? "n0" : "n0,n" + last;
   }
 
   private void line(String text) {

@@ -5,16 +5,8 @@ import paxoslab.diagnose.EventText;
 import paxoslab.trace.TraceEvent;
 
 /** One sentence for each event of a run, in the words of the report. */
-public final class Captions {
+public record Captions(Timeline timeline) {
   private static final int VALUE = 40;
-
-  private final Timeline timeline;
-  private final EventText words;
-
-  public Captions(Timeline timeline) {
-    this.timeline = timeline;
-    this.words = new EventText(timeline.run(), value -> timeline.words(value, VALUE));
-  }
 
   /** The sentence for the event at {@code index}; for an empty trace, that it is empty. */
   public String at(int index) {
@@ -27,7 +19,8 @@ public final class Captions {
     if (event instanceof TraceEvent.Note note) {
       return note.text();
     }
-    String text = words.sentence(event);
+    String text =
+        new EventText(timeline.run(), value -> timeline.words(value, VALUE)).sentence(event);
     // A peer's name has no capital letter.
     boolean named = timeline.laneNames().stream().anyMatch(text::startsWith);
     return (named ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1)) + ".";

@@ -57,13 +57,11 @@ public final class EventQuery {
                   type -> type));
 
   private final Timeline timeline;
-  private final Captions captions;
   private final Matter matter;
   private final BitSet found = new BitSet();
 
   private EventQuery(Timeline timeline) {
     this.timeline = timeline;
-    this.captions = new Captions(timeline);
     this.matter = new Matter(timeline);
   }
 
@@ -121,7 +119,7 @@ public final class EventQuery {
     } else if (lower.equals("finding")) {
       return timeline.trace().findings().stream().map(timeline::indexOf).toList()::contains;
     }
-    return i -> captions.at(i).toLowerCase(Locale.ROOT).contains(lower);
+    return i -> new Captions(timeline).at(i).toLowerCase(Locale.ROOT).contains(lower);
   }
 
   private IntPredicate peer(String name) {

@@ -16,20 +16,13 @@ import paxoslab.trace.TraceEvent;
  * What a picture needs to show of servers that copy a log: who wrote the entries that it speaks of,
  * and the messages that changed something.
  */
-final class Replicated {
+record Replicated(Timeline timeline) {
   private static final Pattern ENTRY = Pattern.compile("\"([^\"]+)\"");
-
-  private final Timeline timeline;
-  private final ServerTable table;
-
-  Replicated(Timeline timeline) {
-    this.timeline = timeline;
-    this.table = timeline.table();
-  }
 
   /** True for a run whose servers have logs, unless the topic is how they vote. */
   boolean isAbout(Collection<Integer> topic) {
-    return !table.log().isEmpty() && topic.stream().noneMatch(table::isOfElection);
+    return !timeline.table().log().isEmpty()
+        && topic.stream().noneMatch(timeline.table()::isOfElection);
   }
 
   /**
@@ -40,7 +33,7 @@ final class Replicated {
     BitSet votes = new BitSet();
     for (Arrow arrow : timeline.arrows()) {
       boolean grants = arrow.kind() == Arrow.Kind.REPLY && !arrow.rejected() && !arrow.loopback();
-      if (grants && arrow.start() <= last && table.isOfElection(arrow.start())) {
+      if (grants && arrow.start() <= last && timeline.table().isOfElection(arrow.start())) {
         boolean underway = arrow.end() < 0 || arrow.end() > last;
         if (underway || topic.contains(arrow.start())) {
           votes.set(underway ? arrow.start() : arrow.end());
@@ -70,7 +63,7 @@ final class Replicated {
     BitSet writes = new BitSet();
     Set<String> written = new HashSet<>();
     for (int i = 0; i < last && !named.isEmpty(); i++) {
-      String told = table.log().told(i, timeline.lane(i));
+      String told = timeline.table().log().told(i, timeline.lane(i));
       String entry = told.startsWith("adds ") ? told.substring("adds ".length()) : "";
       writes.set(i, named.contains(entry) && written.add(timeline.lane(i) + entry));
     }
@@ -98,7 +91,8 @@ final class Replicated {
   private boolean isIdle(Arrow arrow) {
     boolean asks =
         arrow.kind() == Arrow.Kind.REQUEST && arrow.end() >= 0 && !arrow.isOfClient(timeline);
-    return asks && (!arrow.isHeard() || table.log().told(arrow.end(), arrow.to()).isEmpty());
+    return asks
+        && (!arrow.isHeard() || timeline.table().log().told(arrow.end(), arrow.to()).isEmpty());
   }
 
   /**
@@ -106,7 +100,7 @@ final class Replicated {
    * events, such as whether the backup has the copy.
    */
   BitSet asked(BitSet shown) {
-    if (timeline.isPaxos() || !table.log().isEmpty()) {
+    if (timeline.isPaxos() || !timeline.table().log().isEmpty()) {
       return new BitSet();
     }
     return roundTrips(
@@ -130,7 +124,7 @@ final class Replicated {
    */
   BitSet effects(BitSet shown) {
     Predicate<Arrow> matters = a -> teaches(a, shown) || endsBar(a, shown);
-    return table.log().isEmpty()
+    return timeline.table().log().isEmpty()
         ? new BitSet()
         : timeline.arrows().events(a -> a.isHeard() && a.end() < shown.length() && matters.test(a));
   }
