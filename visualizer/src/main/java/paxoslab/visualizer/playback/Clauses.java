@@ -4,11 +4,9 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header.Group;
-import paxoslab.trace.TraceEvent;
 
 /**
  * The clauses of a sentence that tells the finding's events one by one: {@code c1 read b = "", c0
@@ -50,21 +48,17 @@ final class Clauses {
   }
 
   private static boolean names(String words, int index, Timeline timeline) {
-    return lanes(timeline.event(index))
-        .boxed()
+    Stream<Integer> receivers =
+        timeline.arrows().crossing(index, index).stream()
+            .filter(a -> a.start() == index)
+            .map(Arrow::to);
+    return Stream.concat(
+            Stream.of(timeline.event(index).peer()).filter(lane -> lane >= 0), receivers)
         .flatMap(
             lane ->
                 Stream.concat(
                     Stream.of(timeline.laneName(lane)),
                     timeline.group(lane).map(Group::name).stream()))
         .anyMatch(name -> Pattern.compile("^(only )?" + name + "\\b").matcher(words).find());
-  }
-
-  private static IntStream lanes(TraceEvent event) {
-    return event instanceof TraceEvent.Send send
-        ? IntStream.of(send.from(), send.to())
-        : event instanceof TraceEvent.Reply reply
-            ? IntStream.of(reply.from(), reply.to())
-            : IntStream.of(event.peer()).filter(lane -> lane >= 0);
   }
 }
