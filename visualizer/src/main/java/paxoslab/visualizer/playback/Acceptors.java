@@ -1,9 +1,7 @@
 package paxoslab.visualizer.playback;
 
 import java.util.BitSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
@@ -34,10 +32,7 @@ public final class Acceptors {
   private final ChangingValues<Acceptor, AcceptorState> states =
       new ChangingValues<>(AcceptorState.UNKNOWN);
   private final boolean manyInstances;
-  private @Nullable Forgetting forgetting;
-
-  /** The indexes of the events that changed a state. */
-  private final BitSet changes = new BitSet();
+  private final Forgetting forgetting;
 
   private record Acceptor(int instance, int peer) {}
 
@@ -45,16 +40,14 @@ public final class Acceptors {
     this.timeline = timeline;
     this.matter = new Matter(timeline);
     this.disks = new Disks(timeline);
+    this.forgetting = new Forgetting(timeline);
     BallotBook book = new BallotBook(timeline.trace().header());
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
       book.see(event);
       Acceptor told = new Acceptor(told(i, book.handling()), timeline.lane(i));
       if (told.instance() >= 0) {
-        boolean differs = states.set(i, told, after(states.at(i, told), event));
-        // That nothing is decided yet is no news.
-        changes.set(
-            i, differs && !(event instanceof TraceEvent.Result r && r.fate() == Fate.PENDING));
+        states.set(i, told, after(states.at(i, told), event));
       } else if (disks.forgets(i)) {
         forget(i);
       }
@@ -64,7 +57,6 @@ public final class Acceptors {
 
   /** The instances that peers have to keep. */
   public Forgetting forgetting() {
-    forgetting = forgetting == null ? new Forgetting(timeline) : forgetting;
     return forgetting;
   }
 
@@ -77,7 +69,12 @@ public final class Acceptors {
 
   /** The indexes of the events that changed the state of a peer's acceptor. */
   BitSet changes() {
-    return (BitSet) changes.clone();
+    BitSet changes = states.changes();
+    // That nothing is decided yet is no news.
+    states.changes().stream()
+        .filter(i -> timeline.event(i) instanceof TraceEvent.Result r && r.fate() == Fate.PENDING)
+        .forEach(changes::clear);
+    return changes;
   }
 
   /** What the peers' disks hold, for those that have one. */
@@ -120,15 +117,12 @@ public final class Acceptors {
 
   /** The instances spoken of at or before the event, latest first, at most {@code limit}. */
   public List<Integer> recentInstances(int index, int limit) {
-    Set<Integer> recent = new LinkedHashSet<>();
-    int last = Math.max(0, index - LOOK_BACK);
-    for (int i = index; i >= last && recent.size() < limit; i--) {
-      int instance = instance(i);
-      if (instance >= 0) {
-        recent.add(instance);
-      }
-    }
-    return List.copyOf(recent);
+    return IntStream.rangeClosed(0, Math.min(index, LOOK_BACK))
+        .mapToObj(back -> instance(index - back))
+        .filter(instance -> instance >= 0)
+        .distinct()
+        .limit(limit)
+        .toList();
   }
 
   public boolean manyInstances() {

@@ -19,14 +19,12 @@ final class ChangingValues<K, V> {
     this.first = first;
   }
 
-  /** A key has a value from an event on, whose indexes must rise; true if it had another one. */
-  boolean set(int index, K key, V value) {
-    boolean differs = !at(index, key).equals(value);
-    if (differs) {
+  /** A key has this value from an event on; the indexes of events must rise. */
+  void set(int index, K key, V value) {
+    if (!at(index, key).equals(value)) {
       changes.computeIfAbsent(key, any -> new TreeMap<>()).put(index, value);
       indexes.set(index);
     }
-    return differs;
   }
 
   /** The value of a key right after the event at {@code index}. */

@@ -33,6 +33,11 @@ public record ClientOperation(
     return op.equals("get");
   }
 
+  /** The value that a put or an append leaves at its key. */
+  String after(String before) {
+    return (op.equals("put") ? "" : before) + written;
+  }
+
   /** The lab's own name for it: a deposit of nothing may be a {@code read}. */
   public String verb() {
     return words.contains("(") ? words.substring(0, words.indexOf('(')) : op;

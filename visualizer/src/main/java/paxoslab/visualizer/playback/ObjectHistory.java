@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.history.Model;
@@ -41,31 +42,23 @@ public record ObjectHistory(String name, List<Held> values) {
     String key = AccusedObjects.of(timeline).main();
     // What no instance of a store has chosen has no effect, whatever its client was told.
     boolean proposed = operations.on(key).stream().anyMatch(one -> operations.chosenAt(one) >= 0);
-    List<Held> made = new ArrayList<>();
-    for (ClientOperation one : operations.on(key)) {
-      int chosen = operations.chosenAt(one);
-      boolean done = chosen >= 0 || (!one.isPending() && !proposed);
-      String value =
-          wrong.contains(one.result()) ? rightAnswer(timeline, one) : answer(timeline, one);
-      if (done && !value.isEmpty() && !one.isRead()) {
-        int since = chosen < 0 ? answered(timeline, one) : chosen;
-        made.add(new Held(value, since, one));
-      }
-    }
-    made.sort(Comparator.comparingInt(Held::from));
+    ToIntFunction<ClientOperation> since =
+        one -> proposed ? operations.chosenAt(one) : answered(timeline, one);
+    List<ClientOperation> writes =
+        operations.on(key).stream()
+            .filter(one -> !one.isRead() && since.applyAsInt(one) >= 0)
+            .sorted(Comparator.comparingInt(since))
+            .toList();
     String first = timeline.isPaxos() ? quoted("") : "";
     List<Held> values = new ArrayList<>(List.of(new Held(first, -1, null)));
     String written = "";
-    for (Held next : made) {
-      Held last = values.get(values.size() - 1);
-      ClientOperation one = next.by();
-      String value = next.value();
-      if (timeline.isPaxos() && one != null) {
-        written = (one.op().equals("append") ? written : "") + one.written();
-        value = quoted(written);
-      }
-      if (!value.equals(last.value())) {
-        values.add(new Held(value, next.from(), one));
+    for (ClientOperation one : writes) {
+      String got =
+          wrong.contains(one.result()) ? rightAnswer(timeline, one) : answer(timeline, one);
+      written = got.isEmpty() ? written : one.after(written);
+      String value = timeline.isPaxos() ? quoted(written) : got;
+      if (!got.isEmpty() && !value.equals(values.get(values.size() - 1).value())) {
+        values.add(new Held(value, since.applyAsInt(one), one));
       }
     }
     boolean told = values.stream().noneMatch(held -> held.value().matches("true|false|–"));

@@ -153,16 +153,11 @@ public final class ServerStores {
         next++;
         known.operations().stream()
             .filter(asked -> done.add(asked) || repeated.contains(asked.operation()))
-            .forEach(asked -> apply(asked.operation(), store));
+            .map(Asked::operation)
+            .filter(one -> !one.isRead())
+            .forEach(one -> store.put(one.key(), one.after(store.getOrDefault(one.key(), ""))));
       }
     }
     return store;
-  }
-
-  private static void apply(ClientOperation operation, Map<String, String> store) {
-    if (!operation.isRead()) {
-      String before = operation.op().equals("put") ? "" : store.getOrDefault(operation.key(), "");
-      store.put(operation.key(), before + operation.written());
-    }
   }
 }
