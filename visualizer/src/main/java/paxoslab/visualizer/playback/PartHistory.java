@@ -167,15 +167,12 @@ public final class PartHistory {
 
   /** The owner has said yes: to whoever asked it for parts, or gave it some. */
   private void move(int index, TraceEvent.Reply reply, LabRequest request) {
+    Offer given = new Offer(new Matter(timeline).sentAt(index), request.body(), request);
+    Offer answered = new Offer(index, Records.body(reply.msg()), request);
     Target target = target(request).orElse(null);
-    if (target == null) {
-      return;
-    }
-    if (groupOf(reply.from()) == target.to()) {
-      Offer given = new Offer(new Matter(timeline).sentAt(index), request.body(), request);
-      move(target, offers.getOrDefault(target, given), index);
-    } else {
-      move(target, new Offer(index, Records.body(reply.msg()), request), index);
+    if (target != null) {
+      boolean takes = groupOf(reply.from()) == target.to();
+      move(target, takes ? offers.getOrDefault(target, given) : answered, index);
     }
   }
 
@@ -192,13 +189,13 @@ public final class PartHistory {
     Map<String, String> carried = topic.valuesIn(offer.told(), this::part);
     if (moved.isEmpty()) {
       // The next owner has them already: a message came twice.
+      int to = target.to();
       int origin =
           moves.stream()
               .filter(m -> m.words().equals(words))
-              .findFirst()
               .map(Move::from)
-              .orElse(target.to());
-      int to = target.to();
+              .findFirst()
+              .orElse(to);
       int sent = offer.index();
       copies.add(new Move(target.parts(), origin, to, sent, arrives, words, finished, carried));
       return;
@@ -216,20 +213,23 @@ public final class PartHistory {
   private void effect(int index, TraceEvent.Reply reply, LabRequest request) {
     Asked.Id id = Asked.id(request.body()).orElse(null);
     List<String> texts = Records.texts(request.body());
+    if (id == null || texts.size() < 2 || !objects().contains(texts.get(0))) {
+      return;
+    }
+    String its = texts.get(0);
+    String last = texts.get(texts.size() - 1);
+    boolean half = groupOf(reply.to()) >= 0 && isRead(its, last, index);
     ClientOperation operation =
-        timeline.operations().at(index).or(() -> halfDone(index, reply, id, texts)).orElse(null);
-    boolean writes = texts.size() > 1 && objects().contains(texts.get(0));
+        timeline
+            .operations()
+            .at(index)
+            .or(() -> timeline.operations().named(id).filter(one -> half && one.isPending()))
+            .orElse(null);
     int group = groupOf(reply.from());
     boolean again = effects.stream().anyMatch(e -> e.id().equals(id));
     boolean known = effects.stream().anyMatch(e -> e.id().equals(id) && e.group() == group);
     // Whoever asks again gets an answer again: that has no effect, unless a finding says so.
-    if (id != null
-        && operation != null
-        && writes
-        && !known
-        && (!again || topic.operations().contains(operation))) {
-      String its = texts.get(0);
-      String last = texts.get(texts.size() - 1);
+    if (operation != null && !known && (!again || isAccused(operation))) {
       String before = values.getOrDefault(its, "");
       boolean appends = Messages.name(request).startsWith("Append");
       if (!last.equals(its) && operation.objects().contains(last)) {
@@ -245,22 +245,12 @@ public final class PartHistory {
   }
 
   /**
-   * The operation of which a group did its part for another one, though the client never hears that
-   * all is done. Only a read proves that: groups may ask each other before they write.
+   * True if a client reads a value later. Only that proves that a group did its part for another
+   * one where the client never hears that all is done: groups may ask each other before they write.
    */
-  private Optional<ClientOperation> halfDone(
-      int index, TraceEvent.Reply reply, Asked.@Nullable Id id, List<String> texts) {
-    return id == null || texts.size() < 2 || groupOf(reply.to()) < 0
-        ? Optional.empty()
-        : timeline
-            .operations()
-            .named(id)
-            .filter(ClientOperation::isPending)
-            .filter(
-                any ->
-                    timeline.operations().on(texts.get(0)).stream()
-                        .filter(one -> one.isRead() && one.result() > index)
-                        .anyMatch(one -> one.read().equals(texts.get(texts.size() - 1))));
+  private boolean isRead(String object, String value, int index) {
+    return timeline.operations().on(object).stream()
+        .anyMatch(one -> one.isRead() && one.result() > index && one.read().equals(value));
   }
 
   /** Another group refuses what a client's operation needs of it. */
