@@ -27,7 +27,6 @@ public final class Acceptors {
   private static final int LOOK_BACK = 5_000;
 
   private final Timeline timeline;
-  private final Matter matter;
   private final Disks disks;
   private final ChangingValues<Acceptor, AcceptorState> states =
       new ChangingValues<>(AcceptorState.UNKNOWN);
@@ -38,7 +37,6 @@ public final class Acceptors {
 
   public Acceptors(Timeline timeline) {
     this.timeline = timeline;
-    this.matter = new Matter(timeline);
     this.disks = new Disks(timeline);
     this.forgetting = new Forgetting(timeline);
     BallotBook book = new BallotBook(timeline.trace().header());
@@ -111,8 +109,8 @@ public final class Acceptors {
         event instanceof TraceEvent.Timeout
             || event instanceof TraceEvent.Duplicate
             || (event instanceof TraceEvent.Call call && !call.op().equals("start"))
-            || matter.asked(index) instanceof SeqArgs;
-    return ofNone ? TraceEvent.NONE : matter.instance(index);
+            || timeline.matter().asked(index) instanceof SeqArgs;
+    return ofNone ? TraceEvent.NONE : timeline.matter().instance(index);
   }
 
   /** The instances spoken of at or before the event, latest first, at most {@code limit}. */

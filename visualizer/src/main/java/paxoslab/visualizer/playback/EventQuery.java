@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoublePredicate;
 import java.util.function.IntPredicate;
@@ -12,7 +11,6 @@ import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.PrepareReply;
@@ -45,24 +43,11 @@ public final class EventQuery {
       Pattern.compile("(n|seq|t)(>=|<=|!=|=|>|<)(\\d+(?:\\.\\d+)?)");
   private static final Pattern LOOKS_LIKE_ONE = Pattern.compile("(n|seq|t)[<>=!].*");
 
-  /** By their names in a trace. */
-  private static final Map<String, Class<?>> KINDS =
-      Stream.of(TraceEvent.class.getPermittedSubclasses())
-          .collect(
-              Collectors.toMap(
-                  type ->
-                      type.getSimpleName()
-                          .replaceAll("(?<=[a-z])(?=[A-Z])", "-")
-                          .toLowerCase(Locale.ROOT),
-                  type -> type));
-
   private final Timeline timeline;
-  private final Matter matter;
   private final BitSet found = new BitSet();
 
   private EventQuery(Timeline timeline) {
     this.timeline = timeline;
-    this.matter = new Matter(timeline);
   }
 
   /**
@@ -165,24 +150,28 @@ public final class EventQuery {
       case "promise" -> reply(answer -> answer instanceof PrepareReply && Wording.ok(answer));
       case "accepted" -> reply(answer -> answer instanceof AcceptReply && Wording.ok(answer));
       case "reject" -> reply(answer -> !Wording.ok(answer));
-      default -> {
-        Class<?> type = KINDS.get(kind);
-        if (type == null) {
-          throw new IllegalArgumentException(
-              "kind:%s: there is no such kind; try send, deliver, drop, prepare, promise or reject"
-                  .formatted(kind));
-        }
-        yield i -> type.isInstance(timeline.event(i));
-      }
+      default -> type(kind);
     };
   }
 
+  /** Events of one type, by its name in a trace. */
+  private IntPredicate type(String kind) {
+    for (Class<?> type : TraceEvent.class.getPermittedSubclasses()) {
+      if (type.getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", "-").equalsIgnoreCase(kind)) {
+        return i -> type.isInstance(timeline.event(i));
+      }
+    }
+    throw new IllegalArgumentException(
+        "kind:%s: there is no such kind; try send, deliver, drop, prepare, promise or reject"
+            .formatted(kind));
+  }
+
   private IntPredicate request(Phase phase) {
-    return i -> matter.asked(i) instanceof Record request && Phase.of(request) == phase;
+    return i -> timeline.matter().asked(i) instanceof Record request && Phase.of(request) == phase;
   }
 
   private IntPredicate reply(Predicate<Record> wanted) {
-    return i -> Optional.ofNullable(matter.answer(i)).filter(wanted).isPresent();
+    return i -> Optional.ofNullable(timeline.matter().answer(i)).filter(wanted).isPresent();
   }
 
   private IntPredicate number(Matcher term) {
@@ -198,8 +187,8 @@ public final class EventQuery {
         };
     IntToDoubleFunction number =
         switch (term.group(1)) {
-          case "n" -> matter::ballot;
-          case "seq" -> matter::instance;
+          case "n" -> timeline.matter()::ballot;
+          case "seq" -> timeline.matter()::instance;
           default -> i -> timeline.time(i) / 1_000.0;
         };
     return i -> number.applyAsDouble(i) >= 0 && holds.test(number.applyAsDouble(i));

@@ -23,7 +23,7 @@ public record Followed(String words, BitSet events) {
 
   /** All that is about the same as an event; empty if it is about nothing of that kind. */
   public static Optional<Followed> from(Timeline timeline, int index, By by) {
-    Matter matter = new Matter(timeline);
+    Matter matter = timeline.matter();
     IntFunction<@Nullable Object> thread =
         switch (by) {
           case INSTANCE -> i -> instance(matter, i);

@@ -27,9 +27,8 @@ final class LabMessages {
   static BitSet ofProof(BitSet proof, Timeline timeline) {
     BitSet shown = new BitSet();
     BitSet copies = new BitSet();
-    Matter matter = new Matter(timeline);
     for (Arrow arrow : timeline.isPaxos() ? List.<Arrow>of() : timeline.arrows()) {
-      int asked = matter.sentAt(arrow.start());
+      int asked = timeline.matter().sentAt(arrow.start());
       copies.set(Math.max(0, arrow.end()), arrow.copy());
       if (arrow.end() < proof.length()
           && !arrow.copy()

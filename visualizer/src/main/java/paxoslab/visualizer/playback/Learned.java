@@ -20,7 +20,7 @@ record Learned(int lane, int instance, Object value) {
       return Optional.of(new Learned(result.peer(), result.seq(), result.value()));
     }
     boolean told = event instanceof TraceEvent.Send || event instanceof TraceEvent.Deliver;
-    return told && new Matter(timeline).asked(index) instanceof ChooseArgs choose
+    return told && timeline.matter().asked(index) instanceof ChooseArgs choose
         ? Optional.of(new Learned(event.peer(), choose.seq(), choose.v()))
         : Optional.empty();
   }

@@ -34,7 +34,6 @@ public final class Operations {
   private static final int OFTEN = 4;
 
   private final Timeline timeline;
-  private final Matter matter;
   private final List<ClientOperation> all = new ArrayList<>();
 
   /** By the index of a client's request: the operation that it is about. */
@@ -48,7 +47,6 @@ public final class Operations {
 
   Operations(Timeline timeline) {
     this.timeline = timeline;
-    this.matter = new Matter(timeline);
     if (timeline.hasClients()) {
       ClientLog.of(timeline.trace().events())
           .forEach(
@@ -185,7 +183,7 @@ public final class Operations {
       TraceEvent event = timeline.event(i);
       // The caller goes on where it asked.
       boolean waited = event instanceof DeliverReply || event instanceof TraceEvent.Timeout;
-      int next = waited ? matter.sentAt(i) : timeline.indexOf(event.cause());
+      int next = waited ? timeline.matter().sentAt(i) : timeline.indexOf(event.cause());
       i = next < i ? next : -1;
     }
     return i < 0 ? Optional.empty() : Optional.ofNullable(bySend.get(timeline.sent(i)));
@@ -234,7 +232,7 @@ public final class Operations {
 
   /** That a client's request comes to a server when it is done already; "" for all else. */
   public String told(int index) {
-    Asked asked = bySend.get(matter.sentAt(index));
+    Asked asked = bySend.get(timeline.matter().sentAt(index));
     if (asked == null || !timeline.isPaxos() || !(timeline.event(index) instanceof Deliver)) {
       return "";
     }
@@ -276,9 +274,9 @@ public final class Operations {
         || (event instanceof Result result && result.isStores())) {
       return all.stream().filter(o -> o.call() == index || o.result() == index).findFirst();
     }
-    Asked sent = bySend.get(matter.sentAt(index));
+    Asked sent = bySend.get(timeline.matter().sentAt(index));
     return Optional.ofNullable(sent)
-        .or(() -> of(matter.value(index)).stream().findFirst())
+        .or(() -> of(timeline.matter().value(index)).stream().findFirst())
         .map(Asked::operation);
   }
 
@@ -302,7 +300,7 @@ public final class Operations {
 
   /** True if the event is about an instance rather than about a client's request. */
   public boolean speaksOfInstance(int index) {
-    return matter.instance(index) >= 0;
+    return timeline.matter().instance(index) >= 0;
   }
 
   /**

@@ -167,7 +167,7 @@ public final class PartHistory {
 
   /** The owner has said yes: to whoever asked it for parts, or gave it some. */
   private void move(int index, TraceEvent.Reply reply, LabRequest request) {
-    Offer given = new Offer(new Matter(timeline).sentAt(index), request.body(), request);
+    Offer given = new Offer(timeline.matter().sentAt(index), request.body(), request);
     Offer answered = new Offer(index, Records.body(reply.msg()), request);
     Target target = target(request).orElse(null);
     if (target != null) {
@@ -284,7 +284,7 @@ public final class PartHistory {
 
   /** The one of these objects that an event's message is about. */
   public String object(int index) {
-    return new Matter(timeline).asked(index) instanceof LabRequest request
+    return timeline.matter().asked(index) instanceof LabRequest request
         ? objects().stream().filter(its -> isAbout(request, its)).findFirst().orElse(object())
         : object();
   }

@@ -66,7 +66,7 @@ public final class PartWords {
 
   /** The message that brings a part: its owner asked for it, or was asked to take it. */
   private int sent(Move move) {
-    int asked = move.arrives() < timeline.size() ? new Matter(timeline).sentAt(move.arrives()) : -1;
+    int asked = move.arrives() < timeline.size() ? timeline.matter().sentAt(move.arrives()) : -1;
     return asked < 0 ? move.leaves() : asked;
   }
 

@@ -3,9 +3,9 @@ package paxoslab.visualizer.playback;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import paxoslab.api.Request;
-import paxoslab.trace.RunIndex;
+import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
@@ -28,13 +28,11 @@ public record Round(TraceEvent.Send asked, List<Arrow> yes) {
 
   /** The peers of Paxos that have said yes to a request, by the step in which one answers it. */
   public static List<String> agreed(int index, Timeline timeline) {
-    Optional<Request<?>> asked =
-        timeline.run().request(timeline.event(index)).map(TraceEvent.Send::msg);
-    return RunIndex.all(
-            timeline.trace().events().subList(0, timeline.lastOfStep(index) + 1),
-            TraceEvent.Reply.class)
-        .filter(reply -> Messages.isYes(reply.msg()) && timeline.requestOf(reply).equals(asked))
-        .map(reply -> timeline.laneName(reply.from()))
+    Object asked = timeline.matter().asked(index);
+    return IntStream.rangeClosed(0, timeline.lastOfStep(index))
+        .filter(i -> Messages.isYes(timeline.carries(i)))
+        .filter(i -> Objects.equals(asked, timeline.matter().asked(i)))
+        .mapToObj(i -> timeline.laneName(timeline.lane(i)))
         .distinct()
         .sorted()
         .toList();
@@ -51,10 +49,7 @@ public record Round(TraceEvent.Send asked, List<Arrow> yes) {
           && (marked
               ? marks.contains(timeline.event(answer.end()).id())
               : !answer.rejected()
-                  && timeline
-                      .requestOf((TraceEvent.Reply) timeline.event(answer.start()))
-                      .filter(asked.msg()::equals)
-                      .isPresent())) {
+                  && asked.msg().equals(timeline.matter().asked(answer.start())))) {
         yes.put(answer.from(), answer);
       }
     }

@@ -317,7 +317,7 @@ public final class ServerTable {
 
   /** True for a request for a vote, and for all that becomes of it. */
   boolean isOfElection(int index) {
-    return asksForVote(new Matter(timeline).sentAt(index));
+    return asksForVote(timeline.matter().sentAt(index));
   }
 
   /** True for a message with which a server asks for a vote. */

@@ -153,6 +153,11 @@ public final class Timeline {
     return indexOf(event(index).send());
   }
 
+  /** The messages, instances and values that events are about. */
+  Matter matter() {
+    return new Matter(this);
+  }
+
   /** The operations that clients of a store were asked for; none in a run of peers alone. */
   public Operations operations() {
     operations = operations == null ? new Operations(this) : operations;
