@@ -19,19 +19,18 @@ final class PartProof extends Marks {
   private final PartHistory parts;
   private final PartWords words;
   private final GroupRows rows;
-  private final Optional<Difference> difference;
 
-  PartProof(Plan plan, GroupRows rows, Optional<Difference> difference) {
+  PartProof(Plan plan, GroupRows rows) {
     super(plan);
     this.parts = rows.parts();
     this.words = new PartWords(timeline, parts);
     this.rows = rows;
-    this.difference = difference;
   }
 
-  void draw() {
+  void draw(Optional<Difference> difference) {
     difference.ifPresent(this::prove);
-    plan.told().keySet().forEach(this::read);
+    int proven = difference.map(Difference::index).orElse(-1);
+    plan.told().keySet().stream().filter(index -> index != proven).forEach(this::read);
     PartEvents.news(parts, timeline)
         .filter(index -> !plan.isHidden(index) && view.shows(index))
         .forEach(this::hear);
@@ -63,7 +62,6 @@ final class PartProof extends Marks {
     if (timeline.event(index) instanceof Reply reply
         && timeline.isClient(reply.to())
         && Wording.ok(reply.msg())
-        && difference.stream().noneMatch(its -> its.index() == index)
         && parts.effects().stream().noneMatch(effect -> effect.index() == index)) {
       Point bar = new Point(view.x(index), view.y(reply.to()) + sketch.px(20));
       Point from = view.at(index, reply.from());

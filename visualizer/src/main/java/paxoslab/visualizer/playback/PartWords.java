@@ -10,16 +10,7 @@ import paxoslab.visualizer.playback.PartHistory.Move;
 import paxoslab.visualizer.playback.PartHistory.Wait;
 
 /** The changes of the object that a run's finding is about, as its part moves between groups. */
-public final class PartWords {
-  private final Timeline timeline;
-  private final PartHistory parts;
-  private final Optional<Difference> difference;
-
-  public PartWords(Timeline timeline, PartHistory parts) {
-    this.timeline = timeline;
-    this.parts = parts;
-    this.difference = Difference.of(timeline, parts);
-  }
+public record PartWords(Timeline timeline, PartHistory parts) {
 
   /**
    * What happens to the object between clients' operations.
@@ -43,7 +34,8 @@ public final class PartWords {
       }
     }
     parts.waits().forEach(wait -> steps.put(wait.index(), new Step("", await(wait), wait.index())));
-    Difference its = difference.filter(one -> !one.words().isEmpty()).orElse(null);
+    Difference its =
+        Difference.of(timeline, parts).filter(one -> !one.words().isEmpty()).orElse(null);
     if (its != null) {
       Step alone = new Step("", "", its.late().map(this::sent).orElse(-1));
       Step step = steps.getOrDefault(its.index(), alone);
@@ -121,7 +113,7 @@ public final class PartWords {
     if (owner != parts.groupOf(lane) || refuses(lane)) {
       return Optional.empty();
     }
-    return difference
+    return Difference.of(timeline, parts)
         .filter(its -> its.object().equals(object))
         .filter(its -> its.since() <= index && its.group() == parts.groupOf(lane))
         .map(Difference::value)
