@@ -12,10 +12,9 @@ import java.awt.geom.RoundRectangle2D;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import paxoslab.visualizer.drawing.Drawing;
 import paxoslab.visualizer.drawing.Mark;
 import paxoslab.visualizer.drawing.Point;
@@ -24,7 +23,7 @@ import paxoslab.visualizer.drawing.Typeface;
 
 /** Paints a drawing into an image. */
 public record ImagePainter(Graphics2D graphics) {
-  private static final Map<Typeface, java.awt.Font> FACES = faces();
+  private static final Map<Typeface, java.awt.Font> FACES = new ConcurrentHashMap<>();
 
   public static BufferedImage paint(Drawing drawing) {
     BufferedImage image =
@@ -60,8 +59,8 @@ public record ImagePainter(Graphics2D graphics) {
 
   /** The lab's own face; another for characters that it lacks. */
   private static java.awt.Font font(Mark.Font font, String text) {
-    java.awt.Font own =
-        Objects.requireNonNull(FACES.get(Typeface.of(font))).deriveFont((float) font.size());
+    java.awt.Font face = FACES.computeIfAbsent(Typeface.of(font), ImagePainter::read);
+    java.awt.Font own = face.deriveFont((float) font.size());
     if (own.canDisplayUpTo(text) < 0) {
       return own;
     }
@@ -69,16 +68,12 @@ public record ImagePainter(Graphics2D graphics) {
     return new java.awt.Font(java.awt.Font.SANS_SERIF, style, 1).deriveFont((float) font.size());
   }
 
-  private static Map<Typeface, java.awt.Font> faces() {
-    Map<Typeface, java.awt.Font> faces = new EnumMap<>(Typeface.class);
-    for (Typeface face : Typeface.values()) {
-      try (InputStream in = face.open()) {
-        faces.put(face, java.awt.Font.createFont(java.awt.Font.TRUETYPE_FONT, in));
-      } catch (IOException | FontFormatException e) {
-        throw new IllegalStateException("the lab's face " + face.family() + " can't be read", e);
-      }
+  private static java.awt.Font read(Typeface face) {
+    try (InputStream in = face.open()) {
+      return java.awt.Font.createFont(java.awt.Font.TRUETYPE_FONT, in);
+    } catch (IOException | FontFormatException e) {
+      throw new IllegalStateException("the lab's face " + face.family() + " can't be read", e);
     }
-    return faces;
   }
 
   private void paint(Mark mark) {
