@@ -1,20 +1,17 @@
 package paxoslab.visualizer.playback;
 
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 
 /** The place in a run that is being watched. Not thread-safe. */
 public final class Playhead {
   private final Timeline timeline;
-  private final TreeSet<Integer> findingPlaces = new TreeSet<>();
   private int index;
 
   public Playhead(Timeline timeline) {
     this.timeline = timeline;
-    timeline.trace().findings().forEach(f -> findingPlaces.add(timeline.indexOf(f)));
   }
 
   public Timeline timeline() {
@@ -54,9 +51,7 @@ public final class Playhead {
     return goTo(
         IntStream.iterate(index + direction, i -> i >= 0 && i < timeline.size(), i -> i + direction)
             .filter(i -> timeline.lane(i) == timeline.lane(index))
-            .boxed()
-            .findFirst()
-            .orElse(null));
+            .findFirst());
   }
 
   /** True at the last event. */
@@ -66,24 +61,25 @@ public final class Playhead {
 
   /** Goes to the next finding after the present event; false if there is none. */
   public boolean nextFinding() {
-    return goTo(findingPlaces.higher(index));
+    return goTo(findings().filter(place -> place > index).min());
   }
 
   /** Goes to the finding before the present event; false if there is none. */
   public boolean previousFinding() {
-    return goTo(findingPlaces.lower(index));
+    return goTo(findings().filter(place -> place < index).max());
   }
 
   /** Goes to where the run fails, or else to its first finding; false if there is none. */
   public boolean mainFinding() {
-    return goTo(Evidence.main(timeline.trace()).map(timeline::indexOf).orElse(null));
+    return goTo(Evidence.main(timeline.trace()).stream().mapToInt(timeline::indexOf).findFirst());
   }
 
-  private boolean goTo(@Nullable Integer place) {
-    if (place == null) {
-      return false;
-    }
-    index = place;
-    return true;
+  private IntStream findings() {
+    return timeline.trace().findings().stream().mapToInt(timeline::indexOf);
+  }
+
+  private boolean goTo(OptionalInt place) {
+    place.ifPresent(this::seek);
+    return place.isPresent();
   }
 }
