@@ -46,6 +46,12 @@ public final class Choices {
    */
   public static final String HELD = "held/all";
 
+  /**
+   * The time until which a run goes on although its lesson is over, in virtual microseconds plus
+   * one: a late message arrives by then.
+   */
+  public static final String LASTS = "lasts/all";
+
   /** Tasks that wake again and again for nothing sleep longer, if this is not zero. */
   public static final String IDLE = "idle/all";
 
@@ -101,6 +107,7 @@ public final class Choices {
         || key.startsWith(LOST + '/')
         || key.startsWith(TAKES + '/')
         || key.equals(HELD)
+        || key.equals(LASTS)
         || key.startsWith(SILENT + '/');
   }
 
@@ -138,6 +145,11 @@ public final class Choices {
   /** The virtual microsecond from which messages wait forever. */
   long heldFrom() {
     return since(HELD);
+  }
+
+  /** The virtual microsecond before which the run doesn't end; negative if it may end at once. */
+  public long lastsUntil() {
+    return fromRecord(LASTS) - 1;
   }
 
   boolean letsIdleTasksSleep() {
