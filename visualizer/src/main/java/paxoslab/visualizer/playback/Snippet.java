@@ -20,6 +20,8 @@ public record Snippet(String file, List<Row> rows) {
 
   private static final String CONDITION = "(\\}? ?else )?if\\b.*";
 
+  private static final String RETURNS = "return (?!true|false|null)[a-z]\\w*;";
+
   /** An empty line, or one of a comment. */
   private static final String NO_CODE = "(?s)\\*?|(//|/\\*|\\* |\\*/).*";
 
@@ -87,18 +89,28 @@ public record Snippet(String file, List<Row> rows) {
    * it is the method with its lines.
    */
   public static Optional<String> inOneRow(Code code, Line line) {
-    List<Statement> all = statements(code.files().getOrDefault(line.file(), List.of()));
-    Optional<String> text = code.text(line).map(String::strip);
-    Statement head =
-        all.stream()
-            .filter(one -> one.isHead() && one.first() < line.number())
-            .reduce((earlier, later) -> later)
-            .orElse(null);
-    if (head == null || !text.orElse("").matches("return (?!true|false|null)[a-z]\\w*;")) {
-      return text.map(own -> "line " + line.number() + ": " + own);
-    }
-    String method = head.text().replaceFirst(".*?(\\w+)\\(.*", "$1");
-    return Optional.of("in %s, lines %d to %d".formatted(method, head.first(), line.number()));
+    return method(code, line)
+        .map(
+            head ->
+                "in %s, lines %d to %d"
+                    .formatted(
+                        head.text().replaceFirst(".*?(\\w+)\\(.*", "$1"),
+                        head.first(),
+                        line.number()))
+        .or(() -> code.text(line).map(own -> "line " + line.number() + ": " + own.strip()));
+  }
+
+  /** The number of the first line that {@link #inOneRow} names. */
+  public static int first(Code code, Line line) {
+    return method(code, line).map(Statement::first).orElse(line.number());
+  }
+
+  /** The head of the method, if a line only returns a variable. */
+  private static Optional<Statement> method(Code code, Line line) {
+    return statements(code.files().getOrDefault(line.file(), List.of())).stream()
+        .filter(one -> one.isHead() && one.first() < line.number())
+        .reduce((earlier, later) -> later)
+        .filter(any -> code.text(line).orElse("").strip().matches(RETURNS));
   }
 
   private static Set<String> names(String text) {
