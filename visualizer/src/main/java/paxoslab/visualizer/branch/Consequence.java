@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import paxoslab.api.AcceptArgs;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.Times;
@@ -55,10 +58,11 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     Way after = fresh.to(question);
     Finding broke = was.trace().failure().orElse(null);
     String title = branch.before().number() == 0 ? "As it ran" : "Before this choice";
-    Tale upper = before.tale(title, after, List.of());
+    Tale upper = new WayWords(before, after).tale(title, List.of());
     // The steps of a mistake that both runs share have the same numbers in both.
     List<ProofPoint> shared = upper.steps().stream().filter(one -> one.index() < parting).toList();
-    Tale lower = after.tale(change.title(), before, upper.broken() ? shared : List.of());
+    WayWords told = new WayWords(after, before);
+    Tale lower = told.tale(change.title(), upper.broken() ? shared : List.of());
 
     String result;
     String detail;
@@ -68,23 +72,64 @@ public record Consequence(String heading, String detail, Tale before, Tale after
           lower.verdict().substring(0, 1).toLowerCase(Locale.ROOT) + lower.verdict().substring(1);
       String another = broke == null ? "a rule breaks: " : "the mistake shows in another way: ";
       boolean again = same || rule(was).equals(rule(is));
-      result = again ? "the same mistake shows" : another + verdict;
+      result = again ? "the mistake still shows" : another + verdict;
       if (before.choosesTwice() && !after.choosesTwice()) {
         detail = "The run stops there, before a second value is chosen.";
       } else {
-        detail = first.same() ? EARLY : again && !same ? "This time " + verdict + "." : "";
+        String now = again && !same ? " This time " + verdict + "." : "";
+        detail = first.same() ? EARLY : told.despite() + now;
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
       detail = hidden(broke, before);
     } else {
       result = first.same() ? "nothing changes" : result(before, after);
-      boolean harmless = change.kind() == Change.Kind.TWICE && after.delay(before) == 0;
-      String reason = harmless ? "The copy does no harm." : after.reason(before);
-      detail = reason + (after.endsLike(before) ? "" : unharmed(before, after, question));
+      boolean harmless = change.kind() == Change.Kind.TWICE && after.endsLike(before);
+      String reason = harmless ? "The copy does no harm." : told.reason();
+      boolean alike = after.endsLike(before);
+      detail = reason + (alike || reason.isEmpty() ? ballots(before, after) : "");
+      detail += alike ? "" : unharmed(before, after, question);
     }
+    Set<String> seen =
+        Stream.concat(before.until(last(upper, before)), after.until(last(lower, after)))
+            .map(Milestone::question)
+            .collect(Collectors.toSet());
     return new Consequence(
-        Evidence.asHeadline(change.condition() + result), detail.strip(), upper, lower);
+        Evidence.asHeadline(change.condition() + result),
+        detail.strip(),
+        upper.showing(answers(before, seen)),
+        lower.showing(answers(after, seen)));
+  }
+
+  /** The index of the last event that is told; a proposal is followed until it has an effect. */
+  private static int last(Tale tale, Way way) {
+    int last = tale.events().stream().reduce(-1, Math::max);
+    boolean proposes = last >= 0 && !tale.broken() && way.run().carries(last) instanceof AcceptArgs;
+    return way.until(proposes ? way.run().size() : -1)
+        .map(Milestone::index)
+        .filter(index -> index > last)
+        .findFirst()
+        .orElse(last);
+  }
+
+  /** The events at which a run answers some questions; of many the last. */
+  private static List<Integer> answers(Way way, Set<String> questions) {
+    List<Integer> all =
+        way.ahead().stream()
+            .filter(one -> questions.contains(one.question()))
+            .map(Milestone::index)
+            .toList();
+    return all.subList(all.size() > NEAR ? all.size() - 1 : 0, all.size());
+  }
+
+  /** That the same value wins in another round; or "". */
+  private static String ballots(Way was, Way is) {
+    int old = was.proposal().map(one -> one.accept().n()).orElse(-1);
+    int now = is.proposal().map(one -> one.accept().n()).orElse(-1);
+    boolean same = is.goal() != null && is.goal().isSameAs(was.goal());
+    return !same || old == now || Math.min(old, now) < 0
+        ? ""
+        : " The value is accepted at ballot %d instead of %d.".formatted(now, old);
   }
 
   private static Optional<String> rule(Timeline run) {

@@ -3,14 +3,12 @@ package paxoslab.visualizer.branch;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.api.AcceptArgs;
 import paxoslab.api.AcceptReply;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.wire.Messages;
 
 /** Says what came of the last step of a run by hand. */
@@ -60,23 +58,9 @@ public final class LastStep {
 
   /** That a peer gives up its own value, if it asks for another one at an event. */
   static String adopts(Timeline run, int index) {
-    if (!(run.carries(index) instanceof AcceptArgs accept)) {
-      return "";
-    }
-    int peer = run.lane(index);
-    return run.last(
-            index,
-            peer,
-            e -> e instanceof Call call && call.value() != null && call.seq() == accept.seq())
-        .map(start -> ((Call) start).value())
-        .filter(own -> !own.equals(accept.v()))
-        .map(
-            own ->
-                " %s gives up its %s for %s, which a promise has reported."
-                    .formatted(
-                        run.laneName(peer),
-                        run.words(own, Wording.LABEL_VALUE),
-                        run.words(accept.v(), Wording.LABEL_VALUE)))
+    return Proposal.at(index, run)
+        .filter(Proposal::adopts)
+        .map(one -> " " + one.words() + ".")
         .orElse("");
   }
 

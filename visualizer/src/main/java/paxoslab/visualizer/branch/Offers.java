@@ -20,14 +20,21 @@ import paxoslab.visualizer.playback.Timeline;
 final class Offers {
   private static final long SECOND = 1_000_000;
 
+  /** A server has so long to answer a late message, with a wait for its disk. */
+  private static final long ANSWER = 20_000;
+
   /** Longer than any run. */
   private static final long NEVER = 1_000_000_000_000L;
 
   private final Timeline timeline;
   private final Map<Integer, Losses.Loss> losses = new HashMap<>();
 
+  /** The run goes on so long for a message that was delayed before. */
+  private final long lasts;
+
   Offers(Timeline timeline) {
     this.timeline = timeline;
+    this.lasts = timeline.trace().choiceValues().getOrDefault(Choices.LASTS, 0L);
     Losses.of(timeline.trace().events()).forEach(loss -> losses.put(loss.event(), loss));
   }
 
@@ -60,8 +67,7 @@ final class Offers {
     String quoted = label.contains("\"") ? label : '"' + label + '"';
     // In a sentence, "vote in term 1?" would read as its end, and "chosen" as its verb.
     boolean odd = label.matches("[^(]*[?:].*");
-    String request =
-        odd ? "the message " + quoted : label.replaceFirst("^chosen ", "the decision ");
+    String request = odd ? quoted : label.replaceFirst("^chosen ", "the decision ");
     return plain ? request : "the reply " + quoted;
   }
 
@@ -184,7 +190,11 @@ final class Offers {
       }
       ends.add(change(Kind.DROP, words, arrow, lost, dropped(arrow, sent)));
       long due = heard && !byHand ? timeline.time(arrow.end()) : now;
-      ends.add(change(Kind.DELAY, words, arrow, false, timed(arrow, due + SECOND - sent)));
+      Map<String, Long> late = timed(arrow, due + SECOND - sent);
+      if (!byHand) {
+        late.put(Choices.LASTS, Math.max(due + SECOND + ANSWER, lasts));
+      }
+      ends.add(change(Kind.DELAY, words, arrow, false, late));
       if (arrow.kind() == Arrow.Kind.REQUEST && arrives && !isLostHere(arrow)) {
         Map<String, Long> twice = new LinkedHashMap<>(next);
         twice.put(loss(arrow).twiceKey(), 1L);

@@ -10,23 +10,38 @@ import paxoslab.visualizer.playback.ProofPoint;
 /**
  * One of two runs in a few words, which stand beside its picture.
  *
- * @param given what happens in it where the two part; may be empty
+ * @param given what happens in it where two recorded runs part; else empty
  * @param verdict how it ends; empty while it goes on
  * @param broken true if it breaks a rule, which its steps prove
+ * @param also the indexes of the events that are drawn without a number, so that both pictures go
+ *     equally far
  */
 public record Tale(
-    String title, String given, String verdict, boolean broken, List<ProofPoint> steps) {
-  public static final Tale NONE = new Tale("", "", "", false, List.of());
+    String title,
+    String given,
+    String verdict,
+    boolean broken,
+    List<ProofPoint> steps,
+    List<Integer> also) {
+  public static final Tale NONE = of("", "");
+
+  /** That of a recorded run, which has no steps. */
+  public static Tale of(String title, String given) {
+    return new Tale(title, given, "", false, List.of(), List.of());
+  }
 
   /** With the words for some events by their indexes. */
-  static Tale of(
-      String title, String given, String verdict, boolean broken, Map<Integer, String> events) {
+  static Tale of(String title, String verdict, boolean broken, Map<Integer, String> events) {
     List<ProofPoint> steps = new ArrayList<>();
     for (Map.Entry<Integer, String> event : new TreeMap<>(events).entrySet()) {
       String words = Evidence.asHeadline(event.getValue());
       steps.add(new ProofPoint(steps.size() + 1, event.getKey(), words, false));
     }
-    return new Tale(title, Evidence.asHeadline(given), verdict, broken, steps);
+    return new Tale(title, "", verdict, broken, steps, List.of());
+  }
+
+  Tale showing(List<Integer> events) {
+    return new Tale(title, given, verdict, broken, steps, events);
   }
 
   /** The indexes of the events that have a number. */

@@ -112,7 +112,7 @@ public final class TwoClusters {
             ? "No rule breaks"
             : Milestone.chosen(kept).map("Only "::concat).orElse("Nothing is chosen");
     addDecisions(steps, kept, at);
-    return Tale.of("With the rule", "", verdict, false, steps);
+    return Tale.of("With the rule", verdict, false, steps);
   }
 
   /** The same for the cluster without the rule. */
@@ -126,7 +126,7 @@ public final class TwoClusters {
     Optional<Finding> broken = run.trace().failure().or(() -> broken(run));
     String verdict = broken.map(one -> Evidence.of(one, run.timeline()).verdict()).orElse("");
     addDecisions(steps, run.timeline(), parting.index());
-    return Tale.of("Without the rule", "", verdict, broken.isPresent(), steps);
+    return Tale.of("Without the rule", verdict, broken.isPresent(), steps);
   }
 
   /** The steps in which the rule breaks. */

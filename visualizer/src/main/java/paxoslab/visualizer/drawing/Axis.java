@@ -101,7 +101,17 @@ public final class Axis {
 
   /** The same with free columns before the first one. */
   Axis leading(double columns) {
-    double[] moved = Arrays.stream(middles).map(middle -> middle + columns).toArray();
+    return moved(0, columns);
+  }
+
+  /** The same, where an event lies no farther left than a place; what follows it moves along. */
+  public Axis from(int index, double place) {
+    return moved(timeline.column(index), Math.max(0, place - at(index)));
+  }
+
+  private Axis moved(int first, double columns) {
+    double[] moved = new double[middles.length];
+    Arrays.setAll(moved, c -> middles[c] + (c < first ? 0 : columns));
     return new Axis(timeline, moved, end + columns, pauses);
   }
 

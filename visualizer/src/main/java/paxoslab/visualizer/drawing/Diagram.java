@@ -42,12 +42,15 @@ public final class Diagram {
   /** The least scale of a stamp, and that from which on its words can be read. */
   private static final double SMALL = 0.45;
 
-  private static final double WORDY = 0.75;
+  private static final double WORDY = 0.7;
 
   /** A stamp so wide and high has the letters of a desk. */
   private static final double WIDE_STAMP = 640;
 
   private static final double HIGH_STAMP = 260;
+
+  /** A picture needs so much height for each server that has its log below its name. */
+  private static final double ROW_WITH_LOG = 82;
 
   private static final int CROWDED = 7;
   private static final int FEW = 5;
@@ -116,7 +119,10 @@ public final class Diagram {
     Sketch sketch = new Sketch(frame, measure);
     Plan plan = plan(sketch, lanesAlone(sketch, frame, look), frame, present, look);
     drawRun(plan, frame);
-    if (look.strip() == null) {
+    if (lacksTable(sketch, frame, look)) {
+      new LastColumn(plan).draw(frame.width());
+    }
+    if (look.strip() == null && !LaneHeads.isNarrow(sketch, frame)) {
       legend(plan, frame);
     }
     return sketch.finish();
@@ -259,13 +265,25 @@ public final class Diagram {
 
   private Box lanesAlone(Sketch sketch, DrawingOptions frame, Look look) {
     // A strip has no legend and no ruler, and less above it.
-    if (look.strip() == null) {
-      return aboveObject(sketch, lanes(sketch, frame, 0, 0));
+    Box lanes =
+        look.strip() == null
+            ? aboveObject(
+                sketch, lanes(sketch, frame, 0, LaneHeads.isNarrow(sketch, frame) ? -LEGEND : 0))
+            : lanes(sketch, frame, HEAD_OF_STRIP - strip(), FOOT_OF_STRIP - RULER - LEGEND);
+    if (!lacksTable(sketch, frame, look)) {
+      return lanes;
     }
-    Box lanes = lanes(sketch, frame, HEAD_OF_STRIP - strip(), FOOT_OF_STRIP - RULER - LEGEND);
-    // Where runs part, words beside the picture take the table's place.
-    double left = look.parts() ? LaneHeads.names(sketch, timeline) : lanes.x();
-    return new Box(left, lanes.y(), lanes.right() - left, lanes.height());
+    double left = LaneHeads.names(sketch, timeline);
+    double right = lanes.right() - LastColumn.width(sketch, timeline);
+    return new Box(left, lanes.y(), Math.max(1, right - left), lanes.height());
+  }
+
+  /** True where words or code take the table's place, or logs have no room between its rows. */
+  private boolean lacksTable(Sketch sketch, DrawingOptions frame, Look look) {
+    boolean low = frame.height() < sketch.px(ROW_WITH_LOG) * timeline.peerLanes().size();
+    return look.parts()
+        || LaneHeads.isNarrow(sketch, frame)
+        || (low && !timeline.table().log().isEmpty());
   }
 
   private Box lanes(Sketch sketch, DrawingOptions frame, double above, double below) {
@@ -321,7 +339,7 @@ public final class Diagram {
     lanes.drawCuts();
     lanes.drawLanes();
     new PauseMarks(plan).draw();
-    if (!plan.view().dense()) {
+    if (!plan.view().dense() && !plan.look().parts()) {
       new DiskMarks(plan).draw();
     }
     GroupRows rows = plan.view().rows();

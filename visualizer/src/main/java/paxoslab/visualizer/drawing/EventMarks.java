@@ -168,8 +168,10 @@ final class EventMarks extends Marks {
     int lane = timeline.lane(i);
     if (text.isEmpty() || !plan.inShort(i).isEmpty() || view.isFolded(lane) || !plan.isKept(i)) {
       return;
-    } else if (plan.look().parts() && !plan.isLit(i) && !(e instanceof TraceEvent.Kill)) {
-      return; // Two runs have room only for words on what is bright.
+    } else if (plan.look().parts()
+        && !plan.isLit(i)
+        && !(e instanceof TraceEvent.Kill || e instanceof TraceEvent.Call || chosen(e))) {
+      return; // Two runs have room only for words on what is bright, and on how they go on.
     }
     boolean starts = e instanceof TraceEvent.Call;
     boolean now = i == plan.present() && !plan.look().isForClass();

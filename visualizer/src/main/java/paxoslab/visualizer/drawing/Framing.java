@@ -20,6 +20,9 @@ final class Framing {
   /** The same where a choice and what came of it have to be seen together. */
   private static final double NARROWEST = 0.55;
 
+  /** The same where a step of a proof would be out of sight. */
+  private static final double PROOF = 0.35;
+
   private final Timeline timeline;
   private final WordRoom room;
 
@@ -48,11 +51,13 @@ final class Framing {
   private Viewport viewOfLanes(DrawingOptions frame, Box lanes, int present, Look look) {
     Strip strip = look.strip();
     if (strip != null) {
-      Viewport view = strip(frame, lanes, strip);
+      Viewport view = strip(frame, lanes, strip, look.kept());
       // Two runs have no room for a row of idle clients that says nothing.
       boolean empty = !view.folded().isEmpty() && IdleClients.words(view).isEmpty();
       double high = lanes.height() + Viewport.THIN * frame.scale();
-      return empty ? strip(frame, new Box(lanes.x(), lanes.y(), lanes.width(), high), strip) : view;
+      return empty
+          ? strip(frame, new Box(lanes.x(), lanes.y(), lanes.width(), high), strip, look.kept())
+          : view;
     }
     Axis axis =
         look.kept() == null
@@ -68,15 +73,21 @@ final class Framing {
     view = room.in(whole(view, frame, NARROWER), shown(present, look));
     boolean ends = look.kept() == null ? look.endsNow() : view.leastZoom() < 1;
     view = timeline.size() > 0 && ends ? view.endingAt(present) : view;
+    if (look.kept() != null && !proof(present).stream().allMatch(view::shows)) {
+      view = whole(view, frame, PROOF);
+    }
     return IdleClients.fold(view, shown(present, look));
   }
 
   /** Of two runs, a lane has the same place in both. */
-  private Viewport strip(DrawingOptions frame, Box lanes, Strip strip) {
+  private Viewport strip(DrawingOptions frame, Box lanes, Strip strip, @Nullable BitSet kept) {
     Viewport view =
         Viewport.of(timeline, strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
     view = whole(view, frame, strip.parting() < 0 ? NARROWEST : 0);
-    return IdleClients.fold(view.ordered(LaneOrder.plain(timeline.laneNames().size())), null);
+    boolean clients =
+        kept == null || kept.stream().map(timeline::lane).anyMatch(timeline::isClient);
+    return IdleClients.fold(
+        view.ordered(LaneOrder.plain(timeline.laneNames().size())), clients ? null : kept);
   }
 
   private Axis axis(DrawingOptions.Spacing spacing) {
@@ -120,7 +131,20 @@ final class Framing {
     double width = Math.min(lanes.width(), WIDE * frame.scale());
     Box least = new Box(lanes.x(), lanes.y(), width, lanes.height());
     boolean seen = !timeline.hasClients() && view(frame, least, present, look).isWhole();
-    return seen ? look : look.keeping(timeline.selection().only(proof));
+    Look few = seen ? look : look.keeping(timeline.selection().only(proof));
+    boolean all = numbered(present).stream().allMatch(view(frame, lanes, present, few)::shows);
+    return all ? few : look.keeping(alone(proof));
+  }
+
+  /** Some events, with the messages that bring them about and that they send. */
+  private BitSet alone(Set<Integer> events) {
+    BitSet kept = timeline.selection().needed(events);
+    events.forEach(index -> kept.set(timeline.firstOfStep(index), index + 1));
+    timeline.arrows().stream()
+        .filter(a -> events.contains(a.start()) || (a.isHeard() && kept.get(a.end())))
+        .toList()
+        .forEach(arrow -> arrow.addTo(kept));
+    return kept;
   }
 
   /** The events with a number, beside which words have to stand. */

@@ -27,7 +27,7 @@ final class LaneHeads extends Marks {
   private static final double GROUPS = 100;
 
   /** A narrower picture has room for names alone. */
-  private static final double NARROW = 560;
+  private static final double NARROW = 640;
 
   /** A picture so wide shows in whole words what is on a disk, which takes so much. */
   private static final double ROOMY = 800;
@@ -86,7 +86,7 @@ final class LaneHeads extends Marks {
   /** How wide they are in a picture: names alone where there is little room, or nothing else. */
   static double width(Sketch sketch, DrawingOptions frame, Timeline timeline) {
     int columns = new Holdings(timeline, 0).heads().size();
-    if (frame.width() < sketch.px(NARROW) || columns == 0) {
+    if (isNarrow(sketch, frame) || columns == 0) {
       return names(sketch, timeline);
     } else if (!Holdings.areVotes(timeline)) {
       return sketch.px(INSET + NAME + columns * (timeline.foldsPaxos() ? KEY : COLUMN));
@@ -102,6 +102,10 @@ final class LaneHeads extends Marks {
         frame.width() > sketch.px(ROOMY)
             && early.stream().anyMatch(TraceEvent.Disk.class::isInstance);
     return Math.max(disks ? sketch.px(DISK) : 0, sketch.px(INSET + NAME + COLUMN + BESIDE) + vote);
+  }
+
+  static boolean isNarrow(Sketch sketch, DrawingOptions frame) {
+    return frame.width() < sketch.px(NARROW);
   }
 
   /** How wide they are with names alone. */

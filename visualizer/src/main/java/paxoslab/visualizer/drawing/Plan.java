@@ -172,7 +172,8 @@ record Plan(
     TraceEvent event = timeline.event(index);
     // In a run of Paxos a call says what it is beside its sign.
     boolean call = event instanceof TraceEvent.Call && !timeline.hasClients();
-    if (look.parts() && evidence().containsKey(index)) {
+    boolean proves = proof.numbers().containsKey(index) && !timeline.isPaxos();
+    if (look.parts() && evidence().containsKey(index) && !proves) {
       return inTale(index);
     }
     boolean says =

@@ -153,10 +153,14 @@ record Route(Arrow arrow, List<Point> points) {
         .toList();
   }
 
-  /** The same for a lost message, up to the last gap between lanes: it is plain where it went. */
+  /**
+   * The same for a message that somebody has lost, up to the last gap between lanes and to where
+   * they did: it is plain where it went.
+   */
   Route nearReceiver(Viewport view) {
     double to = view.y(arrow.to());
-    Point end = new Point(end().x(), to - Math.signum(to - start().y()) * view.laneHeight() / 2);
+    double x = Math.max(end().x(), view.x(Math.max(0, arrow.end())));
+    Point end = new Point(x, to - Math.signum(to - start().y()) * view.laneHeight() / 2);
     return isCut(arrow, view.timeline()) ? this : new Route(arrow, List.of(start(), end));
   }
 

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveStep;
@@ -88,6 +89,7 @@ final class Asking {
         int kind = change.kind().ordinal();
         boolean sooner = change.kind() == Kind.DELIVER && !now.isByHand();
         String fate = change.fate() + (change.asItRan() ? ", as it ran" : sooner ? " at once" : "");
+        fate = fate.replace("later", "1 s later");
         ends.add(End.values()[kind]);
         boxes.add(offer(kind + 1, "It " + fate, () -> branches.play(change)));
       }
@@ -195,6 +197,7 @@ final class Asking {
           () -> asked().flatMap(message -> message.end(Kind.DROP)).ifPresent(branches::play);
       case LEFT -> branches.isByHand() ? null : () -> move(-1);
       case RIGHT -> branches.isByHand() ? null : () -> move(1);
+      case UP, DOWN -> () -> view.prefer(key.getCode() == KeyCode.UP);
       case TAB -> () -> next(key.isShiftDown() ? -1 : 1);
       case ENTER, A -> key.getTarget() instanceof ButtonBase ? null : branches::deliverAll;
       case J -> branches.isByHand() ? branches::passToNextTimeout : null;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -47,7 +48,6 @@ final class Boxes extends VBox {
     HBox box = new HBox(sign, words);
     box.getStyleClass().add("choice");
     box.setMinWidth(0);
-    box.setPrefWidth(0);
     HBox.setHgrow(box, Priority.ALWAYS);
     HBox.setHgrow(words, Priority.ALWAYS);
     return box;
@@ -62,7 +62,7 @@ final class Boxes extends VBox {
   /**
    * The boxes of a slide: an answer can be chosen, and a step leads to its event.
    *
-   * @param withLine true to show the student's line that is to blame, at the step that it caused
+   * @param withLine true to show the student's line that is to blame, false for its number alone
    */
   static List<Node> of(Slide slide, LabPane window, boolean withLine) {
     RunScreen run = window.run();
@@ -90,12 +90,19 @@ final class Boxes extends VBox {
         box.getStyleClass().add("cause");
         Line.of(broken.where())
             .flatMap(line -> Snippet.inOneRow(run.code(), line))
-            .filter(code -> withLine || !code.startsWith("line "))
-            .ifPresent(code -> words.getChildren().add(Styles.text(code, "source")));
+            .map(code -> withLine ? code : code.replaceFirst(":.*", ""))
+            .ifPresent(code -> words.getChildren().add(source(code)));
       }
       boxes.add(box);
     }
     return boxes;
+  }
+
+  /** The frame of its box alone would be taken for the present step. */
+  private static Label source(String code) {
+    Label source = Styles.text(code, "source");
+    source.setGraphic(Styles.label("Cause:", "tag"));
+    return source;
   }
 
   /** The step in which the line ran, else the one that says why, else the last. */

@@ -7,10 +7,13 @@ import java.util.Set;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Axis;
 import paxoslab.visualizer.drawing.Look;
@@ -23,7 +26,7 @@ import paxoslab.visualizer.playback.Timeline;
 
 /**
  * A run in which somebody chooses how it goes on; and once it parts from another run, both above
- * each other.
+ * each other, or with many lanes one at a time.
  */
 final class CompareView extends BorderPane {
   /** So many columns are free for the ends of a message; after a long run more. */
@@ -37,11 +40,25 @@ final class CompareView extends BorderPane {
 
   private static final int SMALLEST = 12;
 
+  /** The words take this share of the width. */
+  private static final double WORDS = 0.26;
+
+  /** A lower lane has no room for words between itself and the next one. */
+  private static final double LOWEST = 60;
+
   final HeadlinePane headline = new HeadlinePane();
-  private final ToldRun above = new ToldRun();
-  private final ToldRun below = new ToldRun();
-  private final VBox runs = new VBox(above, below);
-  final LanesView lower = below.lanes;
+  private final TaleView above = new TaleView("↑", () -> prefer(true));
+  private final TaleView below = new TaleView("↓", () -> prefer(false));
+  private final VBox tales = new VBox(above, below);
+  final LanesView upper = new LanesView();
+  final LanesView lower = new LanesView();
+  private final VBox runs = new VBox(upper, lower);
+
+  /** So many lanes each of two pictures needs; 0 if the two are to be seen in any case. */
+  private int lanes;
+
+  /** True if somebody wants to see the upper run where only one has room. */
+  private boolean wantsUpper;
 
   Words said = new Words("", "");
 
@@ -66,20 +83,40 @@ final class CompareView extends BorderPane {
   CompareView(Node tools) {
     getStyleClass().add("compare");
     setTop(headline);
+    setLeft(tales);
     setCenter(runs);
     setBottom(tools);
+    tales.prefWidthProperty().bind(widthProperty().multiply(WORDS));
+    for (Region half : List.of(above, below, upper, lower)) {
+      half.setMinHeight(0);
+      half.setPrefHeight(0);
+      VBox.setVgrow(half, Priority.ALWAYS);
+    }
     runs.layoutBoundsProperty().addListener((o, was, is) -> fit());
   }
 
-  /** Gives the words of both runs the largest letters with which they have room. */
+  /** Shows the pictures that have room, and their words in the largest letters that have. */
   private void fit() {
     double high = runs.getHeight() / (above.isVisible() ? 2 : 1);
+    boolean alone = above.isVisible() && high < lanes * LOWEST;
+    Styles.shown(upper, above.isVisible() && (!alone || wantsUpper));
+    Styles.shown(lower, !alone || !wantsUpper);
+    above.stand(alone, upper.isVisible());
+    below.stand(alone, lower.isVisible());
+    double wide = WORDS * getWidth();
     int size = Math.max(SMALLEST, (int) (getWidth() * LARGEST));
     do {
-      runs.setStyle("-fx-font-size: " + size + "px;");
-      runs.applyCss();
+      tales.setStyle("-fx-font-size: " + size + "px;");
+      tales.applyCss();
       size--;
-    } while (size >= SMALLEST && Math.max(above.needs(getWidth()), below.needs(getWidth())) > high);
+    } while (size >= SMALLEST && Math.max(above.needs(wide), below.needs(wide)) > high);
+  }
+
+  /** Where only one run has room, shows the upper or the lower one. */
+  void prefer(boolean upperOne) {
+    wantsUpper = upperOne;
+    fit();
+    (lower.isVisible() ? lower : upper).requestFocus();
   }
 
   /** The run above the open one; that one itself if they are the same. */
@@ -110,7 +147,7 @@ final class CompareView extends BorderPane {
   private static Tale tale(RunScreen of, String there) {
     Header header = of.timeline().trace().header();
     String title = TopBar.title(header) + ", seed " + header.seed();
-    return new Tale(title, there, "", false, List.of());
+    return Tale.of(title, there);
   }
 
   /** Shows the run that is open, and above it the run to compare it with, if that differs. */
@@ -130,7 +167,11 @@ final class CompareView extends BorderPane {
     headline.boxes.show(boxes);
     above.tell(words.upper());
     below.tell(words.lower());
+    Styles.shown(tales, !words.lower().equals(Tale.NONE));
     Styles.shown(above, other != null && !words.upper().equals(Tale.NONE));
+    runs.getStyleClass().setAll(tales.isVisible() ? "two" : "one");
+    lanes = 0;
+    wantsUpper = false;
     fit();
   }
 
@@ -147,7 +188,7 @@ final class CompareView extends BorderPane {
     Function<Axis, Strip> strip = axis -> new Strip(axis, place, -1, false, List.of(), -1);
     lower.strip(run, run.index(), Look.ALL.keeping(both.kept).in(strip.apply(both.axis)));
     Look theirs = Look.ALL.keeping(both.others).in(strip.apply(both.theirs));
-    above.lanes.strip(compared(), Math.max(0, shown - 1), theirs);
+    upper.strip(compared(), Math.max(0, shown - 1), theirs);
   }
 
   /**
@@ -159,8 +200,8 @@ final class CompareView extends BorderPane {
    */
   void draw(int message, List<End> ends, boolean dims) {
     Timeline timeline = run.timeline();
-    Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), List.of());
-    BitSet kept = excerpt.until(run.index());
+    Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), Tale.NONE);
+    BitSet kept = excerpt.before(run.index());
     Axis axis = new Axis(timeline, kept, Set.copyOf(Evidence.of(timeline).steps().values()));
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
     double free = ends.isEmpty() ? 0 : place + Math.max(FREE, 0.8 * place);
@@ -186,25 +227,27 @@ final class CompareView extends BorderPane {
    */
   void drawBoth(int message) {
     int first = parting.index();
-    Excerpt own = new Excerpt(run.timeline(), message, first, said.lower().events());
+    Excerpt own = new Excerpt(run.timeline(), message, first, said.lower());
     Excerpt their =
-        new Excerpt(
-            compared().timeline(), message < first ? message : -1, first, said.upper().events());
+        new Excerpt(compared().timeline(), message < first ? message : -1, first, said.upper());
     BitSet lit = own.lit();
     lit.or(their.lit());
-    Both both = both(own.around(), their.around(), lit);
+    boolean clients = own.needsClients() || their.needsClients();
+    Both both = both(own.around(clients), their.around(clients), lit);
+    lanes = (clients ? run.timeline().laneNames() : run.timeline().peerLanes()).size();
+    fit();
     draw(lower, run, own, both.kept, both.axis);
-    draw(above.lanes, compared(), their, both.others, both.theirs);
+    draw(upper, compared(), their, both.others, both.theirs);
   }
 
-  private void draw(LanesView lanes, RunScreen screen, Excerpt excerpt, BitSet kept, Axis axis) {
+  private void draw(LanesView view, RunScreen screen, Excerpt excerpt, BitSet kept, Axis axis) {
     Timeline timeline = screen.timeline();
     int broken = timeline.trace().failure().map(timeline::indexOf).orElse(0);
     int last = timeline.lastOfStep(Math.max(broken, kept.length() - 1));
     int fork = other == null ? 0 : Math.min(shared(run), shared(other));
     Strip strip = new Strip(axis, 0, excerpt.message(), false, List.of(), fork);
     Look look = Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit());
-    lanes.strip(screen, last, look.in(strip));
+    view.strip(screen, last, look.in(strip));
   }
 
   /** The index of the first event of the step in which a run parts from the other. */
@@ -221,18 +264,40 @@ final class CompareView extends BorderPane {
    * @param wide the events that get a whole column; null for all
    */
   private Both both(BitSet kept, BitSet others, @Nullable BitSet wide) {
-    Timeline upper = compared().timeline();
+    Timeline own = run.timeline();
+    Timeline their = compared().timeline();
     kept.or(others.get(0, parting.index()));
     others.or(kept.get(0, parting.index()));
-    Axis axis = new Axis(run.timeline(), kept, marked(said.lower(), said.upper()), wide);
-    Axis theirs = new Axis(upper, others, marked(said.upper(), said.lower()), wide);
-    double length = Math.max(axis.length(), theirs.length()) + 1;
+    List<Integer> ours = together ? List.of() : scripted(own, kept);
+    List<Integer> same = together ? List.of() : scripted(their, others);
+    Axis axis = new Axis(own, kept, marked(said.lower(), said.upper(), ours), wide);
+    Axis theirs = new Axis(their, others, marked(said.upper(), said.lower(), same), wide);
+    for (int i = 0; i < Math.min(ours.size(), same.size()); i++) {
+      if (own.lane(ours.get(i)) == their.lane(same.get(i))) {
+        axis = axis.from(ours.get(i), theirs.at(same.get(i)));
+        theirs = theirs.from(same.get(i), axis.at(ours.get(i)));
+      }
+    }
+    double length = Math.max(axis.length(), theirs.length());
     return new Both(kept, axis.until(length), others, theirs.until(length));
   }
 
-  /** The events with a number; before the runs part, those of either run. */
-  private Set<Integer> marked(Tale tale, Tale other) {
+  /** The crashes and proposals after the parting: the lesson has them in both runs alike. */
+  private List<Integer> scripted(Timeline timeline, BitSet kept) {
+    return kept.stream()
+        .filter(i -> i >= parting.index())
+        .filter(
+            i ->
+                timeline.event(i) instanceof TraceEvent.Kill
+                    || (timeline.isPaxosAlone() && timeline.event(i) instanceof TraceEvent.Call))
+        .boxed()
+        .toList();
+  }
+
+  /** The events with a number or a sign; before the runs part, those of either run. */
+  private Set<Integer> marked(Tale tale, Tale other, List<Integer> signs) {
     Set<Integer> marked = new HashSet<>(tale.events());
+    marked.addAll(signs);
     other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);
     return marked;
   }
@@ -240,6 +305,6 @@ final class CompareView extends BorderPane {
   /** Both have the same columns. */
   void zoom(int by) {
     lower.zoom(by);
-    above.lanes.zoomTo(lower.zoom());
+    upper.zoomTo(lower.zoom());
   }
 }

@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import paxoslab.explore.LiveRun;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
@@ -14,17 +15,32 @@ import paxoslab.visualizer.playback.Timeline;
  *
  * @param message the index of the event at which the message leaves whose end is chosen, or was
  * @param parting the index of the first event that another run doesn't share
- * @param told the indexes of the events that words beside the picture tell
+ * @param tale the words beside the picture
  */
-record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
+record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** Of the steps that two runs share, so many are drawn. */
-  private static final int SHARED = 10;
+  private static final int SHARED = 8;
 
   /** So many steps, times the lanes, can be told apart. */
   private static final int ROOM = 120;
 
-  Excerpt {
-    told = told.stream().filter(index -> index < run.size()).toList();
+  /** With more servers, clients have lanes only where the words speak of them. */
+  private static final int FEW = 3;
+
+  /** The indexes of the events that have a number. */
+  List<Integer> told() {
+    return tale.events().stream().filter(index -> index < run.size()).toList();
+  }
+
+  boolean needsClients() {
+    return run.peerLanes().size() <= FEW
+        || message < 0
+        || told().stream().anyMatch(index -> run.isClient(run.lane(index)))
+        || run.arrows().stream().anyMatch(arrow -> isChosen(arrow) && isOfClient(arrow));
+  }
+
+  private boolean isOfClient(Arrow arrow) {
+    return run.isClient(arrow.from()) || run.isClient(arrow.to());
   }
 
   private boolean isByHand() {
@@ -32,7 +48,7 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
   }
 
   /** All that matters up to an event. */
-  BitSet until(int now) {
+  private BitSet until(int now) {
     BitSet kept = run.selection().all();
     kept.clear(Math.min(now + 1, run.size()), run.size());
     for (Arrow arrow : run.arrows()) {
@@ -57,7 +73,7 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
   }
 
   private boolean isTold(int index) {
-    return told.stream().anyMatch(step -> run.column(step) == run.column(index));
+    return told().stream().anyMatch(step -> run.column(step) == run.column(index));
   }
 
   /** True for the message that is decided about, and for its refusal. */
@@ -77,13 +93,13 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
   }
 
   /** The last steps before the runs part, and what leads to the events that are told. */
-  BitSet around() {
-    int[] steps =
-        until(parting - 1).get(0, parting).stream().map(run::firstOfStep).distinct().toArray();
-    int first = steps.length > SHARED && !isByHand() ? steps[steps.length - SHARED] : 0;
+  BitSet around(boolean withClients) {
+    int first = first(until(parting - 1).get(0, parting), SHARED);
     BitSet kept = way();
-    kept.clear(0, run.trace().failure().isEmpty() ? first : 0);
-    kept.or(run.selection().needed(told));
+    kept.or(origins(tale.also()));
+    // A mistake in Paxos needs its rounds; the logs beside the picture tell a lab's past.
+    kept.clear(0, run.trace().failure().isEmpty() || !run.isPaxos() ? first : 0);
+    kept.or(run.selection().needed(told()));
     BitSet all = isByHand() ? until(run.size()) : run.selection().all();
     int end = isByHand() ? run.size() : Math.max(parting, kept.length());
     // A crash or an answer that follows closely is seen in both runs.
@@ -109,14 +125,40 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
     run.arrows().stream()
         .filter(a -> a.end() >= 0 && (a.loopback() ? !isTold(a.end()) : a.isLost() && !isBeside(a)))
         .forEach(a -> kept.clear(a.end()));
+    return withClients ? kept : withoutClients(kept);
+  }
+
+  private BitSet withoutClients(BitSet kept) {
+    BitSet theirs = new BitSet();
+    run.arrows().stream().filter(this::isOfClient).forEach(arrow -> arrow.addTo(theirs));
+    kept.stream().filter(i -> run.isClient(run.lane(i))).forEach(theirs::set);
+    told().forEach(theirs::clear);
+    kept.andNot(theirs);
     return kept;
+  }
+
+  /** The last steps up to an event at which somebody chooses; by hand all of them. */
+  BitSet before(int now) {
+    BitSet kept = needsClients() ? until(now) : withoutClients(until(now));
+    kept.clear(0, message < 0 ? 0 : Math.min(first(kept, 2 * SHARED), run.firstOfStep(message)));
+    return kept;
+  }
+
+  /** The index of the event with which the last steps among some begin. */
+  private int first(BitSet events, int steps) {
+    int[] all = events.stream().map(run::firstOfStep).distinct().toArray();
+    return all.length > steps && !isByHand() ? all[all.length - steps] : 0;
   }
 
   /** The events that lead to those that are told. */
   private BitSet way() {
-    BitSet few = run.selection().only(told);
+    return origins(told());
+  }
+
+  private BitSet origins(List<Integer> events) {
+    BitSet few = events.isEmpty() ? new BitSet() : run.selection().only(events);
     BitSet way =
-        run.trace().failure().isEmpty() || isByHand() ? Origins.withReplies(run, told) : few;
+        run.trace().failure().isEmpty() || isByHand() ? Origins.withReplies(run, events) : few;
     // A Paxos peer's messages to itself need no arrows, nor does a store's agreement.
     way.and(run.isPaxos() ? few : way);
     return way;
@@ -129,7 +171,7 @@ record Excerpt(Timeline run, int message, int parting, List<Integer> told) {
       lit.set(run.firstOfStep(parting), run.size());
       lit.and(isByHand() ? lit : way());
     }
-    told.forEach(index -> lit.set(run.firstOfStep(index), index + 1));
+    told().forEach(index -> lit.set(run.firstOfStep(index), index + 1));
     run.arrows().stream()
         .filter(a -> isChosen(a) || (a.isHeard() && lit.get(a.end()) && !a.loopback()))
         .toList()

@@ -8,6 +8,7 @@ import javafx.application.Platform;
 import javafx.geometry.Side;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -56,12 +57,12 @@ final class HandTools extends VBox {
     undo = button("Undo", "Ctrl+Z", branches::undo);
     another = button("Another message", "Tab", () -> branches.asking.next(1));
     all = button("Deliver all", "Enter", branches::deliverAll);
-    propose.setPopupSide(Side.TOP);
+    openUpwards(propose);
     propose.getStyleClass().add("framed");
     pass = button("Let time pass", "J", branches::passToNextTimeout);
     MenuButton more = new MenuButton("More");
     more.setId("more-by-hand");
-    more.setPopupSide(Side.TOP);
+    openUpwards(more);
     more.setOnShowing(e -> more.getItems().setAll(branches.offered()));
     more.getItems().add(new MenuItem());
 
@@ -99,6 +100,16 @@ final class HandTools extends VBox {
     getStyleClass().addAll("tools", "above");
   }
 
+  /** JavaFX places a menu before it knows its height, and so over its button. */
+  private static void openUpwards(MenuButton button) {
+    button.setPopupSide(Side.TOP);
+    button.setOnShown(
+        e -> {
+          ContextMenu menu = button.getItems().get(0).getParentPopup();
+          menu.setY(button.localToScreen(0, 0).getY() - menu.getHeight());
+        });
+  }
+
   private static Button button(String text, String key, Runnable action) {
     Button button = Styles.button(null, text, text + " (" + key + ")", action, "framed");
     button.setFocusTraversable(false);
@@ -116,7 +127,9 @@ final class HandTools extends VBox {
     Styles.shown(back, !run.isByHand());
     undo.setText(run.isByHand() ? "Undo" : "Choose again");
     Styles.shown(undo, run.parent().isPresent());
-    another.setText(asks ? "Another message (" + waiting + " under way)" : "Choose yourself");
+    // Only by hand the picture shows all that is under way.
+    String count = run.isByHand() ? " (" + waiting + " under way)" : "";
+    another.setText(asks ? "Another message" + count : "Choose yourself");
     Styles.shown(another, waiting > (asks ? 1 : 0));
 
     Styles.shown(all, moment.all() != null);

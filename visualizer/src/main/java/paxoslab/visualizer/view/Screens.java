@@ -162,7 +162,7 @@ final class Screens extends StackPane {
 
   void moved() {
     if (compares()) {
-      compare.headline.forClass(presents ? SlideView.share(this) : 0);
+      compare.headline.forClass(SlideView.share(this));
       compare.moved();
     } else if (presents) {
       if (!controls.isHover()) {

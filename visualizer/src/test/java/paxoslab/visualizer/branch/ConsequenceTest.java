@@ -10,6 +10,7 @@ import paxoslab.junit.ProjectRoot;
 import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.playback.ProofPoint;
+import paxoslab.visualizer.playback.Timeline;
 
 /** What-if names the first thing that a choice changes, and why. */
 class ConsequenceTest {
@@ -39,9 +40,9 @@ class ConsequenceTest {
         .isEqualTo("If prepare 5 from p2 to p1 is lost, p2 learns \"first\", but 530 ms later");
     assertThat(came.detail())
         .isEqualTo("p2 waits, and tries again. In both runs, \"first\" is chosen.");
-    assertThat(came.before().given()).isEqualTo("Prepare 5 from p2 reaches p1");
+    assertThat(came.before().title()).isEqualTo("As it ran: it arrives");
     assertThat(steps(came.before())).containsExactly("After 4 ms, p2 learns \"first\"");
-    assertThat(came.after().given()).isEqualTo("Prepare 5 from p2 to p1 is lost");
+    assertThat(came.after().title()).isEqualTo("What if it is lost");
     assertThat(steps(came.after()))
         .containsExactly("After 530 ms, p2 sends prepare 8", "After 534 ms, p2 learns \"first\"");
   }
@@ -54,6 +55,44 @@ class ConsequenceTest {
         .last()
         .asString()
         .endsWith("\"second\" is chosen: p1 and p2 accepted it at ballot 5");
+  }
+
+  @Test
+  void bothRunsSayWhereTheNextProposerHasItsValueFrom() throws Exception {
+    Consequence came = of("docs/gallery/02-adoption", "drop accept 3 \"first\" from p0 to p1");
+    assertThat(came.detail())
+        .isEqualTo("\"first\" gets no majority, and p2 doesn't have to adopt it.");
+    assertThat(steps(came.before()))
+        .contains("p1's promise has reported \"first\", so p2 gives up its own \"second\"");
+    assertThat(steps(came.after()))
+        .contains("No promise has reported a value, so p2 proposes \"second\"");
+  }
+
+  @Test
+  void aLateMessageArrivesAlthoughTheSceneIsOver() throws Exception {
+    Consequence paxos =
+        of("docs/gallery/02-adoption", "delay accept 3 \"first\" from p0 to p1 by 1 s");
+    assertThat(steps(paxos.after()))
+        .endsWith("A second later, p1 refuses it, as it has promised 5");
+    Consequence raft = of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
+    assertThat(steps(raft.after()))
+        .endsWith("A second later, s2 refuses it, as it is in term 2 by now");
+  }
+
+  @Test
+  void anElectionThatBothRunsHaveIsDrawnInBoth() throws Exception {
+    String run = "labs/raft/gallery/03-next-leader";
+    Consequence came = of(run, "drop entry \"a\" from s0 to s2");
+    assertThat(came.detail()).startsWith("s0 stops before it can try again; s1 takes over.");
+    Timeline original = new Timeline(TraceReader.read(ROOT.resolve(run + ".jsonl")).trace());
+    assertThat(came.before().also()).contains(original.roles().begins(original).toArray()[1]);
+  }
+
+  @Test
+  void aMistakeThatStillShowsHasTheSecondTryAmongItsSteps() throws Exception {
+    Consequence came = of("labs/raft/gallery/figure-8", "drop entry \"old\" from s1 to s2");
+    assertThat(came.detail()).isEqualTo("s1 waits, and tries again.");
+    assertThat(steps(came.after()).get(0)).matches("After \\d+ ms, s1 sends entry \"old\"");
   }
 
   @Test
@@ -81,7 +120,7 @@ class ConsequenceTest {
   @Test
   void twoValuesAreToldAlikeInBothRunsWhicheverRuleNoticesThem() throws Exception {
     Consequence came = of("docs/gallery/03-why-promises", "deliver prepare 3 from p0 to p2 twice");
-    assertThat(came.heading()).endsWith("comes twice, the same mistake shows");
+    assertThat(came.heading()).endsWith("comes twice, the mistake still shows");
     assertThat(steps(came.after()))
         .isEqualTo(steps(came.before()))
         .containsExactly(

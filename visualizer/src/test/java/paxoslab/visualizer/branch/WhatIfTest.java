@@ -271,7 +271,7 @@ class WhatIfTest {
     assertThat(Consequence.of(both, one.timeline()).heading())
         .startsWith("If prepare 3 from p0 to p2 is lost, a rule breaks: p0 ");
     assertThat(Consequence.of(both, one.timeline()).before().title())
-        .isEqualTo("Before this choice");
+        .isEqualTo("Before this choice: it arrives");
     Branch back = whatIf.play(both, findAfter(both, 0, "deliver prepare 3 from p0 to p2"));
     assertThat(Consequence.of(back, both.timeline()).detail())
         .containsPattern("The code is still wrong, at \\w+\\.java:\\d+\\.$");

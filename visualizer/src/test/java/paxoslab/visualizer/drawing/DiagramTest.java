@@ -57,6 +57,16 @@ class DiagramTest {
   }
 
   @Test
+  void besideTheCodeAPictureStillHasEveryStepAndWhatEachPeerHasAccepted() throws IOException {
+    Timeline timeline = new Timeline(gallery("04-why-the-highest"));
+    int broken = timeline.indexOf(timeline.trace().failure().orElseThrow());
+    DrawingOptions frame = new DrawingOptions(530, 380, Theme.DARK, 1);
+    assertThat(texts(new Diagram(timeline, MEASURE).drawLanes(frame, broken, Look.ALL)))
+        .contains("1", "2", "accepted", "\"v0\" at 6")
+        .doesNotContain("promised");
+  }
+
+  @Test
   void aLostVoteIsNoLongerShownAndTheDiskSaysWhatIsLeft() throws IOException {
     Timeline timeline = new Timeline(gallery("18-early-reply"));
     Diagram narrow = new Diagram(timeline, (text, font) -> text.length() * font.size() * 0.45);

@@ -80,6 +80,6 @@ class GalleryRunsTest {
     Branch branch = whatIf.play(original, lost);
     assertThat(branch.trace().failure().orElseThrow().rule()).isEqualTo("one-choice");
     assertThat(Consequence.of(branch, original.timeline()).heading())
-        .endsWith("the same mistake shows");
+        .endsWith("the mistake still shows");
   }
 }

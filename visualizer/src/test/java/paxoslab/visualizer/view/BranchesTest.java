@@ -3,9 +3,11 @@ package paxoslab.visualizer.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
@@ -117,11 +119,30 @@ class BranchesTest {
     assertThat(said(pane).heading())
         .isEqualTo("If promise 3 from p1 to p0 is lost, \"hello\" is chosen all the same");
     assertThat(said(pane).detail()).isEqualTo("The answer of p2 is enough for p0.");
-    assertThat(said(pane).upper().title()).isEqualTo("As it ran");
+    assertThat(said(pane).upper().title()).isEqualTo("As it ran: it arrives");
     assertThat(said(pane).lower().title()).isEqualTo("What if it is lost");
     Toolkit.onScreen(() -> pane.branches().undo());
     assertThat(pane.run().timeline().trace().events()).isEqualTo(RUN.events());
     assertThat(said(pane).heading()).startsWith("What becomes of ");
+  }
+
+  @Test
+  void ofTwoRunsWithFiveServersOneIsDrawnAndTheArrowKeysChooseIt() throws Exception {
+    LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
+    Path run = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8.jsonl");
+    Toolkit.onScreen(() -> pane.open(run, 0));
+    press(pane, KeyCode.END);
+    press(pane, KeyCode.W);
+    press(pane, KeyCode.DIGIT2);
+    CompareView view = pane.screens().compare;
+    Toolkit.onScreen(pane::layout);
+    assertThat(List.of(view.upper, view.lower))
+        .filteredOn(Node::isVisible)
+        .containsExactly(view.lower);
+    press(pane, KeyCode.UP);
+    assertThat(List.of(view.upper, view.lower))
+        .filteredOn(Node::isVisible)
+        .containsExactly(view.upper);
   }
 
   @Test

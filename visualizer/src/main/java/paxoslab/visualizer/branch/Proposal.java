@@ -1,0 +1,80 @@
+package paxoslab.visualizer.branch;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import paxoslab.api.AcceptArgs;
+import paxoslab.api.PrepareArgs;
+import paxoslab.api.PrepareReply;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Call;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
+
+/**
+ * The value that a proposer of Paxos asks others to accept, and where it has that value from.
+ *
+ * @param index that of the event at which the request leaves
+ * @param reports the promises of its round that have brought it a value by then
+ */
+record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports) {
+  /** Empty if no such request leaves at the event. */
+  static Optional<Proposal> at(int index, Timeline run) {
+    if (!(run.carries(index) instanceof AcceptArgs accept)) {
+      return Optional.empty();
+    }
+    List<Arrow> reports =
+        run.arrows().stream()
+            .filter(a -> a.isHeard() && a.end() < index && run.bringsValue(a.start()))
+            .filter(a -> a.to() == run.lane(index))
+            .filter(
+                a ->
+                    run.requestOf((TraceEvent.Reply) run.event(a.start())).orElse(null)
+                            instanceof PrepareArgs asked
+                        && asked.seq() == accept.seq()
+                        && asked.n() == accept.n())
+            .toList();
+    return Optional.of(new Proposal(run, index, accept, reports));
+  }
+
+  int proposer() {
+    return run.lane(index);
+  }
+
+  String value() {
+    return run.words(accept.v(), Wording.LABEL_VALUE);
+  }
+
+  /** The name of the peer whose promise has reported the value. */
+  private Optional<String> reporter() {
+    return reports.stream()
+        .filter(a -> run.carries(a.start()) instanceof PrepareReply p && accept.v().equals(p.va()))
+        .findFirst()
+        .map(promise -> run.laneName(promise.from()));
+  }
+
+  /** The value that its application has started. */
+  private @Nullable Object own() {
+    return run.last(
+            index,
+            proposer(),
+            e -> e instanceof Call call && call.value() != null && call.seq() == accept.seq())
+        .map(start -> ((Call) start).value())
+        .orElse(null);
+  }
+
+  /** True if it gives up its own value for one that a promise has reported. */
+  boolean adopts() {
+    return own() != null && !accept.v().equals(own()) && reporter().isPresent();
+  }
+
+  String words() {
+    String who = run.laneName(proposer());
+    String own = run.words(own(), Wording.LABEL_VALUE);
+    String deed = adopts() ? who + " gives up its own " + own : who + " proposes " + value();
+    return reporter()
+        .map(peer -> "%s's promise has reported %s, so %s".formatted(peer, value(), deed))
+        .orElse(reports.isEmpty() ? "No promise has reported a value, so " + deed : deed);
+  }
+}

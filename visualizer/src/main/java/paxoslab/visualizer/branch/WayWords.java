@@ -1,0 +1,228 @@
+package paxoslab.visualizer.branch;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.drawing.Times;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.Milestone;
+import paxoslab.visualizer.playback.ProofPoint;
+import paxoslab.visualizer.playback.Roles;
+import paxoslab.visualizer.playback.Timeline;
+
+/** Tells a way by what sets it apart from the way of the other run. */
+final class WayWords {
+  private final Way way;
+  private final Way other;
+  private final Timeline run;
+  private final @Nullable Arrow chosen;
+  private final @Nullable Milestone goal;
+
+  WayWords(Way way, Way other) {
+    this.way = way;
+    this.other = other;
+    this.run = way.run();
+    this.chosen = way.chosen();
+    this.goal = way.goal();
+  }
+
+  /** Why it leads to another milestone, or to the same one sooner, later or as soon; or "". */
+  String reason() {
+    Proposal winner = winner().orElse(null);
+    if (goal == null && other.goal() != null) {
+      return "The run ends %s after your choice.".formatted(Times.about(way.took(run.size() - 1)));
+    } else if (chosen == null || goal == null) {
+      return "";
+    } else if (winner != null) {
+      String who = run.laneName(winner.proposer());
+      String lost = other.proposal().map(Proposal::value).orElse("The other value");
+      return winner.adopts()
+          ? "%s hears of %s in phase 1, and has to adopt it.".formatted(who, winner.value())
+          : "%s gets no majority, and %s doesn't have to adopt it.".formatted(lost, who);
+    } else if (way.needsChosen()) {
+      return way.delay(other) > 0
+          ? run.laneName(chosen.to()) + " has to wait for that message."
+          : "";
+    }
+    Arrow retry = way.retry(other).orElse(null);
+    Arrow sibling = way.sibling(other).orElse(null);
+    String asker = run.laneName(Way.asker(chosen));
+    if (retry != null && (retry.from() == Way.asker(chosen) || run.isClient(retry.from()))) {
+      return run.laneName(retry.from()) + " waits, and tries again." + follows(retry, goal);
+    } else if (way.askerStops() && other.needsChosen()) {
+      String next =
+          way.successor()
+              .map(one -> "; " + run.laneName(run.lane(one.index())) + " takes over.")
+              .orElse(".");
+      return asker + " stops before it can try again" + next;
+    } else if (retry != null) {
+      return run.laneName(retry.from()) + " acts after a timeout.";
+    } else if (sibling != null) {
+      String peer = run.laneName(sibling.from() + sibling.to() - Way.asker(sibling));
+      return "The answer of " + peer + " is enough for " + asker + ".";
+    } else if (!way.endsLike(other) || other.needsChosen() || way.choice() == Kind.DELIVER) {
+      return "";
+    }
+    return other.refusal(chosen).isPresent()
+        ? run.laneName(chosen.to()) + " would have refused it anyway."
+        : "That doesn't depend on this message.";
+  }
+
+  /** Why a mistake shows although the message is lost or late; or "". */
+  String despite() {
+    boolean missed = way.choice() == Kind.DROP || way.choice() == Kind.DELAY;
+    return way.repeat()
+        .map(again -> run.laneName(again.from()) + " waits, and tries again.")
+        .orElse(missed ? "A rule breaks without this message, too." : "");
+  }
+
+  /** Why a server that doesn't lead can answer a client's second try; or "". */
+  private String follows(Arrow retry, Milestone answer) {
+    boolean follows =
+        run.isClient(retry.from())
+            && !run.table().log().isEmpty()
+            && !run.roles().at(answer.index(), retry.to()).leads();
+    return follows
+        ? " %s doesn't lead, but has applied that entry, and knows the result."
+            .formatted(run.laneName(retry.to()))
+        : "";
+  }
+
+  /**
+   * In Paxos, the proposal after the parting that makes another value win than in the other run.
+   */
+  private Optional<Proposal> winner() {
+    return goal == null || other.goal() == null || goal.isSameAs(other.goal())
+        ? Optional.empty()
+        : way.proposal().filter(one -> one.index() >= way.parting());
+  }
+
+  /**
+   * Tells the proof of a broken rule, or else the way to the milestone; and what the choice adds.
+   *
+   * @param shared earlier steps to begin with, unless it has a proof of its own
+   */
+  Tale tale(String title, List<ProofPoint> shared) {
+    Finding broken = run.trace().failure().orElse(null);
+    Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
+    String verdict = broken == null ? "No rule breaks" : Evidence.of(broken, run).verdict();
+    if (way.choosesTwice() && other.choosesTwice()) {
+      // Two rules tell this, each in its own steps.
+      Milestone.decisions(run, 0).forEach(one -> steps.put(one.index(), one.step()));
+      verdict = "Two values were chosen";
+    } else {
+      for (ProofPoint step : broken == null ? shared : ProofPoint.of(broken, run)) {
+        steps.merge(step.index(), step.words(), (first, second) -> first + ". " + second);
+      }
+    }
+    (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
+    if (chosen != null && way.choice() == Kind.DELAY && chosen.end() >= 0) {
+      add(steps, chosen.end(), "A second later, " + late(chosen));
+    }
+    return Tale.of(title + (way.choice() == null ? fate() : ""), verdict, broken != null, steps);
+  }
+
+  /** Each number needs a step of its own in the picture. */
+  private void add(Map<Integer, String> steps, int index, String words) {
+    if (steps.keySet().stream().noneMatch(told -> run.column(told) == run.column(index))) {
+      steps.put(index, words);
+    }
+  }
+
+  /** By their events: the milestone, and what leads there in the chosen message's place. */
+  private Map<Integer, String> toGoal() {
+    Map<Integer, String> steps = new HashMap<>();
+    if (goal != null) {
+      steps.put(goal.index(), (way.delay(other) == 0 ? "" : after(goal.index())) + goal.step());
+    }
+    // Where a mistake has lost a value, an adoption is how that value lives on.
+    Optional<Proposal> adoption =
+        way.proposal()
+            .filter(one -> one.index() >= way.parting() && one.adopts() && other.goal() == null);
+    winner()
+        .or(() -> new WayWords(other, way).winner().flatMap(its -> way.proposalOf(its.proposer())))
+        .or(() -> adoption)
+        .ifPresent(one -> add(steps, one.index(), one.words()));
+    way.sibling(other).ifPresent(sibling -> addSibling(steps, sibling));
+    return steps;
+  }
+
+  private void addSibling(Map<Integer, String> steps, Arrow sibling) {
+    String label = Offers.label(sibling, run);
+    if (sibling.kind() == Arrow.Kind.REPLY) {
+      add(steps, sibling.start(), run.laneName(sibling.from()) + " sends " + label);
+    } else {
+      add(steps, sibling.end(), run.laneName(sibling.to()) + " gets " + label);
+    }
+  }
+
+  /** A new leader says more than the election that a timeout begins. */
+  private void addRetry(Map<Integer, String> steps, Arrow retry) {
+    Milestone next =
+        way.successor()
+            .filter(any -> !run.isClient(retry.from()) && way.repeat().isEmpty())
+            .orElse(null);
+    if (next != null) {
+      add(steps, next.index(), after(next.index()) + next.step());
+    } else {
+      String to = run.isClient(retry.from()) ? " to " + run.laneName(retry.to()) : "";
+      String sends = run.laneName(retry.from()) + " sends " + Offers.label(retry, run) + to;
+      add(steps, retry.start(), after(retry.start()) + sends);
+    }
+  }
+
+  private String after(int index) {
+    return "After " + Times.about(way.took(index)) + ", ";
+  }
+
+  /** The end of a message that was delayed. */
+  private String late(Arrow message) {
+    String to = run.laneName(message.to());
+    boolean stopped = run.killedAt(message.to()) < message.end();
+    String reaches = "it reaches " + to;
+    return switch (message.outcome()) {
+      case DELIVERED ->
+          way.refusal(message)
+              .map(no -> to + " refuses it" + since(message))
+              .orElse(reaches + (changes(message) ? "" : ", and changes nothing there"));
+      case LOST -> "it can't reach " + to + " any more";
+      case UNHEARD, IN_FLIGHT ->
+          reaches + (stopped ? ", which has stopped" : ", which no longer waits for it");
+    };
+  }
+
+  /** That the receiver of a message has gone on to a later ballot or term; or "". */
+  private String since(Arrow late) {
+    if (run.isPaxosAlone()) {
+      return ", as it has promised "
+          + run.acceptors().at(late.end(), way.instance(), late.to()).np();
+    }
+    Roles.Role now = run.roles().at(late.end(), late.to());
+    boolean newer = now.number() > run.roles().at(late.start(), late.from()).number();
+    return newer && !run.isClient(late.from())
+        ? ", as it is in %s %d by now".formatted(now.time(), now.number())
+        : "";
+  }
+
+  /** True if its receiver holds or says something new after it. */
+  private boolean changes(Arrow message) {
+    return run.selection().all().get(message.end()) || !run.table().told(message.end()).isEmpty();
+  }
+
+  /** The fate of the message in the run without the choice, to follow its title. */
+  private String fate() {
+    if (chosen == null) {
+      return "";
+    }
+    return switch (chosen.outcome()) {
+      case DELIVERED -> way.refusal(chosen).isPresent() ? ": it is refused" : ": it arrives";
+      case LOST -> ": it is lost";
+      case UNHEARD, IN_FLIGHT -> ": it is too late";
+    };
+  }
+}
