@@ -52,7 +52,7 @@ public record Change(Kind kind, String words, int message, int after, Map<String
     return switch (kind) {
       case DELIVER -> "arrives";
       case DROP -> "is lost";
-      case DELAY -> "comes later";
+      case DELAY -> "is delayed by 1 s";
       case TWICE -> "comes twice";
       case HOLD, STEP, WAIT -> "";
     };
@@ -66,7 +66,9 @@ public record Change(Kind kind, String words, int message, int after, Map<String
 
   /** The name of the run that it leads to. */
   String title() {
-    return message == TraceEvent.NONE ? "As you played it" : "What if it " + fate();
+    return message == TraceEvent.NONE
+        ? "As you played it"
+        : "What if it " + fate().replace(" by 1 s", "");
   }
 
   /** True if it is no change at all: so the run went. */

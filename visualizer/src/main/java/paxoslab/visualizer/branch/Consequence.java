@@ -74,7 +74,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       boolean again = same || rule(was).equals(rule(is));
       result = again ? "the mistake still shows" : another + verdict;
       if (before.choosesTwice() && !after.choosesTwice()) {
-        detail = "The run stops there, before a second value is chosen.";
+        detail = "The lab stops at the broken rule, before a second value is chosen.";
       } else {
         String now = again && !same ? " This time " + verdict + "." : "";
         detail = first.same() ? EARLY : told.despite() + now;
@@ -82,6 +82,10 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     } else if (broke != null) {
       result = "the mistake stays hidden";
       detail = hidden(broke, before);
+    } else if (after.isOvertaken(before)) {
+      // Two times in one sentence would be taken for one.
+      result = "a new try overtakes it";
+      detail = told.reason() + " So " + result(before, after) + ".";
     } else {
       result = first.same() ? "nothing changes" : result(before, after);
       boolean harmless = change.kind() == Change.Kind.TWICE && after.endsLike(before);
@@ -129,7 +133,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     boolean same = is.goal() != null && is.goal().isSameAs(was.goal());
     return !same || old == now || Math.min(old, now) < 0
         ? ""
-        : " The value is accepted at ballot %d instead of %d.".formatted(now, old);
+        : " Here ballot %d gets through first, not %d.".formatted(now, old);
   }
 
   private static Optional<String> rule(Timeline run) {

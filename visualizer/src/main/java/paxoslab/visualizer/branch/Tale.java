@@ -4,8 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.ProofPoint;
+import paxoslab.visualizer.playback.Timeline;
 
 /**
  * One of two runs in a few words, which stand beside its picture.
@@ -38,6 +41,22 @@ public record Tale(
       steps.add(new ProofPoint(steps.size() + 1, event.getKey(), words, false));
     }
     return new Tale(title, "", verdict, broken, steps, List.of());
+  }
+
+  /** Adds what is chosen: to the step that brings it about, or as one of its own. */
+  static void addDecisions(Map<Integer, String> steps, Timeline run, int parting) {
+    steps.replaceAll((index, words) -> words.replaceFirst("\\.$", ""));
+    for (Milestone chosen : Milestone.decisions(run, 0)) {
+      int step =
+          steps.keySet().stream()
+              .filter(
+                  index -> index < run.size() && run.column(index) == run.column(chosen.index()))
+              .findFirst()
+              .orElse(chosen.index());
+      String so =
+          run.event(chosen.index()) instanceof TraceEvent.Reply ? ", so " + chosen.words() : "";
+      steps.merge(step, chosen.step(), (words, own) -> step < parting ? own : words + so);
+    }
   }
 
   Tale showing(List<Integer> events) {

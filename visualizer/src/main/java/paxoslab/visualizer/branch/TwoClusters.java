@@ -111,7 +111,7 @@ public final class TwoClusters {
         run.trace().failure().isEmpty()
             ? "No rule breaks"
             : Milestone.chosen(kept).map("Only "::concat).orElse("Nothing is chosen");
-    addDecisions(steps, kept, at);
+    Tale.addDecisions(steps, kept, at);
     return Tale.of("With the rule", verdict, false, steps);
   }
 
@@ -125,7 +125,7 @@ public final class TwoClusters {
     }
     Optional<Finding> broken = run.trace().failure().or(() -> broken(run));
     String verdict = broken.map(one -> Evidence.of(one, run.timeline()).verdict()).orElse("");
-    addDecisions(steps, run.timeline(), parting.index());
+    Tale.addDecisions(steps, run.timeline(), parting.index());
     return Tale.of("Without the rule", verdict, broken.isPresent(), steps);
   }
 
@@ -135,22 +135,6 @@ public final class TwoClusters {
         .flatMap(finding -> ProofPoint.of(finding, run.timeline()).stream())
         .filter(step -> step.number() > 0)
         .toList();
-  }
-
-  /** Adds what is chosen: to the step that brings it about, or as one of its own. */
-  private static void addDecisions(Map<Integer, String> steps, Timeline run, int parting) {
-    steps.replaceAll((index, words) -> words.replaceFirst("\\.$", ""));
-    for (Milestone chosen : Milestone.decisions(run, 0)) {
-      int step =
-          steps.keySet().stream()
-              .filter(
-                  index -> index < run.size() && run.column(index) == run.column(chosen.index()))
-              .findFirst()
-              .orElse(chosen.index());
-      String so =
-          run.event(chosen.index()) instanceof TraceEvent.Reply ? ", so " + chosen.words() : "";
-      steps.merge(step, chosen.step(), (words, own) -> step < parting ? own : words + so);
-    }
   }
 
   private Optional<Finding> broken(Branch run) {

@@ -2,7 +2,6 @@ package paxoslab.visualizer.branch;
 
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -106,18 +105,32 @@ record Way(
             .reduce((earlier, later) -> earlier.from() == asker(chosen) ? earlier : later);
   }
 
+  /** True if it gets to the same milestone by a new try, before a delayed message arrives. */
+  boolean isOvertaken(Way other) {
+    return choice == Kind.DELAY
+        && goal != null
+        && chosen != null
+        && goal.isSameAs(other.goal)
+        && goal.index() < chosen.end()
+        && retry(other).filter(one -> one.from() == asker(chosen)).isPresent();
+  }
+
   /** Where the chosen message is lost or late: its request, as the asker sends it once more. */
   Optional<Arrow> repeat() {
     if (chosen == null || (choice != Kind.DROP && choice != Kind.DELAY)) {
       return Optional.empty();
     }
-    Record asked = run.carries(request(chosen));
+    String asked = label(request(chosen));
     int answerer = chosen.from() + chosen.to() - asker(chosen);
     return run.arrows().stream()
         .filter(one -> one.from() == asker(chosen) && one.isHeard() && followsWait(one))
         .filter(one -> one.to() == answerer || run.isClient(one.from()))
-        .filter(one -> Objects.equals(run.carries(one.start()), asked))
+        .filter(one -> label(one.start()).equals(asked))
         .findFirst();
+  }
+
+  private String label(int sent) {
+    return Optional.ofNullable(run.carries(sent)).map(run::label).orElse("");
   }
 
   /** The same request to another server, or that server's answer, if it does the job here. */
@@ -188,6 +201,7 @@ record Way(
   Optional<Arrow> refusal(Arrow request) {
     return run.arrows().stream()
         .filter(reply -> reply.phase() != Phase.DECIDE && reply.refuses(request.start(), run))
+        .filter(reply -> !request.copy() || run.cause(reply.start()) == request.end())
         .findFirst();
   }
 

@@ -68,17 +68,27 @@ final class WayWords {
     } else if (!way.endsLike(other) || other.needsChosen() || way.choice() == Kind.DELIVER) {
       return "";
     }
-    return other.refusal(chosen).isPresent()
-        ? run.laneName(chosen.to()) + " would have refused it anyway."
-        : "That doesn't depend on this message.";
+    if (other.refusal(chosen).isEmpty()) {
+      return "That doesn't depend on this message.";
+    }
+    boolean retried =
+        other
+            .proposal()
+            .filter(one -> one.proposer() == chosen.from() && one.index() > other.parting())
+            .isPresent();
+    String to = run.laneName(chosen.to());
+    return retried
+        ? "As it ran, %s refused it, and %s tried again.".formatted(to, asker)
+        : to + " would have refused it anyway.";
   }
 
   /** Why a mistake shows although the message is lost or late; or "". */
   String despite() {
+    String lacks = way.choice() == Kind.DROP ? "without this message" : "with the delay";
     boolean missed = way.choice() == Kind.DROP || way.choice() == Kind.DELAY;
     return way.repeat()
         .map(again -> run.laneName(again.from()) + " waits, and tries again.")
-        .orElse(missed ? "A rule breaks without this message, too." : "");
+        .orElse(missed ? "A rule breaks " + lacks + ", too." : "");
   }
 
   /** Why a server that doesn't lead can answer a client's second try; or "". */
@@ -111,19 +121,26 @@ final class WayWords {
     Finding broken = run.trace().failure().orElse(null);
     Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
     String verdict = broken == null ? "No rule breaks" : Evidence.of(broken, run).verdict();
-    if (way.choosesTwice() && other.choosesTwice()) {
-      // Two rules tell this, each in its own steps.
-      Milestone.decisions(run, 0).forEach(one -> steps.put(one.index(), one.step()));
-      verdict = "Two values were chosen";
+    if (way.choosesTwice() && run.notes() == null) {
+      verdict = "Two values were chosen"; // Two rules tell this, each in its own steps.
     } else {
       for (ProofPoint step : broken == null ? shared : ProofPoint.of(broken, run)) {
         steps.merge(step.index(), step.words(), (first, second) -> first + ". " + second);
       }
     }
-    (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
-    if (chosen != null && way.choice() == Kind.DELAY && chosen.end() >= 0) {
-      add(steps, chosen.end(), "A second later, " + late(chosen));
+    if (way.choosesTwice()) {
+      Tale.addDecisions(steps, run, 0);
     }
+    (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
+    run.arrows().stream()
+        .filter(one -> chosen != null && one.start() == chosen.start() && one.end() >= 0)
+        .filter(one -> way.choice() == (one.copy() ? Kind.TWICE : Kind.DELAY))
+        .forEach(
+            one ->
+                add(
+                    steps,
+                    one.end(),
+                    (one.copy() ? "The copy " : "The delayed message ") + end(one)));
     return Tale.of(title + (way.choice() == null ? fate() : ""), verdict, broken != null, steps);
   }
 
@@ -146,8 +163,9 @@ final class WayWords {
             .filter(one -> one.index() >= way.parting() && one.adopts() && other.goal() == null);
     winner()
         .or(() -> new WayWords(other, way).winner().flatMap(its -> way.proposalOf(its.proposer())))
-        .or(() -> adoption)
         .ifPresent(one -> add(steps, one.index(), one.words()));
+    adoption.ifPresent(
+        one -> add(steps, one.index(), one.words().replace("has reported", "still had")));
     way.sibling(other).ifPresent(sibling -> addSibling(steps, sibling));
     return steps;
   }
@@ -172,6 +190,7 @@ final class WayWords {
     } else {
       String to = run.isClient(retry.from()) ? " to " + run.laneName(retry.to()) : "";
       String sends = run.laneName(retry.from()) + " sends " + Offers.label(retry, run) + to;
+      sends += way.repeat().filter(retry::equals).isPresent() ? " again" : "";
       add(steps, retry.start(), after(retry.start()) + sends);
     }
   }
@@ -180,19 +199,19 @@ final class WayWords {
     return "After " + Times.about(way.took(index)) + ", ";
   }
 
-  /** The end of a message that was delayed. */
-  private String late(Arrow message) {
+  /** The end of a message that was delayed or copied. */
+  private String end(Arrow message) {
     String to = run.laneName(message.to());
     boolean stopped = run.killedAt(message.to()) < message.end();
-    String reaches = "it reaches " + to;
+    boolean refused = way.refusal(message).isPresent();
     return switch (message.outcome()) {
       case DELIVERED ->
-          way.refusal(message)
-              .map(no -> to + " refuses it" + since(message))
-              .orElse(reaches + (changes(message) ? "" : ", and changes nothing there"));
-      case LOST -> "it can't reach " + to + " any more";
+          refused
+              ? "comes: " + to + " refuses it" + since(message)
+              : "reaches " + to + (changes(message) ? "" : ", and changes nothing");
+      case LOST -> "can't reach " + to + " any more";
       case UNHEARD, IN_FLIGHT ->
-          reaches + (stopped ? ", which has stopped" : ", which no longer waits for it");
+          "comes when " + to + (stopped ? " has stopped" : " no longer waits for it");
     };
   }
 

@@ -41,7 +41,7 @@ final class ArrowWords extends Marks {
               : lost(arrow);
     }
     if (arrow.copy()) {
-      return plan.look().parts() ? "the copy" : "a copy of " + text.replaceFirst(" #\\d+$", "");
+      return "a copy of " + text.replaceFirst(" #\\d+$", "");
     }
     if (!plan.number(arrow).isEmpty()) {
       return plan.number(arrow);
@@ -117,7 +117,7 @@ final class ArrowWords extends Marks {
     Strip strip = plan.look().strip();
     int sent = arrow.start();
     return strip != null
-        && !arrow.copy()
+        && (!arrow.copy() || plan.isChosen(arrow))
         && IntStream.rangeClosed(timeline.firstOfStep(sent), timeline.lastOfStep(sent))
             .filter(i -> i == strip.message() || (plan.look().parts() && plan.topic().contains(i)))
             .anyMatch(i -> Objects.equals(timeline.carries(i), timeline.carries(sent)));

@@ -31,6 +31,10 @@ final class LastColumn extends Marks {
     double left = view.area().right() + sketch.px(APART);
     double above = view.y(servers.get(0)) - sketch.px(20);
     sketch.fitted(left, above, right - left, head, sketch.font(14, false), theme.muted());
+    if (logs) {
+      double below = view.y(servers.get(servers.size() - 1)) + sketch.px(30);
+      sketch.words(left, below, "filled: committed", sketch.font(14, false), theme.muted());
+    }
     Font font = sketch.font(16, false);
     for (int lane : servers) {
       double baseline = view.y(lane) + font.size() * 0.36;

@@ -55,7 +55,8 @@ record Pause(int before, int after) {
     long[] times = all.stream().mapToLong(one -> one.micros(timeline)).sorted().toArray();
     if (times.length > 0) {
       long usual = times.length > 1 ? times[times.length / 4] : 0;
-      long longest = times[Math.max(0, times.length - (busy && asked && !slow && !any ? 1 : MOST))];
+      long longest =
+          times[Math.max(0, times.length - (any ? MOST + 1 : busy && asked && !slow ? 1 : MOST))];
       long least = Math.max(LEAST, Math.max(LONG * usual, longest));
       all.removeIf(one -> one.micros(timeline) < least);
       if (all.size() >= USUAL) {

@@ -76,6 +76,24 @@ record Plan(
     return shown == null || shown.get(index);
   }
 
+  /** True for the message whose end somebody chooses, or has chosen; and for its copy. */
+  boolean isChosen(Arrow arrow) {
+    Strip strip = look.strip();
+    return strip != null && strip.message() == arrow.start();
+  }
+
+  /** That message, or its copy, if it ends at an event. */
+  private Optional<Arrow> ending(int index) {
+    return timeline.arrows().stream().filter(a -> a.end() == index && isChosen(a)).findFirst();
+  }
+
+  /** The lane of an event's number: a message that nobody awaits has it at its receiver, too. */
+  int lane(int index) {
+    return look.parts()
+        ? ending(index).map(Arrow::to).orElse(timeline.lane(index))
+        : timeline.lane(index);
+  }
+
   /** True for a message that has both its ends here, or that is sent now. */
   boolean isDrawn(Arrow arrow) {
     boolean now = hasPresent() && timeline.column(arrow.start()) == timeline.column(present);
@@ -187,7 +205,13 @@ record Plan(
   private String inTale(int index) {
     TraceEvent event = timeline.event(index);
     Record sent = timeline.carries(index);
-    if (event instanceof TraceEvent.Call
+    Arrow extra = ending(index).filter(a -> a.copy() || a.isDelayed(timeline)).orElse(null);
+    if (extra != null) {
+      boolean refused =
+          timeline.arrows().stream()
+              .anyMatch(a -> a.rejected() && timeline.cause(a.start()) == index);
+      return (extra.copy() ? "the copy" : "1 s late") + (refused ? ", refused" : "");
+    } else if (event instanceof TraceEvent.Call
         || (focus().isEmpty() && event instanceof TraceEvent.Result)) {
       return ""; // These have words of their own.
     }

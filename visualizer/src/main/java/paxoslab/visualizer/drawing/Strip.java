@@ -20,7 +20,7 @@ public record Strip(
   public enum End {
     ARRIVES("arrives", 0.17),
     LOST("lost", 0.41),
-    LATER("later", 0.63),
+    LATER("delayed", 0.63),
     TWICE("twice", 0.87);
 
     final String word;

@@ -75,6 +75,11 @@ public record Arrow(
     return run.isClient(from) || run.isClient(to);
   }
 
+  /** True if it is under way for a second or more, or until the run ends. */
+  public boolean isDelayed(Timeline run) {
+    return end < 0 || run.time(end) - run.time(start) >= 1_000_000;
+  }
+
   public boolean isHeard() {
     return outcome == Outcome.DELIVERED;
   }

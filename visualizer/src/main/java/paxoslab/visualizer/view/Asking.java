@@ -89,7 +89,6 @@ final class Asking {
         int kind = change.kind().ordinal();
         boolean sooner = change.kind() == Kind.DELIVER && !now.isByHand();
         String fate = change.fate() + (change.asItRan() ? ", as it ran" : sooner ? " at once" : "");
-        fate = fate.replace("later", "1 s later");
         ends.add(End.values()[kind]);
         boxes.add(offer(kind + 1, "It " + fate, () -> branches.play(change)));
       }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -52,7 +53,8 @@ final class CompareView extends BorderPane {
   private final VBox tales = new VBox(above, below);
   final LanesView upper = new LanesView();
   final LanesView lower = new LanesView();
-  private final VBox runs = new VBox(upper, lower);
+  private final Label shown = Styles.label("", "shown");
+  private final VBox runs = new VBox(shown, upper, lower);
 
   /** So many lanes each of two pictures needs; 0 if the two are to be seen in any case. */
   private int lanes;
@@ -101,6 +103,9 @@ final class CompareView extends BorderPane {
     boolean alone = above.isVisible() && high < lanes * LOWEST;
     Styles.shown(upper, above.isVisible() && (!alone || wantsUpper));
     Styles.shown(lower, !alone || !wantsUpper);
+    Styles.shown(shown, alone);
+    shown.setText("Shown here: " + (wantsUpper ? said.upper() : said.lower()).title());
+    shown.setStyle("-fx-font-size: " + (int) (getWidth() * LARGEST) + "px;");
     above.stand(alone, upper.isVisible());
     below.stand(alone, lower.isVisible());
     double wide = WORDS * getWidth();
@@ -233,7 +238,11 @@ final class CompareView extends BorderPane {
     BitSet lit = own.lit();
     lit.or(their.lit());
     boolean clients = own.needsClients() || their.needsClients();
-    Both both = both(own.around(clients), their.around(clients), lit);
+    BitSet kept = own.around(clients, own.late() >= 0);
+    BitSet others = their.around(clients, own.late() >= 0);
+    own.follow(kept, their.run(), others);
+    their.follow(others, own.run(), kept);
+    Both both = both(kept, others, lit);
     lanes = (clients ? run.timeline().laneNames() : run.timeline().peerLanes()).size();
     fit();
     draw(lower, run, own, both.kept, both.axis);

@@ -24,7 +24,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** So many steps, times the lanes, can be told apart. */
   private static final int ROOM = 120;
 
-  /** With more servers, clients have lanes only where the words speak of them. */
+  /** With more servers, a question has no room for clients that it isn't about. */
   private static final int FEW = 3;
 
   /** The indexes of the events that have a number. */
@@ -32,11 +32,26 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return tale.events().stream().filter(index -> index < run.size()).toList();
   }
 
+  /** Where logs show what clients have written, these need lanes only for what is told. */
   boolean needsClients() {
-    return run.peerLanes().size() <= FEW
+    return run.table().log().isEmpty()
         || message < 0
         || told().stream().anyMatch(index -> run.isClient(run.lane(index)))
-        || run.arrows().stream().anyMatch(arrow -> isChosen(arrow) && isOfClient(arrow));
+        || run.arrows().stream()
+            .anyMatch(
+                a ->
+                    isOfClient(a)
+                        && (isChosen(a)
+                            || (run.trace().failure().isPresent() && told().contains(a.start()))));
+  }
+
+  /** The index of the event at which the chosen message ends, if it was delayed; else -1. */
+  int late() {
+    return run.arrows().stream()
+        .filter(arrow -> arrow.start() == message && arrow.isDelayed(run))
+        .mapToInt(Arrow::end)
+        .max()
+        .orElse(-1);
   }
 
   private boolean isOfClient(Arrow arrow) {
@@ -92,16 +107,22 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Origins.withReplies(run, answers).stream().filter(i -> i >= first).forEach(kept::set);
   }
 
-  /** The last steps before the runs part, and what leads to the events that are told. */
-  BitSet around(boolean withClients) {
+  /**
+   * The last steps before the runs part, and what leads to the events that are told.
+   *
+   * @param waits true if a message is delayed: of all that servers do meanwhile, milestones suffice
+   */
+  BitSet around(boolean withClients, boolean waits) {
     int first = first(until(parting - 1).get(0, parting), SHARED);
     BitSet kept = way();
-    kept.or(origins(tale.also()));
+    kept.or(origins(waits && !run.isPaxos() ? List.of() : tale.also()));
     // A mistake in Paxos needs its rounds; the logs beside the picture tell a lab's past.
     kept.clear(0, run.trace().failure().isEmpty() || !run.isPaxos() ? first : 0);
     kept.or(run.selection().needed(told()));
     BitSet all = isByHand() ? until(run.size()) : run.selection().all();
-    int end = isByHand() ? run.size() : Math.max(parting, kept.length());
+    int bound = late() == kept.length() - 1 ? late() - 1 : run.size();
+    int end =
+        isByHand() ? run.size() : Math.max(parting, kept.previousSetBit(Math.max(0, bound)) + 1);
     // A crash or an answer that follows closely is seen in both runs.
     int last =
         all.stream()
@@ -115,9 +136,11 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         all.get(parting, last).stream().map(run::column).distinct().count() * run.laneNames().size()
             <= ROOM;
     boolean whole = few && (isByHand() || !run.isPaxos());
+    tale.also().forEach(kept::set);
+    int length = Math.max(last, kept.length());
     all.stream()
-        .filter(i -> i >= first && i < last)
-        .filter(i -> i < parting || whole || run.event(i) instanceof TraceEvent.Kill)
+        .filter(i -> i >= first && i < length)
+        .filter(i -> i < parting || (whole && i < last) || run.event(i) instanceof TraceEvent.Kill)
         .forEach(kept::set);
     addReplies(kept, first);
     run.arrows().stream().filter(this::isChosen).forEach(arrow -> arrow.addTo(kept));
@@ -126,6 +149,17 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         .filter(a -> a.end() >= 0 && (a.loopback() ? !isTold(a.end()) : a.isLost() && !isBeside(a)))
         .forEach(a -> kept.clear(a.end()));
     return withClients ? kept : withoutClients(kept);
+  }
+
+  /** A message that is under way at the parting, and is drawn of another run, is drawn here too. */
+  void follow(BitSet kept, Timeline other, BitSet theirs) {
+    BitSet sent = new BitSet();
+    other.arrows().stream()
+        .filter(a -> a.start() < parting && a.end() >= parting && theirs.get(a.end()))
+        .forEach(arrow -> sent.set(arrow.start(), theirs.get(arrow.start())));
+    run.arrows().stream()
+        .filter(a -> sent.get(a.start()) && !a.loopback() && a.end() < kept.length())
+        .forEach(arrow -> arrow.addTo(kept));
   }
 
   private BitSet withoutClients(BitSet kept) {
@@ -139,7 +173,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
 
   /** The last steps up to an event at which somebody chooses; by hand all of them. */
   BitSet before(int now) {
-    BitSet kept = needsClients() ? until(now) : withoutClients(until(now));
+    boolean clients = run.peerLanes().size() <= FEW || needsClients();
+    BitSet kept = clients ? until(now) : withoutClients(until(now));
     kept.clear(0, message < 0 ? 0 : Math.min(first(kept, 2 * SHARED), run.firstOfStep(message)));
     return kept;
   }

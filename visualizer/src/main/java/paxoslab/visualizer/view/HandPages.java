@@ -22,7 +22,7 @@ final class HandPages {
   private static final List<String> STEPS =
       List.of(
           "Let a peer propose a value.",
-          "Decide about each message: whether it arrives, is lost or comes later.",
+          "Decide about each message: whether it arrives, is lost or is delayed.",
           "Try to get two different values chosen. With correct peers, nobody can.");
 
   private HandPages() {}

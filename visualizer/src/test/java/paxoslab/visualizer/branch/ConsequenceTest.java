@@ -73,10 +73,18 @@ class ConsequenceTest {
     Consequence paxos =
         of("docs/gallery/02-adoption", "delay accept 3 \"first\" from p0 to p1 by 1 s");
     assertThat(steps(paxos.after()))
-        .endsWith("A second later, p1 refuses it, as it has promised 5");
+        .endsWith("The delayed message comes: p1 refuses it, as it has promised 5");
     Consequence raft = of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
+    assertThat(raft.heading()).endsWith("is delayed by 1 s, a new try overtakes it");
     assertThat(steps(raft.after()))
-        .endsWith("A second later, s2 refuses it, as it is in term 2 by now");
+        .endsWith("The delayed message comes: s2 refuses it, as it is in term 2 by now");
+  }
+
+  @Test
+  void aCopyHasAStepOfItsOwn() throws Exception {
+    Consequence came =
+        of("docs/gallery/02-adoption", "deliver accept 3 \"first\" from p0 to p1 twice");
+    assertThat(steps(came.after())).anyMatch(step -> step.startsWith("The copy reaches p1"));
   }
 
   @Test
@@ -92,7 +100,7 @@ class ConsequenceTest {
   void aMistakeThatStillShowsHasTheSecondTryAmongItsSteps() throws Exception {
     Consequence came = of("labs/raft/gallery/figure-8", "drop entry \"old\" from s1 to s2");
     assertThat(came.detail()).isEqualTo("s1 waits, and tries again.");
-    assertThat(steps(came.after()).get(0)).matches("After \\d+ ms, s1 sends entry \"old\"");
+    assertThat(steps(came.after()).get(0)).matches("After \\d+ ms, s1 sends entry \"old\" again");
   }
 
   @Test
@@ -121,8 +129,8 @@ class ConsequenceTest {
   void twoValuesAreToldAlikeInBothRunsWhicheverRuleNoticesThem() throws Exception {
     Consequence came = of("docs/gallery/03-why-promises", "deliver prepare 3 from p0 to p2 twice");
     assertThat(came.heading()).endsWith("comes twice, the mistake still shows");
-    assertThat(steps(came.after()))
-        .isEqualTo(steps(came.before()))
+    assertThat(steps(came.after())).containsSequence(steps(came.before()));
+    assertThat(steps(came.before()))
         .containsExactly(
             "\"v0\" is chosen: p0 and p2 accepted it at ballot 3",
             "\"v1\" is chosen: p0 and p1 accepted it at ballot 4");
