@@ -1,6 +1,6 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,23 +22,18 @@ public final class Overview {
   private static final double INSET = 12;
 
   private final Timeline timeline;
-  private final List<Integer> messages = new ArrayList<>();
-  private final List<Integer> deaths = new ArrayList<>();
-  private final List<Integer> decisions = new ArrayList<>();
+  private final BitSet messages;
+  private final BitSet deaths;
+  private final BitSet decisions;
 
   public Overview(Timeline timeline) {
     this.timeline = timeline;
     Set<Integer> decided = new HashSet<>();
-    for (int i = 0; i < timeline.size(); i++) {
-      TraceEvent event = timeline.event(i);
-      if (event instanceof TraceEvent.Deliver) {
-        messages.add(i);
-      } else if (event instanceof TraceEvent.Kill) {
-        deaths.add(i);
-      } else if (event instanceof TraceEvent.Result r && r.isChosen() && decided.add(r.seq())) {
-        decisions.add(i);
-      }
-    }
+    messages = timeline.where(TraceEvent.Deliver.class::isInstance);
+    deaths = timeline.where(TraceEvent.Kill.class::isInstance);
+    decisions =
+        timeline.where(
+            e -> e instanceof TraceEvent.Result r && r.isChosen() && decided.add(r.seq()));
   }
 
   /**
@@ -61,7 +56,7 @@ public final class Overview {
     sketch.line(
         new Point(INSET, middle), new Point(frame.width() - INSET, middle), 2, theme.border());
     double free = -1;
-    for (int i : messages) {
+    for (int i : messages.stream().toArray()) {
       double x = x(frame, i);
       // As many as can be told apart.
       if (x >= free) {
@@ -71,11 +66,11 @@ public final class Overview {
         free = x + 3;
       }
     }
-    for (int i : deaths) {
+    for (int i : deaths.stream().toArray()) {
       sketch.add(new Mark.Cross(new Point(x(frame, i), middle), 6, 3, theme.text()));
     }
     free = -1;
-    for (int i : decisions) {
+    for (int i : decisions.stream().toArray()) {
       if (x(frame, i) > free) {
         sketch.diamond(new Point(x(frame, i), middle), 6, theme.decided());
         free = x(frame, i) + 3;

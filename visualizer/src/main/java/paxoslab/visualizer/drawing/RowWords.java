@@ -6,6 +6,7 @@ import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.AcceptorState;
+import paxoslab.visualizer.playback.Origins;
 
 /**
  * What stands beside a peer's name where the dashes of an empty acceptor would say that it holds
@@ -35,10 +36,7 @@ record RowWords(String text, int ink) {
   /** The fate of a peer that has lost its memory, in a few words; empty for all others. */
   private static Optional<String> crash(Plan plan, int lane) {
     return plan.timeline()
-        .last(
-            plan.present(),
-            lane,
-            event -> event instanceof TraceEvent.Kill || event instanceof TraceEvent.Restart)
+        .last(plan.present(), lane, Origins::isCrash)
         .filter(event -> !(event instanceof TraceEvent.Restart back && back.memory()))
         .map(
             event ->

@@ -69,9 +69,8 @@ public final class Acceptors {
   BitSet changes() {
     BitSet changes = states.changes();
     // That nothing is decided yet is no news.
-    states.changes().stream()
-        .filter(i -> timeline.event(i) instanceof TraceEvent.Result r && r.fate() == Fate.PENDING)
-        .forEach(changes::clear);
+    changes.andNot(
+        timeline.where(e -> e instanceof TraceEvent.Result r && r.fate() == Fate.PENDING));
     return changes;
   }
 

@@ -13,15 +13,11 @@ import paxoslab.trace.TraceEvent;
 record Effects(Timeline timeline) {
 
   /** Their indexes. */
-  BitSet all(Acceptors acceptors) {
-    BitSet effects = acceptors.changes();
-    effects.or(acceptors.forgetting().changes());
+  BitSet all() {
+    BitSet effects = timeline.where(Effects::isEffect);
+    effects.or(timeline.acceptors().changes());
+    effects.or(timeline.acceptors().forgetting().changes());
     effects.or(timeline.roles().changes(timeline));
-    for (int i = 0; i < timeline.size(); i++) {
-      if (isEffect(timeline.event(i))) {
-        effects.set(i);
-      }
-    }
     Stream.of(refusals(), losses(), LabMessages.ofProtocol(timeline)).forEach(effects::or);
     return effects;
   }
@@ -64,8 +60,7 @@ record Effects(Timeline timeline) {
     return event instanceof TraceEvent.Call
         || (event instanceof TraceEvent.Result r
             && (r.isStores() || r.isChosen() || Selection.isRise(r)))
-        || event instanceof TraceEvent.Kill
-        || event instanceof TraceEvent.Restart
+        || Origins.isCrash(event)
         || event instanceof TraceEvent.Deaf
         || event instanceof TraceEvent.Partition
         || event instanceof TraceEvent.Heal

@@ -37,13 +37,16 @@ public final class Origins {
       vote.ifPresent(counted::add);
       IntStream.of(timeline.cause(i), timeline.sent(i)).filter(at -> at >= 0).forEach(led::set);
     }
-    for (int i = Math.max(0, led.nextSetBit(0)); i < led.length(); i++) {
-      TraceEvent event = timeline.event(i);
-      if (event instanceof TraceEvent.Kill || event instanceof TraceEvent.Restart) {
-        led.set(i);
-      }
-    }
+    int first = led.nextSetBit(0);
+    timeline.where(Origins::isCrash).get(0, led.length()).stream()
+        .filter(i -> i > first)
+        .forEach(led::set);
     return led;
+  }
+
+  /** True where a peer stops or comes back. */
+  public static boolean isCrash(TraceEvent event) {
+    return event instanceof TraceEvent.Kill || event instanceof TraceEvent.Restart;
   }
 
   /**

@@ -93,13 +93,8 @@ public final class Roles {
    * operation or fault on: what was before is set-up. A run without any is about elections.
    */
   BitSet changes(Timeline timeline) {
-    int begin =
-        IntStream.range(0, timeline.size())
-            .filter(i -> isBeginning(timeline.event(i)))
-            .findFirst()
-            .orElse(0);
     BitSet told = roles.changes();
-    told.clear(0, begin);
+    told.clear(0, Math.max(0, timeline.where(Roles::isBeginning).nextSetBit(0)));
     return told;
   }
 

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.playback;
 
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,6 @@ import paxoslab.trace.TraceEvent;
 public final class Timeline {
   private final Trace trace;
   private final TraceIndex lookUp;
-  private final List<TraceEvent> events;
   private final int[] lanes;
   private final int[] columns;
   private final List<String> laneNames;
@@ -54,9 +54,8 @@ public final class Timeline {
     this.notes = notes;
     this.lookUp = new TraceIndex(trace);
     this.laneNames = trace.header().nodes().stream().map(Header.Node::name).toList();
-    this.events = trace.events();
-    this.lanes = new int[events.size()];
-    this.columns = new int[events.size()];
+    this.lanes = new int[size()];
+    this.columns = new int[size()];
     for (int i = 0; i < lanes.length; i++) {
       TraceEvent event = event(i);
       lanes[i] = laneOf(event);
@@ -85,11 +84,18 @@ public final class Timeline {
   }
 
   public int size() {
-    return events.size();
+    return trace.events().size();
   }
 
   public TraceEvent event(int index) {
-    return events.get(index);
+    return trace.events().get(index);
+  }
+
+  /** The indexes of some events. */
+  public BitSet where(Predicate<TraceEvent> which) {
+    BitSet found = new BitSet();
+    IntStream.range(0, size()).filter(i -> which.test(event(i))).forEach(found::set);
+    return found;
   }
 
   /** False for what a peer answers to min() and max(): that is no step for somebody who watches. */
@@ -207,7 +213,7 @@ public final class Timeline {
 
   /** Decides what is drawn in every picture of this run. */
   public Selection selection() {
-    selection = selection == null ? new Selection(this, acceptors()) : selection;
+    selection = selection == null ? new Selection(this) : selection;
     return selection;
   }
 
@@ -336,8 +342,7 @@ public final class Timeline {
 
   /** The last event of some kinds on a lane up to an index; empty if there is none. */
   public Optional<TraceEvent> last(int index, int lane, Predicate<TraceEvent> kinds) {
-    return IntStream.rangeClosed(0, index)
-        .map(i -> index - i)
+    return IntStream.iterate(index, i -> i >= 0, i -> i - 1)
         .filter(i -> lane(i) == lane)
         .mapToObj(this::event)
         .filter(kinds)

@@ -30,7 +30,7 @@ class SelectionTest {
   }
 
   private static Selection selection(Timeline run) {
-    return new Selection(run, new Acceptors(run));
+    return run.selection();
   }
 
   @Test
