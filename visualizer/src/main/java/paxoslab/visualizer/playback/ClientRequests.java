@@ -44,11 +44,8 @@ final class ClientRequests {
     BitSet lost = new BitSet();
     Set<ClientOperation> waiting = new HashSet<>();
     for (Arrow arrow : timeline.arrows().crossing(0, events.length() - 1)) {
-      ClientOperation asked =
-          timeline.isClient(arrow.from())
-              ? timeline.operations().at(arrow.start()).orElse(null)
-              : null;
-      if (asked == null || !events.get(asked.call())) {
+      ClientOperation asked = timeline.operations().at(arrow.start()).orElse(null);
+      if (asked == null || !timeline.isClient(arrow.from()) || !events.get(asked.call())) {
         continue;
       } else if (arrow.outcome() != Arrow.Outcome.LOST) {
         waiting.remove(asked);
@@ -65,11 +62,7 @@ final class ClientRequests {
    * before it on the same key, whose answer it may have kept.
    */
   static Optional<ClientOperation> remembered(Timeline timeline, ClientOperation operation) {
-    Optional<ClientOperation> asked = Optional.of(operation);
-    return operation.isPending()
-            || timeline.arrows().stream()
-                .filter(arrow -> timeline.isClient(arrow.from()))
-                .anyMatch(arrow -> timeline.operations().at(arrow.start()).equals(asked))
+    return operation.isPending() || !timeline.operations().messages(operation).isEmpty()
         ? Optional.empty()
         : timeline.operations().on(operation.key()).stream()
             .filter(one -> one.client() == operation.client() && one.call() < operation.call())

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.playback;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
@@ -54,16 +55,17 @@ record Matter(Timeline timeline) {
 
   /** The request that an event is about, be it sent, lost or answered; or null. */
   @Nullable Request<?> asked(int index) {
-    return timeline.run().request(timeline.event(index)).map(Send::msg).orElse(null);
+    return request(index).map(Send::msg).orElse(null);
+  }
+
+  /** The event at which that request was sent. */
+  Optional<Send> request(int index) {
+    return timeline.run().request(timeline.event(index));
   }
 
   /** The index of the send of the request that an event is about; or -1. */
   int sentAt(int index) {
-    return timeline
-        .run()
-        .request(timeline.event(index))
-        .map(sent -> timeline.indexOf(sent.id()))
-        .orElse(-1);
+    return request(index).map(sent -> timeline.indexOf(sent.id())).orElse(-1);
   }
 
   /** The answer that an event is about, as a peer gave it; null if it is about none. */

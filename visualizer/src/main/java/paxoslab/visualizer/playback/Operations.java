@@ -1,6 +1,7 @@
 package paxoslab.visualizer.playback;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -259,6 +260,13 @@ public final class Operations {
     return byId.getOrDefault(id, Set.of()).stream().map(Asked::operation).findFirst();
   }
 
+  /** The requests with which a client asks for an operation, and the answers to them. */
+  public List<Arrow> messages(ClientOperation operation) {
+    return timeline.arrows().stream()
+        .filter(a -> a.isOfClient(timeline) && at(a.start()).equals(Optional.of(operation)))
+        .toList();
+  }
+
   /** The operations that a proposed value stands for; none if that can't be told. */
   public List<Asked> of(@Nullable Object value) {
     return value == null ? List.of() : byValue.getOrDefault(value, List.of());
@@ -278,6 +286,11 @@ public final class Operations {
     return Optional.ofNullable(sent)
         .or(() -> of(timeline.matter().value(index)).stream().findFirst())
         .map(Asked::operation);
+  }
+
+  /** The operations that some events are about, each once. */
+  List<ClientOperation> at(Collection<Integer> indexes) {
+    return indexes.stream().flatMap(index -> at(index).stream()).distinct().toList();
   }
 
   /** The index of the event at which a server first knows the instance of an operation, or -1. */

@@ -21,9 +21,9 @@ public record Round(TraceEvent.Send asked, List<Arrow> yes) {
     return index < 0 || !(timeline.event(index) instanceof TraceEvent.DeliverReply)
         ? Optional.empty()
         : timeline
-            .run()
-            .request(timeline.event(index))
-            .map(asked -> new Round(asked, yes(asked, index, timeline, marks)));
+            .matter()
+            .request(index)
+            .map(its -> new Round(its, yes(its, index, timeline, marks)));
   }
 
   /** The peers of Paxos that have said yes to a request, by the step in which one answers it. */

@@ -82,7 +82,7 @@ final class StepWords {
   private static int end(
       String sentence, List<Integer> step, Timeline timeline, Collection<Integer> taken) {
     for (int i = step.size() - 1; i >= 0; i--) {
-      for (String words : EventWords.inSentence(timeline.event(step.get(i)), timeline)) {
+      for (String words : EventWords.inSentence(step.get(i), timeline)) {
         Matcher said =
             Pattern.compile(ALONE_BEFORE + Pattern.quote(words) + ALONE_AFTER).matcher(sentence);
         while (!words.isEmpty() && said.find()) {
