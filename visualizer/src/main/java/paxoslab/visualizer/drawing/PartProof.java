@@ -31,13 +31,10 @@ final class PartProof extends Marks {
     difference.ifPresent(this::prove);
     int proven = difference.map(Difference::index).orElse(-1);
     plan.told().keySet().stream().filter(index -> index != proven).forEach(this::read);
-    PartEvents.news(parts, timeline)
-        .filter(index -> !plan.isHidden(index) && view.shows(index))
-        .forEach(this::hear);
+    PartEvents events = new PartEvents(timeline, parts);
+    events.news().filter(index -> !plan.isHidden(index) && view.shows(index)).forEach(this::hear);
     parts.waits().stream().filter(wait -> wait.index() <= plan.present()).forEach(this::await);
-    plan.findings().stream()
-        .flatMapToInt(finding -> PartEvents.refusals(finding, parts, timeline))
-        .forEach(this::refuse);
+    plan.findings().stream().flatMapToInt(events::refusals).forEach(this::refuse);
   }
 
   /** Leads from a wrong answer to the value that it gave, and from a late message to its effect. */

@@ -7,24 +7,14 @@ import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.wire.Brief;
 
-/** A drawing in the making: collects marks, measures texts. */
-final class Sketch {
-  private final DrawingOptions frame;
-  private final TextMeasure measure;
-  private final List<Mark> marks;
-
-  /** True if time runs down: then all is drawn as if the picture lay on its side. */
-  private final boolean down;
-
+/**
+ * A drawing in the making: collects marks, measures texts.
+ *
+ * @param isDown true if time runs down: then all is drawn as if the picture lay on its side
+ */
+record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks, boolean isDown) {
   Sketch(DrawingOptions frame, TextMeasure measure) {
     this(frame, measure, new ArrayList<>(), false);
-  }
-
-  private Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks, boolean down) {
-    this.frame = frame;
-    this.measure = measure;
-    this.marks = marks;
-    this.down = down;
   }
 
   /** The same picture for what is drawn with time to the right, but shall run down. */
@@ -34,20 +24,16 @@ final class Sketch {
 
   /** The same picture for words, which never lie on their side. */
   Sketch upright() {
-    return down ? new Sketch(frame, measure, marks, false) : this;
-  }
-
-  boolean isDown() {
-    return down;
+    return new Sketch(frame, measure, marks, false);
   }
 
   /** Where a point is in the end. */
   Point place(Point point) {
-    return down ? new Point(point.y(), point.x()) : point;
+    return isDown ? new Point(point.y(), point.x()) : point;
   }
 
   Box place(Box box) {
-    return down ? new Box(box.y(), box.x(), box.height(), box.width()) : box;
+    return isDown ? new Box(box.y(), box.x(), box.height(), box.width()) : box;
   }
 
   private List<Point> place(List<Point> points) {
@@ -96,7 +82,7 @@ final class Sketch {
   }
 
   void add(Mark mark) {
-    marks.add(down ? place(mark) : mark);
+    marks.add(isDown ? place(mark) : mark);
   }
 
   void line(Point from, Point to, double width, int ink) {
@@ -110,13 +96,10 @@ final class Sketch {
 
   /** True if a message is drawn with dashes; a frame, which may have them, ends where it began. */
   boolean hasDashes() {
-    return marks.stream()
-        .filter(Mark.Path.class::isInstance)
-        .map(Mark.Path.class::cast)
-        .anyMatch(
-            way ->
-                way.dash() > 0
-                    && !way.points().get(0).equals(way.points().get(way.points().size() - 1)));
+    return finish().marks(Mark.Path.class).stream()
+        .filter(way -> way.dash() > 0)
+        .map(Mark.Path::points)
+        .anyMatch(way -> !way.get(0).equals(way.get(way.size() - 1)));
   }
 
   /** The outline of a box. */

@@ -10,14 +10,13 @@ import java.util.Set;
 import paxoslab.trace.TraceEvent;
 
 /** The requests of a store's clients that explain other events. */
-final class ClientRequests {
-  private ClientRequests() {}
+record ClientRequests(Timeline timeline) {
 
   /**
    * The requests behind some events, with what became of them: that for which a server proposed
    * what is chosen there, and that for which a client waited before it went on.
    */
-  static BitSet of(Timeline timeline, BitSet events) {
+  BitSet behind(BitSet events) {
     // By server and operation, where the last request for it was sent that the server got so far.
     Map<List<Object>, Integer> heard = new HashMap<>();
     BitSet sent = new BitSet();
@@ -40,7 +39,7 @@ final class ClientRequests {
    * Why an operation waits: its requests that were lost, and of several in a row the first. What
    * never ended was asked too often for that.
    */
-  static BitSet lost(Timeline timeline, BitSet events) {
+  BitSet lost(BitSet events) {
     BitSet lost = new BitSet();
     Set<ClientOperation> waiting = new HashSet<>();
     for (Arrow arrow : timeline.arrows().crossing(0, events.length() - 1)) {
@@ -61,7 +60,7 @@ final class ClientRequests {
    * For an operation that completed although its client asked no server: the client's last one
    * before it on the same key, whose answer it may have kept.
    */
-  static Optional<ClientOperation> remembered(Timeline timeline, ClientOperation operation) {
+  Optional<ClientOperation> remembered(ClientOperation operation) {
     return operation.isPending() || !timeline.operations().messages(operation).isEmpty()
         ? Optional.empty()
         : timeline.operations().on(operation.key()).stream()

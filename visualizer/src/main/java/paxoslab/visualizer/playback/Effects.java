@@ -18,7 +18,7 @@ record Effects(Timeline timeline) {
     effects.or(timeline.acceptors().changes());
     effects.or(timeline.acceptors().forgetting().changes());
     effects.or(timeline.roles().changes(timeline));
-    Stream.of(refusals(), losses(), LabMessages.ofProtocol(timeline)).forEach(effects::or);
+    Stream.of(refusals(), losses(), new LabMessages(timeline).ofProtocol()).forEach(effects::or);
     return effects;
   }
 

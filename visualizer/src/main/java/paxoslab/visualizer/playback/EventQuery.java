@@ -38,17 +38,10 @@ import paxoslab.trace.TraceEvent;
  * int next = query.next(playhead.index());
  * }</pre>
  */
-public final class EventQuery {
+public record EventQuery(Timeline timeline, BitSet found) {
   private static final Pattern COMPARISON =
       Pattern.compile("(n|seq|t)(>=|<=|!=|=|>|<)(\\d+(?:\\.\\d+)?)");
   private static final Pattern LOOKS_LIKE_ONE = Pattern.compile("(n|seq|t)[<>=!].*");
-
-  private final Timeline timeline;
-  private final BitSet found = new BitSet();
-
-  private EventQuery(Timeline timeline) {
-    this.timeline = timeline;
-  }
 
   /**
    * Looks for what a text says; an empty text finds nothing.
@@ -56,7 +49,7 @@ public final class EventQuery {
    * @throws IllegalArgumentException naming the term that says nothing, and what would
    */
   public static EventQuery parse(String text, Timeline timeline) {
-    EventQuery query = new EventQuery(timeline);
+    EventQuery query = new EventQuery(timeline, new BitSet());
     IntPredicate wanted =
         Stream.of(text.strip().split("\\s+")).map(query::term).reduce(i -> true, IntPredicate::and);
     for (int i = 0; i < timeline.size() && !text.isBlank(); i++) {

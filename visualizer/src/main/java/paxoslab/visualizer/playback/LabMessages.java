@@ -5,17 +5,15 @@ import java.util.List;
 import paxoslab.trace.Finding;
 
 /** The messages between a lab's servers that a picture shows although they changed nothing. */
-final class LabMessages {
+record LabMessages(Timeline timeline) {
   /** So many messages of a run in which nothing goes wrong can be read together. */
   private static final int READABLE = 40;
 
   /** More lost messages are the network's habit, and not why a rule broke. */
   private static final int FEW = 3;
 
-  private LabMessages() {}
-
   /** All of a short run that breaks no rule: how the protocol works is what it can show. */
-  static BitSet ofProtocol(Timeline timeline) {
+  BitSet ofProtocol() {
     boolean passes = !timeline.isPaxos() && timeline.trace().findings().isEmpty();
     return timeline.arrows().events(any -> passes && timeline.arrows().size() <= READABLE);
   }
@@ -24,7 +22,7 @@ final class LabMessages {
    * The messages that prove what broke, with their ends, and the answers to them that are lost. A
    * candidate's lane says what it does, and nobody waits for the answer to a copy.
    */
-  static BitSet ofProof(BitSet proof, Timeline timeline) {
+  BitSet ofProof(BitSet proof) {
     BitSet shown = new BitSet();
     BitSet copies = new BitSet();
     for (Arrow arrow : timeline.isPaxos() ? List.<Arrow>of() : timeline.arrows()) {
@@ -39,12 +37,12 @@ final class LabMessages {
         arrow.addTo(shown);
       }
     }
-    timeline.trace().findings().forEach(f -> missed(f, timeline).forEach(a -> a.addTo(shown)));
+    timeline.trace().findings().forEach(f -> missed(f).forEach(a -> a.addTo(shown)));
     return shown;
   }
 
   /** Lost messages of a server that broke a law, or of its receiver, since the proof began. */
-  private static List<Arrow> missed(Finding finding, Timeline timeline) {
+  private List<Arrow> missed(Finding finding) {
     int first = finding.marks().stream().mapToInt(timeline::indexOf).min().orElse(-1);
     if (finding.law() == null || first < 0) {
       return List.of();

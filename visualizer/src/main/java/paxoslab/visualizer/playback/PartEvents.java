@@ -8,11 +8,10 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.PartHistory.Move;
 
 /** The events that a picture of parts which move shows. */
-public final class PartEvents {
-  private PartEvents() {}
+public record PartEvents(Timeline timeline, PartHistory parts) {
 
   /** The indexes of the events that a picture shows. */
-  static BitSet of(PartHistory parts, Timeline timeline) {
+  BitSet shown() {
     BitSet shown = new BitSet();
     for (ClientOperation one : parts.operations()) {
       shown.set(one.call());
@@ -23,7 +22,7 @@ public final class PartEvents {
     Difference.of(timeline, parts).stream()
         .flatMapToInt(wrong -> IntStream.of(wrong.index(), wrong.since()))
         .forEach(shown::set);
-    news(parts, timeline).forEach(shown::set);
+    news().forEach(shown::set);
     for (Move move : parts.moves()) {
       shown.set(move.leaves());
       shown.set(Math.min(move.arrives(), timeline.size() - 1));
@@ -32,13 +31,13 @@ public final class PartEvents {
       Evidence.of(finding, timeline)
           .numbers()
           .forEach((index, number) -> shown.set(index, shown.get(index) || number > 0));
-      refusals(finding, parts, timeline).forEach(shown::set);
+      refusals(finding).forEach(shown::set);
     }
     return shown;
   }
 
   /** The indexes at which a server of a group hears news that prove the run's finding. */
-  public static IntStream news(PartHistory parts, Timeline timeline) {
+  public IntStream news() {
     return Evidence.main(timeline.trace()).stream()
         .flatMap(finding -> finding.evidence().stream())
         .mapToInt(timeline::indexOf)
@@ -47,7 +46,7 @@ public final class PartEvents {
   }
 
   /** The indexes of the groups' answers that keep a client waiting in vain. */
-  public static IntStream refusals(Finding finding, PartHistory parts, Timeline timeline) {
+  public IntStream refusals(Finding finding) {
     boolean waits = finding.severity() == Severity.BOUND && parts.waits().isEmpty();
     return finding.evidence().stream()
         .mapToInt(timeline::indexOf)

@@ -2,6 +2,7 @@ package paxoslab.visualizer.playback;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -12,16 +13,14 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /** The events that prove a finding, by the steps of the run. */
-final class ProofSteps {
+public record ProofSteps(Finding finding, Timeline timeline) {
   /** More events that matter alike would be a crowd of numbers. */
   private static final int MOST = 6;
 
-  private ProofSteps() {}
-
   /** The indexes of the events, those of one step together. */
-  static List<List<Integer>> of(Finding finding, Timeline timeline) {
+  List<List<Integer>> all() {
     TreeSet<Integer> events = new TreeSet<>();
-    ids(finding, timeline).stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(events::add);
+    ids().stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(events::add);
     Evidence.note(finding, timeline).ifPresent(note -> events.addAll(Stops.marks(note, timeline)));
     return List.copyOf(
         events.stream()
@@ -29,15 +28,29 @@ final class ProofSteps {
             .values());
   }
 
+  /** The last event of each step that the sentence speaks of, or that the finding marks. */
+  public List<Integer> told() {
+    Map<Integer, Integer> numbers = Evidence.of(finding, timeline).numbers();
+    return all().stream()
+        .filter(step -> numbers.getOrDefault(step.get(0), 0) > 0 || isMarked(step))
+        .map(step -> step.get(step.size() - 1))
+        .toList();
+  }
+
+  private boolean isMarked(List<Integer> step) {
+    return !(timeline.event(step.get(0)) instanceof TraceEvent.DeliverReply)
+        && step.stream().anyMatch(i -> finding.marks().contains(timeline.event(i).id()));
+  }
+
   /** The ids of the events: a reply brings its request, and a line that is to blame its event. */
-  private static Set<Integer> ids(Finding finding, Timeline timeline) {
+  private Set<Integer> ids() {
     boolean alike = finding.marks().isEmpty() && finding.evidence().size() <= MOST;
     Set<Integer> ids = new HashSet<>(alike ? finding.evidence() : finding.marks());
     if (!isOfProgress(finding)) {
       ids.add(finding.at());
     }
     finding.evidence().stream()
-        .filter(id -> timeline.message(id).filter(e -> isBlamed(finding, e)).isPresent())
+        .filter(id -> timeline.message(id).filter(this::isBlamed).isPresent())
         .reduce((earlier, later) -> later)
         .ifPresent(ids::add);
     if (finding.rule().equals(LabRules.ONCE.id()) && finding.evidence().size() <= 2 * MOST) {
@@ -60,7 +73,7 @@ final class ProofSteps {
   }
 
   /** True if messages between peers prove a finding. */
-  static boolean areOfPeers(Finding finding, Timeline timeline) {
+  boolean areOfPeers() {
     List<Integer> proof = finding.marks().isEmpty() ? finding.evidence() : finding.marks();
     return Stream.concat(proof.stream(), Stream.of(finding.at()))
         .map(timeline::indexOf)
@@ -69,7 +82,7 @@ final class ProofSteps {
         .anyMatch(phase -> phase != null && phase != Phase.STORE);
   }
 
-  private static boolean isBlamed(Finding finding, TraceEvent event) {
+  private boolean isBlamed(TraceEvent event) {
     return event.at() != null && event.at().equals(finding.where());
   }
 }

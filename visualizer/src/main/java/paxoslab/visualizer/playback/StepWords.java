@@ -14,7 +14,7 @@ import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Clauses.Clause;
 
 /** Finds the words with which a finding's sentence speaks of the steps of its proof. */
-final class StepWords {
+record StepWords(Finding finding, String sentence, Timeline timeline) {
   /** The end of a sentence's first clause. */
   private static final Pattern CLAUSE = Pattern.compile(", (?=but|although|and|when)|[;:.] ");
 
@@ -26,27 +26,18 @@ final class StepWords {
 
   private static final String ALONE_AFTER = "(?!\\d|\\.\\d)";
 
-  private StepWords() {}
-
   /** By step, where its words end in the sentence; a step that has none is missing. */
-  static Map<List<Integer>, Integer> ends(
-      Finding finding, String sentence, List<List<Integer>> steps, Timeline timeline) {
+  Map<List<Integer>, Integer> ends(List<List<Integer>> steps) {
     // What broke is what the sentence is about, whatever its words.
     int broken = timeline.indexOf(finding.at());
     Map<List<Integer>, Integer> places = new HashMap<>();
     Map<Integer, Clause> clauses = Clauses.of(finding, sentence, timeline);
-    clauses.forEach(
-        (index, clause) ->
-            steps.stream()
-                .filter(s -> s.contains(index))
-                .forEach(s -> places.put(s, clause.end())));
-    for (List<Integer> step :
-        clauses.isEmpty() ? inOrder(steps, broken) : List.<List<Integer>>of()) {
-      int end = end(sentence, step, timeline, places.values());
-      if (end < 0
-          && step.contains(broken)
-          && !ProofSteps.isOfProgress(finding)
-          && !accusesNobody(finding)) {
+    for (List<Integer> step : inOrder(steps, broken)) {
+      int end = clauses.isEmpty() ? end(step, places.values()) : -1;
+      for (int index : step) {
+        end = clauses.containsKey(index) ? clauses.get(index).end() : end;
+      }
+      if (end < 0 && clauses.isEmpty() && step.contains(broken) && accusesLastEvent()) {
         Matcher clause = CLAUSE.matcher(sentence);
         end = clause.find() ? clause.start() : sentence.length();
       }
@@ -74,13 +65,13 @@ final class StepWords {
   }
 
   /** A missing event is no fault of whoever did something last. */
-  private static boolean accusesNobody(Finding finding) {
-    return finding.rule().equals(Rules.LESSON.id()) && finding.evidence().isEmpty();
+  private boolean accusesLastEvent() {
+    return !ProofSteps.isOfProgress(finding)
+        && !(finding.rule().equals(Rules.LESSON.id()) && finding.evidence().isEmpty());
   }
 
   /** Where the words for a step end that no other step has; -1 if the sentence has none. */
-  private static int end(
-      String sentence, List<Integer> step, Timeline timeline, Collection<Integer> taken) {
+  private int end(List<Integer> step, Collection<Integer> taken) {
     for (int i = step.size() - 1; i >= 0; i--) {
       for (String words : EventWords.inSentence(step.get(i), timeline)) {
         Matcher said =

@@ -251,7 +251,7 @@ public final class Timeline {
       folded =
           isPaxos()
               && !operations().all().isEmpty()
-              && Evidence.main(trace).stream().noneMatch(f -> ProofSteps.areOfPeers(f, this));
+              && Evidence.main(trace).stream().noneMatch(f -> new ProofSteps(f, this).areOfPeers());
     }
     return folded;
   }
