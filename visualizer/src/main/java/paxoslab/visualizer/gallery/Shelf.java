@@ -19,6 +19,7 @@ import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Notes;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.TraceFile;
 
 /**
@@ -116,8 +117,7 @@ record Shelf(Path runs, Path scripts) {
     TraceWriter.write(file, run);
     int scale = run.header().nodes().size() > MANY_LANES ? 120 : 80;
     SnapshotOptions end = new SnapshotOptions(TraceEvent.NONE, 16 * scale, 9 * scale, Theme.LIGHT);
-    Path picture = folder.resolve(name + ".png");
-    RunExporter.write(
-        run, Code.NONE, ExportKind.PNG, picture, end.with(Notes.of(file)), percent -> {});
+    new RunExporter(new Timeline(run, Notes.of(file)), end)
+        .write(Code.NONE, ExportKind.PNG, folder.resolve(name + ".png"), percent -> {});
   }
 }

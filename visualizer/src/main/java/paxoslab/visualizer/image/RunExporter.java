@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.ShivizLog;
-import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.WholeFile;
 import paxoslab.visualizer.drawing.Diagram;
@@ -23,11 +22,14 @@ import paxoslab.visualizer.drawing.TextMeasure;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Evidence;
-import paxoslab.visualizer.playback.Notes;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Writes a run for eyes or programs that are not the lab's; needs no screen. */
+/**
+ * Writes a run for eyes or programs that are not the lab's; needs no screen.
+ *
+ * @param timeline of a run with notes a picture shows a stop: the last one, or that at the event
+ */
 public record RunExporter(Timeline timeline, SnapshotOptions options) {
   /** A page of so many steps takes a browser some tens of megabytes. */
   private static final int MOST_STEPS = 1_000;
@@ -46,10 +48,6 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
   /** Mermaid refuses longer texts unless it is set up to take them. */
   private static final int MERMAID_TEXT = 50_000;
 
-  private static RunExporter of(Trace trace, SnapshotOptions options) {
-    return new RunExporter(new Timeline(trace, options.notes()), options);
-  }
-
   /**
    * Writes a file, which is either complete or, if writing fails, what it was before.
    *
@@ -59,29 +57,22 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
    * @throws IOException if the file cannot be written
    * @throws IllegalArgumentException if the run has no events, or the options choose none
    */
-  public static Optional<String> write(
-      Trace trace,
-      Code code,
-      ExportKind kind,
-      Path file,
-      SnapshotOptions options,
-      IntConsumer percent)
+  public Optional<String> write(Code code, ExportKind kind, Path file, IntConsumer percent)
       throws IOException {
-    if (trace.events().isEmpty()) {
+    if (timeline.size() == 0) {
       throw new IllegalArgumentException("the trace holds no events; there is nothing to show");
     }
-    RunExporter run = of(trace, options);
-    Excerpt shown = run.excerpt(kind);
+    Excerpt shown = excerpt(kind);
     switch (kind) {
-      case PNG -> WholeFile.write(file, out -> ImageIO.write(image(trace, options), "png", out));
-      case SVG -> WholeFile.write(file, svg(trace, options));
-      case GIF -> WholeFile.write(file, out -> run.frames(shown.indexes(), out, percent));
+      case PNG -> WholeFile.write(file, out -> ImageIO.write(image(), "png", out));
+      case SVG -> WholeFile.write(file, svg());
+      case GIF -> WholeFile.write(file, out -> frames(shown.indexes(), out, percent));
       case HTML ->
-          WholeFile.write(file, new HtmlExporter(run.timeline, code, shown, options).page(percent));
-      case MMD -> WholeFile.write(file, new MermaidExporter(run.timeline).text(shown));
+          WholeFile.write(file, new HtmlExporter(timeline, code, shown, options).page(percent));
+      case MMD -> WholeFile.write(file, new MermaidExporter(timeline).text(shown));
       case SHIVIZ -> {
         StringBuilder log = new StringBuilder();
-        ShivizLog.write(trace, log);
+        ShivizLog.write(timeline.trace(), log);
         WholeFile.write(file, log.toString());
       }
     }
@@ -101,26 +92,23 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
   /**
    * Writes one page that tells how the run broke a rule.
    *
-   * @param notes those on the run; null for none
    * @param code the sources that were played; the staff's are left out
    * @param trace the run's file, as a command names it; null if it is in none
    * @throws IOException if the file cannot be written
    * @throws IllegalArgumentException if the run breaks no rule
    */
-  public static void story(
-      Trace run, @Nullable Notes notes, Code code, @Nullable String trace, Path file)
-      throws IOException {
-    WholeFile.write(file, StoryPage.text(new Timeline(run, notes), code, trace));
+  public void story(Code code, @Nullable String trace, Path file) throws IOException {
+    WholeFile.write(file, StoryPage.text(timeline, code, trace));
   }
 
-  public static BufferedImage image(Trace trace, SnapshotOptions options) {
-    return ImagePainter.paint(of(trace, options).drawing(ImagePainter.measure()));
+  BufferedImage image() {
+    return ImagePainter.paint(drawing(ImagePainter.measure()));
   }
 
-  static String svg(Trace trace, SnapshotOptions options) {
-    Header header = trace.header();
+  String svg() {
+    Header header = timeline.trace().header();
     String title = (header.scenario() + " " + header.title()).strip();
-    return SvgPainter.paint(of(trace, options).drawing(SvgPainter.measure()), title);
+    return SvgPainter.paint(drawing(SvgPainter.measure()), title);
   }
 
   /**

@@ -1,10 +1,8 @@
 package paxoslab.visualizer.image;
 
-import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.DrawingOptions;
 import paxoslab.visualizer.drawing.Theme;
-import paxoslab.visualizer.playback.Notes;
 
 /**
  * The picture to make.
@@ -15,17 +13,9 @@ import paxoslab.visualizer.playback.Notes;
  * @param height in pixels, {@value DrawingOptions#MIN_HEIGHT} to {@value #LARGEST}
  * @param range the events of what shows several
  * @param frameMillis how long each is shown where that is fixed
- * @param notes those on the run, whose stop a picture shows: the last one, or that at the event;
- *     null for none
  */
 public record SnapshotOptions(
-    int at,
-    int width,
-    int height,
-    Theme theme,
-    EventRange range,
-    int frameMillis,
-    @Nullable Notes notes) {
+    int at, int width, int height, Theme theme, EventRange range, int frameMillis) {
   /** Slow enough to read a caption. */
   public static final int FRAME_MILLIS = 1_200;
 
@@ -38,12 +28,7 @@ public record SnapshotOptions(
 
   /** The whole run, at the usual pace. */
   public SnapshotOptions(int at, int width, int height, Theme theme) {
-    this(at, width, height, theme, EventRange.ALL, FRAME_MILLIS, null);
-  }
-
-  /** The same for a run with notes. */
-  public SnapshotOptions with(@Nullable Notes newNotes) {
-    return new SnapshotOptions(at, width, height, theme, range, frameMillis, newNotes);
+    this(at, width, height, theme, EventRange.ALL, FRAME_MILLIS);
   }
 
   public SnapshotOptions {

@@ -12,6 +12,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.DrawingOptions;
 import paxoslab.visualizer.drawing.Theme;
 import paxoslab.visualizer.playback.Code;
+import paxoslab.visualizer.playback.Timeline;
 
 /** Draws runs for the pages of grades. */
 public final class SvgDiagrams implements DiagramMaker {
@@ -30,7 +31,8 @@ public final class SvgDiagrams implements DiagramMaker {
         Math.max(
             DrawingOptions.MIN_HEIGHT,
             Math.min(TALLEST, MARGINS + trace.header().nodes().size() * LANE_HEIGHT));
-    return RunExporter.svg(trace, new SnapshotOptions(TraceEvent.NONE, width, height, Theme.LIGHT));
+    SnapshotOptions options = new SnapshotOptions(TraceEvent.NONE, width, height, Theme.LIGHT);
+    return new RunExporter(new Timeline(trace), options).svg();
   }
 
   @Override

@@ -22,6 +22,7 @@ import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Notes;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.TraceFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -137,12 +138,12 @@ final class ExportCommand implements Callable<Integer> {
       int wide = width != null ? width : gif ? 1280 : SnapshotOptions.DEFAULT.width();
       int high = height != null ? height : gif ? 720 : SnapshotOptions.DEFAULT.height();
       Notes notes = Notes.of(trace);
-      SnapshotOptions options = new SnapshotOptions(at, wide, high, theme(), range, millis, notes);
+      SnapshotOptions options = new SnapshotOptions(at, wide, high, theme(), range, millis);
       TraceFile file = TraceFile.open(trace);
       file.problems().forEach(this::warn);
       notes.doubts(file.trace()).forEach(this::warn);
       refuseWhatIsNotThere(file.trace());
-      return write(file.trace(), kind, options);
+      return write(new RunExporter(new Timeline(file.trace(), notes), options), kind);
     } catch (TraceFormatException e) {
       throw new UserError(
           e.getMessage() + "; is this a trace that the lab wrote (.jsonl, .jsonl.gz)?");
@@ -165,16 +166,16 @@ final class ExportCommand implements Callable<Integer> {
     }
   }
 
-  private int write(Trace run, ExportKind kind, SnapshotOptions options) {
+  private int write(RunExporter run, ExportKind kind) {
     boolean terminal = Boolean.getBoolean("lab.terminal.err");
     try (Progress progress = new Progress(spec.commandLine().getErr(), terminal)) {
       progress.now("writing " + to);
-      Code code = Code.find(run.header(), null, ProjectRoot.ofProcess());
+      Code code = Code.find(run.timeline().trace().header(), null, ProjectRoot.ofProcess());
       if (story) {
-        RunExporter.story(run, options.notes(), code, trace.toString(), to);
+        run.story(code, trace.toString(), to);
       } else {
         IntConsumer done = percent -> progress.now(() -> "writing " + to + ": " + percent + " %");
-        Optional<String> leftOut = RunExporter.write(run, code, kind, to, options, done);
+        Optional<String> leftOut = run.write(code, kind, to, done);
         progress.clear();
         leftOut.ifPresent(this::warn);
       }

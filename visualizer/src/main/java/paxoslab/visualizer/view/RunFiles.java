@@ -13,11 +13,11 @@ import javafx.application.Platform;
 import javafx.scene.input.TransferMode;
 import javafx.stage.FileChooser;
 import paxoslab.cli.FileTrouble;
-import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;
+import paxoslab.visualizer.playback.Timeline;
 
 /** Asks which run to open, and writes runs: as pictures, pages and traces. */
 record RunFiles(LabPane window, Settings settings, Path gallery) {
@@ -103,22 +103,23 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
       window.say("can't write " + file + ": use a name that ends in " + ends);
       return;
     }
-    Trace trace = run.timeline().trace();
     String name = window.file() == null ? null : window.file().toString();
     int at = run.playhead().event().map(TraceEvent::id).orElse(TraceEvent.NONE);
     SnapshotOptions usual = SnapshotOptions.DEFAULT;
     SnapshotOptions options =
-        new SnapshotOptions(at, usual.width(), usual.height(), window.theme())
-            .with(run.timeline().notes());
+        new SnapshotOptions(at, usual.width(), usual.height(), window.theme());
+    // A timeline is for one thread.
+    Timeline own = new Timeline(run.timeline().trace(), run.timeline().notes());
     IntConsumer percent = done -> later("Writing %s: %d %% …".formatted(file, done));
     Supplier<String> writing =
         () -> {
           try {
             if (story) {
-              RunExporter.story(trace, options.notes(), run.code(), name, file);
+              new RunExporter(own, options).story(run.code(), name, file);
               return "wrote " + file;
             }
-            return RunExporter.write(trace, run.code(), kind, file, options, percent)
+            return new RunExporter(own, options)
+                .write(run.code(), kind, file, percent)
                 .map(leftOut -> "wrote " + file + "; " + leftOut)
                 .orElse("wrote " + file);
           } catch (IOException e) {

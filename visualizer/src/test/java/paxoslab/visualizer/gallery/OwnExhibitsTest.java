@@ -20,6 +20,7 @@ import paxoslab.visualizer.image.SnapshotOptions;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Notes;
 import paxoslab.visualizer.playback.Notes.Note;
+import paxoslab.visualizer.playback.Timeline;
 
 class OwnExhibitsTest {
   private static final Path GALLERY = ProjectRoot.ofProcess().resolve(Exhibit.FOLDER);
@@ -102,8 +103,8 @@ class OwnExhibitsTest {
     Path trace = GALLERY.resolve("01-one-proposer.jsonl");
     Trace run = TraceReader.read(trace).trace();
     Path page = root.resolve("run.html");
-    RunExporter.write(
-        run, Code.NONE, ExportKind.HTML, page, SnapshotOptions.DEFAULT, percent -> {});
+    new RunExporter(new Timeline(run), SnapshotOptions.DEFAULT)
+        .write(Code.NONE, ExportKind.HTML, page, percent -> {});
     Path added = own().add(page, "A page", "", "");
     assertThat(TraceReader.read(added).trace().events()).isEqualTo(run.events());
     assertThat(warnings).isEmpty();

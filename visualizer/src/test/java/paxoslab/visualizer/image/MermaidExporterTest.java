@@ -57,13 +57,8 @@ class MermaidExporterTest {
   void aLongRunIsCutToWhatMermaidTakesAndSaysSo(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("long.mmd");
     Optional<String> told =
-        RunExporter.write(
-            LongSample.of(6_000),
-            Code.NONE,
-            ExportKind.MMD,
-            file,
-            SnapshotOptions.DEFAULT,
-            percent -> {});
+        new RunExporter(new Timeline(LongSample.of(6_000)), SnapshotOptions.DEFAULT)
+            .write(Code.NONE, ExportKind.MMD, file, percent -> {});
     assertThat(Files.readString(file)).hasSizeBetween(30_000, 50_000);
     assertThat(told).get().asString().contains("are shown", "Mermaid takes");
   }

@@ -53,13 +53,10 @@ class ReplayPageTest {
 
   private String page(Trace run) throws IOException {
     Path file = directory.resolve("run.html");
-    RunExporter.write(
-        run,
-        Code.NONE,
-        ExportKind.HTML,
-        file,
-        new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT).with(lecture),
-        percent -> {});
+    new RunExporter(
+            new Timeline(run, lecture),
+            new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT))
+        .write(Code.NONE, ExportKind.HTML, file, percent -> {});
     return Files.readString(file);
   }
 
@@ -77,8 +74,8 @@ class ReplayPageTest {
     events.add(new TraceEvent.Log(1_000, 9_000_000, 0, "</script><b>", TraceEvent.NONE, null));
     Trace evil = new Trace(run.header(), List.of(), events, List.of());
     Path file = directory.resolve("evil.html");
-    RunExporter.write(
-        evil, Code.NONE, ExportKind.HTML, file, SnapshotOptions.DEFAULT, percent -> {});
+    new RunExporter(new Timeline(evil), SnapshotOptions.DEFAULT)
+        .write(Code.NONE, ExportKind.HTML, file, percent -> {});
     assertThat(Files.readString(file)).doesNotContain("</script><b>");
     assertThat(Pattern.compile("</script>").matcher(Files.readString(file)).results()).hasSize(2);
   }
@@ -209,7 +206,7 @@ class ReplayPageTest {
     assertThat(PageWords.head(Slide.at(timeline, broken, question, true))).isEqualTo("Who errs?");
     assertThat(answer).startsWith(PageWords.head(Slide.at(timeline, broken, question, false)));
     SnapshotOptions end = new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT);
-    assertThat(RunExporter.svg(run, end.with(lecture)))
+    assertThat(new RunExporter(new Timeline(run, lecture), end).svg())
         .contains(answer.substring(0, answer.indexOf("<")));
     assertThat(page()).doesNotContain(Wording.question(run.findings().get(0), timeline));
   }

@@ -40,13 +40,10 @@ class RunExporterTest {
   @Test
   void aPictureHasTheSizeAskedForAndLeavesNothingElse() throws IOException {
     Path file = directory.resolve("new/run.png");
-    RunExporter.write(
-        Samples.healthy(),
-        Code.NONE,
-        ExportKind.PNG,
-        file,
-        new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT),
-        percent -> {});
+    new RunExporter(
+            new Timeline(Samples.healthy()),
+            new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT))
+        .write(Code.NONE, ExportKind.PNG, file, percent -> {});
 
     BufferedImage image = ImageIO.read(file.toFile());
     assertThat(image.getWidth()).isEqualTo(1280);
@@ -58,7 +55,8 @@ class RunExporterTest {
 
   @Test
   void withoutAnEventTheFirstFindingIsShown() {
-    BufferedImage image = RunExporter.image(Samples.brokenPromise(), SnapshotOptions.DEFAULT);
+    BufferedImage image =
+        new RunExporter(new Timeline(Samples.brokenPromise()), SnapshotOptions.DEFAULT).image();
     assertThat(pixels(image, Theme.DARK.violation())).isGreaterThan(1000);
   }
 
@@ -67,7 +65,8 @@ class RunExporterTest {
     Path run = ProjectRoot.ofProcess().resolve("docs/gallery/06-lost-reply.jsonl");
     SnapshotOptions end = new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT);
 
-    String picture = RunExporter.svg(TraceFile.open(run).trace(), end.with(Notes.of(run)));
+    String picture =
+        new RunExporter(new Timeline(TraceFile.open(run).trace(), Notes.of(run)), end).svg();
 
     assertThat(picture).contains("This time the replies arrive", "no reply from p1, p2");
   }
@@ -77,7 +76,8 @@ class RunExporterTest {
     Path run = ProjectRoot.ofProcess().resolve("docs/gallery/03-why-promises.jsonl");
     SnapshotOptions asked = new SnapshotOptions(41, 1280, 720, Theme.LIGHT);
 
-    String picture = RunExporter.svg(TraceFile.open(run).trace(), asked.with(Notes.of(run)));
+    String picture =
+        new RunExporter(new Timeline(TraceFile.open(run).trace(), Notes.of(run)), asked).svg();
 
     assertThat(picture)
         .contains("event 41", "What should p0", ">1.<", "Accept: p0 proposed it itself")
@@ -88,8 +88,10 @@ class RunExporterTest {
   void whatProvesAFindingIsPaleBeforeItHappens() {
     SnapshotOptions early = new SnapshotOptions(3, 1920, 1080, Theme.DARK);
     SnapshotOptions late = SnapshotOptions.DEFAULT;
-    int before = pixels(RunExporter.image(Samples.brokenPromise(), early), violation());
-    int after = pixels(RunExporter.image(Samples.brokenPromise(), late), violation());
+    int before =
+        pixels(new RunExporter(new Timeline(Samples.brokenPromise()), early).image(), violation());
+    int after =
+        pixels(new RunExporter(new Timeline(Samples.brokenPromise()), late).image(), violation());
     assertThat(before).isBetween(1, after * 2 / 3);
   }
 
@@ -103,9 +105,9 @@ class RunExporterTest {
   void aGifHasAFrameForEachStepOfItsRangeAndNoEnd() throws IOException {
     Path file = directory.resolve("run.gif");
     SnapshotOptions some =
-        new SnapshotOptions(TraceEvent.NONE, 640, 360, Theme.DARK, new EventRange(3, 8), 500, null);
-    RunExporter.write(
-        Samples.brokenPromise(), Code.NONE, ExportKind.GIF, file, some, percent -> {});
+        new SnapshotOptions(TraceEvent.NONE, 640, 360, Theme.DARK, new EventRange(3, 8), 500);
+    new RunExporter(new Timeline(Samples.brokenPromise()), some)
+        .write(Code.NONE, ExportKind.GIF, file, percent -> {});
 
     ImageReader reader = ImageIO.getImageReadersByFormatName("gif").next();
     try (ImageInputStream in = ImageIO.createImageInputStream(file.toFile())) {
@@ -127,9 +129,9 @@ class RunExporterTest {
     for (EventRange range : List.of(EventRange.ALL, new EventRange(0, 99))) {
       Path file = directory.resolve("run.gif");
       SnapshotOptions whole =
-          new SnapshotOptions(TraceEvent.NONE, 640, 360, Theme.DARK, range, 500, null);
-      RunExporter.write(
-          Samples.brokenPromise(), Code.NONE, ExportKind.GIF, file, whole, percent -> {});
+          new SnapshotOptions(TraceEvent.NONE, 640, 360, Theme.DARK, range, 500);
+      new RunExporter(new Timeline(Samples.brokenPromise()), whole)
+          .write(Code.NONE, ExportKind.GIF, file, percent -> {});
       written.add(Files.readAllBytes(file));
     }
     assertThat(written.get(1)).isEqualTo(written.get(0));
@@ -140,9 +142,9 @@ class RunExporterTest {
     for (Theme theme : List.of(Theme.DARK, Theme.LIGHT)) {
       Path file = directory.resolve("run.gif");
       SnapshotOptions last =
-          new SnapshotOptions(TraceEvent.NONE, 640, 360, theme, new EventRange(8, 8), 500, null);
-      RunExporter.write(
-          Samples.brokenPromise(), Code.NONE, ExportKind.GIF, file, last, percent -> {});
+          new SnapshotOptions(TraceEvent.NONE, 640, 360, theme, new EventRange(8, 8), 500);
+      new RunExporter(new Timeline(Samples.brokenPromise()), last)
+          .write(Code.NONE, ExportKind.GIF, file, percent -> {});
       assertThat(ImageIO.read(file.toFile()).getRGB(2, 2)).isEqualTo(theme.ground());
     }
   }
@@ -151,11 +153,11 @@ class RunExporterTest {
   void manyLanesOfALectureHaveRoomForTheirWords() throws IOException {
     Labs.use("raft", ProjectRoot.ofProcess());
     Path run = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8.jsonl");
-    SnapshotOptions options =
-        new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT).with(Notes.of(run));
+    SnapshotOptions options = new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT);
     Path file = directory.resolve("run.svg");
     Trace trace = TraceFile.open(run).trace();
-    RunExporter.write(trace, Code.NONE, ExportKind.SVG, file, options, percent -> {});
+    new RunExporter(new Timeline(trace, Notes.of(run)), options)
+        .write(Code.NONE, ExportKind.SVG, file, percent -> {});
     assertThat(file).content().contains("leads term 2, by 3 of 5 votes");
   }
 
@@ -247,8 +249,8 @@ class RunExporterTest {
     Path file = directory.resolve("long.html");
     SnapshotOptions small = new SnapshotOptions(TraceEvent.NONE, 640, 360, Theme.DARK);
     Optional<String> said =
-        RunExporter.write(
-            provenBy(5_990, 6_000).trace(), Code.NONE, ExportKind.HTML, file, small, percent -> {});
+        new RunExporter(new Timeline(provenBy(5_990, 6_000).trace()), small)
+            .write(Code.NONE, ExportKind.HTML, file, percent -> {});
     assertThat(said.orElseThrow()).startsWith("events 5496 to 6495 of 10,000 are shown");
     assertThat(file)
         .content()
