@@ -63,10 +63,6 @@ public record Theme(
           0xff661f4c,
           0xffad0204);
 
-  public Theme other() {
-    return equals(DARK) ? LIGHT : DARK;
-  }
-
   public int phase(Phase phase) {
     return switch (phase) {
       case PREPARE -> prepare;

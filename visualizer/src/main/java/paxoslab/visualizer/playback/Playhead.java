@@ -1,7 +1,6 @@
 package paxoslab.visualizer.playback;
 
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
 
@@ -43,15 +42,15 @@ public final class Playhead {
   }
 
   /**
-   * Goes to the next event on the same lane, or to the one before; false if there is none.
+   * Goes to the next event on the same lane, or to the one before, if there is one.
    *
    * @param direction 1 forwards, -1 backwards
    */
-  public boolean stepOnLane(int direction) {
-    return goTo(
-        IntStream.iterate(index + direction, i -> i >= 0 && i < timeline.size(), i -> i + direction)
-            .filter(i -> timeline.lane(i) == timeline.lane(index))
-            .findFirst());
+  public void stepOnLane(int direction) {
+    IntStream.iterate(index + direction, i -> i >= 0 && i < timeline.size(), i -> i + direction)
+        .filter(i -> timeline.lane(i) == timeline.lane(index))
+        .findFirst()
+        .ifPresent(this::seek);
   }
 
   /** True at the last event. */
@@ -59,27 +58,22 @@ public final class Playhead {
     return index >= timeline.size() - 1;
   }
 
-  /** Goes to the next finding after the present event; false if there is none. */
-  public boolean nextFinding() {
-    return goTo(findings().filter(place -> place > index).min());
+  /** Goes to the next finding after the present event, if there is one. */
+  public void nextFinding() {
+    findings().filter(place -> place > index).min().ifPresent(this::seek);
   }
 
-  /** Goes to the finding before the present event; false if there is none. */
-  public boolean previousFinding() {
-    return goTo(findings().filter(place -> place < index).max());
+  /** Goes to the finding before the present event, if there is one. */
+  public void previousFinding() {
+    findings().filter(place -> place < index).max().ifPresent(this::seek);
   }
 
-  /** Goes to where the run fails, or else to its first finding; false if there is none. */
-  public boolean mainFinding() {
-    return goTo(Evidence.main(timeline.trace()).stream().mapToInt(timeline::indexOf).findFirst());
+  /** Goes to where the run fails, or else to its first finding, if it has any. */
+  public void mainFinding() {
+    Evidence.main(timeline.trace()).map(timeline::indexOf).ifPresent(this::seek);
   }
 
   private IntStream findings() {
     return timeline.trace().findings().stream().mapToInt(timeline::indexOf);
-  }
-
-  private boolean goTo(OptionalInt place) {
-    place.ifPresent(this::seek);
-    return place.isPresent();
   }
 }

@@ -23,10 +23,6 @@ record Controls(LabPane window, RunFiles files) {
 
   // ---- clicks in the picture ----
 
-  void listenTo(LanesView lanes) {
-    lanes.setOnMouseClicked(click -> click(lanes, click.getX(), click.getY()));
-  }
-
   /** Goes to the event at a point; without one, shows all events alike. */
   void click(LanesView lanes, double x, double y) {
     OptionalInt event = lanes.eventAt(x, y);

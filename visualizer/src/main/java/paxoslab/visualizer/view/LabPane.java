@@ -58,7 +58,8 @@ final class LabPane extends BorderPane implements Opener.Window {
     StackPane.setMargin(notice, new Insets(16, 24, 60, 24));
     setBottom(new VBox(notes, bar));
     addEventFilter(KeyEvent.KEY_PRESSED, controls::onKey);
-    controls.listenTo(screens.desk.lanes);
+    screens.desk.lanes.setOnMouseClicked(
+        e -> controls.click(screens.desk.lanes, e.getX(), e.getY()));
 
     controls.files().openWhatIsDropped();
     layoutBoundsProperty().addListener((o, was, is) -> small());
@@ -136,7 +137,7 @@ final class LabPane extends BorderPane implements Opener.Window {
 
   /** Shows a run, or a branch of the one that is open. */
   private void display(RunScreen opened) {
-    player.stop();
+    player.pause();
     // A note that is being written is about an event of the run before.
     Styles.shown(notes, false);
     run = opened;
@@ -240,7 +241,7 @@ final class LabPane extends BorderPane implements Opener.Window {
   }
 
   void otherTheme() {
-    settings.set("light", theme().other() == Theme.LIGHT);
+    settings.set("light", theme().equals(Theme.DARK));
     setStyle(Styles.of(theme()));
     lookupAll(".picture").forEach(picture -> ((CanvasView) picture).repaint());
   }

@@ -20,10 +20,6 @@ final class Transport {
     clock.setCycleCount(Animation.INDEFINITE);
   }
 
-  void stop() {
-    clock.stop();
-  }
-
   void pause() {
     clock.pause();
   }

@@ -15,12 +15,13 @@ class PlayheadTest {
     Playhead playhead =
         new Playhead(new Timeline(paxoslab.visualizer.sample.Samples.brokenPromise()));
     int lane = playhead.timeline().lane(0);
-    while (playhead.stepOnLane(1)) {
+    for (int i = 0; i < playhead.timeline().size(); i++) {
+      playhead.stepOnLane(1);
       assertThat(playhead.timeline().lane(playhead.index())).isEqualTo(lane);
     }
     int last = playhead.index();
     assertThat(last).isPositive();
-    assertThat(playhead.stepOnLane(-1)).isTrue();
+    playhead.stepOnLane(-1);
     assertThat(playhead.index()).isLessThan(last);
   }
 
@@ -45,15 +46,16 @@ class PlayheadTest {
     builder.finding("two", 4, 0, "second", List.of());
     Playhead playhead = new Playhead(new Timeline(builder.build()));
 
-    assertThat(playhead.previousFinding()).isFalse();
-    assertThat(playhead.nextFinding()).isTrue();
+    playhead.previousFinding();
+    assertThat(playhead.index()).isZero();
+    playhead.nextFinding();
     assertThat(Evidence.focus(playhead.timeline(), playhead.index()).map(f -> f.rule()))
         .contains("one");
-    assertThat(playhead.nextFinding()).isTrue();
+    playhead.nextFinding();
     assertThat(playhead.index()).isEqualTo(4);
-    assertThat(playhead.nextFinding()).isFalse();
+    playhead.nextFinding();
     assertThat(playhead.index()).isEqualTo(4);
-    assertThat(playhead.previousFinding()).isTrue();
+    playhead.previousFinding();
     assertThat(playhead.index()).isEqualTo(2);
   }
 
@@ -69,7 +71,7 @@ class PlayheadTest {
     Trace proven = new Trace(run.header(), run.choices(), run.events(), marked);
     Playhead playhead = new Playhead(new Timeline(proven));
 
-    assertThat(playhead.mainFinding()).isTrue();
+    playhead.mainFinding();
     assertThat(playhead.index()).isEqualTo(4);
   }
 
