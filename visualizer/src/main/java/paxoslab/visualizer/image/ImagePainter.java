@@ -77,42 +77,33 @@ public record ImagePainter(Graphics2D graphics) {
   }
 
   private void paint(Mark mark) {
+    graphics.setColor(new Color(mark.ink(), true));
     if (mark instanceof Mark.Box b) {
-      ink(b.ink());
       graphics.fill(
           b.arc() > 0
               ? new RoundRectangle2D.Double(
                   b.x(), b.y(), b.width(), b.height(), 2 * b.arc(), 2 * b.arc())
               : new Rectangle2D.Double(b.x(), b.y(), b.width(), b.height()));
     } else if (mark instanceof Mark.Line l) {
-      stroke(List.of(l.from(), l.to()), l.width(), l.dash(), l.ink());
+      stroke(List.of(l.from(), l.to()), l.width(), l.dash());
     } else if (mark instanceof Mark.Path p) {
-      stroke(p.points(), p.width(), p.dash(), p.ink());
+      stroke(p.points(), p.width(), p.dash());
     } else if (mark instanceof Mark.Area a) {
-      ink(a.ink());
       graphics.fill(path(a.points()));
     } else if (mark instanceof Mark.Words w) {
-      ink(w.ink());
       graphics.setFont(font(w.font(), w.text()));
       graphics.drawString(w.text(), (float) w.left().x(), (float) w.left().y());
     } else if (mark instanceof Mark.Disc d) {
-      ink(d.ink());
       graphics.fill(circle(d.centre(), d.radius()));
     } else if (mark instanceof Mark.Ring r) {
-      ink(r.ink());
       graphics.setStroke(new BasicStroke((float) r.width()));
       graphics.draw(circle(r.centre(), r.radius()));
     } else if (mark instanceof Mark.Cross c) {
-      c.strokes().forEach(stroke -> stroke(stroke, c.width(), 0, c.ink()));
+      c.strokes().forEach(stroke -> stroke(stroke, c.width(), 0));
     }
   }
 
-  private void ink(int argb) {
-    graphics.setColor(new Color(argb, true));
-  }
-
-  private void stroke(List<Point> points, double width, double dash, int ink) {
-    ink(ink);
+  private void stroke(List<Point> points, double width, double dash) {
     int end = dash > 0 ? BasicStroke.CAP_BUTT : BasicStroke.CAP_ROUND;
     float[] dashes = dash > 0 ? new float[] {(float) dash} : null;
     graphics.setStroke(new BasicStroke((float) width, end, BasicStroke.JOIN_ROUND, 1, dashes, 0));

@@ -42,44 +42,39 @@ record CanvasPainter(GraphicsContext graphics) {
   }
 
   private void paint(Mark mark) {
-    if (mark instanceof Mark.Box b) {
-      graphics.setFill(color(b.ink()));
-      if (b.arc() > 0) {
-        graphics.fillRoundRect(b.x(), b.y(), b.width(), b.height(), 2 * b.arc(), 2 * b.arc());
-      } else {
-        graphics.fillRect(b.x(), b.y(), b.width(), b.height());
-      }
+    graphics.setFill(color(mark.ink()));
+    graphics.setStroke(graphics.getFill());
+    if (mark instanceof Mark.Box b && b.arc() > 0) {
+      graphics.fillRoundRect(b.x(), b.y(), b.width(), b.height(), 2 * b.arc(), 2 * b.arc());
+    } else if (mark instanceof Mark.Box b) {
+      graphics.fillRect(b.x(), b.y(), b.width(), b.height());
     } else if (mark instanceof Mark.Line l) {
-      stroke(List.of(l.from(), l.to()), l.width(), l.dash(), l.ink());
+      stroke(List.of(l.from(), l.to()), l.width(), l.dash());
     } else if (mark instanceof Mark.Path p) {
-      stroke(p.points(), p.width(), p.dash(), p.ink());
+      stroke(p.points(), p.width(), p.dash());
     } else if (mark instanceof Mark.Area a) {
-      graphics.setFill(color(a.ink()));
       graphics.fillPolygon(xs(a.points()), ys(a.points()), a.points().size());
     } else if (mark instanceof Mark.Words w) {
-      graphics.setFill(color(w.ink()));
       graphics.setFont(font(w.font()));
       graphics.fillText(w.text(), w.left().x(), w.left().y());
     } else if (mark instanceof Mark.Disc d) {
       double r = d.radius();
-      graphics.setFill(color(d.ink()));
       graphics.fillOval(d.centre().x() - r, d.centre().y() - r, 2 * r, 2 * r);
     } else if (mark instanceof Mark.Ring ring) {
       double r = ring.radius();
-      pen(ring.width(), 0, ring.ink());
+      pen(ring.width(), 0);
       graphics.strokeOval(ring.centre().x() - r, ring.centre().y() - r, 2 * r, 2 * r);
     } else if (mark instanceof Mark.Cross c) {
-      c.strokes().forEach(stroke -> stroke(stroke, c.width(), 0, c.ink()));
+      c.strokes().forEach(stroke -> stroke(stroke, c.width(), 0));
     }
   }
 
-  private void stroke(List<Point> points, double width, double dash, int ink) {
-    pen(width, dash, ink);
+  private void stroke(List<Point> points, double width, double dash) {
+    pen(width, dash);
     graphics.strokePolyline(xs(points), ys(points), points.size());
   }
 
-  private void pen(double width, double dash, int ink) {
-    graphics.setStroke(color(ink));
+  private void pen(double width, double dash) {
     graphics.setLineWidth(width);
     graphics.setLineCap(dash > 0 ? StrokeLineCap.BUTT : StrokeLineCap.ROUND);
     graphics.setLineDashes(dash > 0 ? new double[] {dash} : new double[0]);
