@@ -63,7 +63,6 @@ final class HtmlExporter {
 
   private final Timeline timeline;
   private final Code code;
-  private final Code.Places places;
   private final Excerpt shown;
   private final SnapshotOptions options;
   private final Stops stops;
@@ -95,7 +94,6 @@ final class HtmlExporter {
   HtmlExporter(Timeline timeline, Code code, Excerpt shown, SnapshotOptions options) {
     // The staff's code is in no page that a student may get.
     this.code = code.staffs() ? Code.NONE : code;
-    this.places = new Code.Places(timeline);
     this.timeline = timeline;
     this.shown = shown;
     this.options = options;
@@ -137,7 +135,7 @@ final class HtmlExporter {
       String head = PageWords.head(slide);
       String side =
           slide.kind() == Slide.Kind.TELLS
-              ? PageWords.side(timeline, code, places, index)
+              ? PageWords.side(timeline, code, index)
               : PageWords.choices(slide);
       heads.add(words.computeIfAbsent(head, any -> words.size()));
       sides.add(words.computeIfAbsent(side, any -> words.size()));

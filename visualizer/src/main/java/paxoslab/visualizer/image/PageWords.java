@@ -3,7 +3,6 @@ package paxoslab.visualizer.image;
 import static paxoslab.visualizer.image.StoryPicture.escaped;
 
 import java.util.List;
-import java.util.Optional;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Code.Line;
@@ -48,22 +47,17 @@ final class PageWords {
    * The question that a broken rule leads to, the rule, and the line of the present event. A
    * lecture asks its own questions.
    */
-  static String side(Timeline timeline, Code code, Code.Places places, int index) {
+  static String side(Timeline timeline, Code code, int index) {
     boolean lecture = !Stops.of(timeline).notes().isEmpty();
     StringBuilder html = new StringBuilder();
-    Optional<Finding> broken = Evidence.focus(timeline, index);
-    broken.ifPresent(
-        finding -> {
-          add(html, "h2", lecture ? "" : Wording.question(finding, timeline));
-          add(html, "p", Wording.rule(finding, timeline.trace()));
-        });
-    Line line =
-        places
-            .named(index)
-            .or(() -> places.at(index))
-            .filter(at -> code.text(at).isPresent())
-            .orElse(null);
-    if (line != null) {
+    Finding broken = Evidence.focus(timeline, index).orElse(null);
+    if (broken != null) {
+      add(html, "h2", lecture ? "" : Wording.question(broken, timeline));
+      add(html, "p", Wording.rule(broken, timeline.trace()));
+    }
+    Code.Places places = new Code.Places(timeline);
+    Line line = places.named(index).or(() -> places.at(index)).orElse(null);
+    if (line != null && code.text(line).isPresent()) {
       html.append(code(Snippet.of(code, line), "ran"));
       add(html, "small", line.file());
     }
