@@ -1,7 +1,5 @@
 package paxoslab.visualizer.gallery;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -12,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import paxoslab.cli.UserError;
+import paxoslab.grade.ResultsFile;
 import paxoslab.intake.DecodedText;
 import paxoslab.junit.JsonFile;
 import paxoslab.junit.JsonFile.Fields;
@@ -29,8 +28,6 @@ import paxoslab.visualizer.playback.Notes.Note;
  * @param notes the stops of the lecture, in the order of the run
  */
 record Script(String lesson, String fault, String title, List<Stop> notes) {
-  private static final Gson GSON =
-      new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
 
   private static final String WORDS = "use words of the sentence that the window shows there";
 
@@ -79,14 +76,11 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
 
   private static Stop stop(Fields note) {
     Note said = Note.of(note, List.of());
-    return new Stop(
-        note.values("event", WORDS, Script::words),
-        said,
-        note.values("marks", WORDS, Script::words));
+    return new Stop(words(note, "event"), said, words(note, "marks"));
   }
 
-  private static Optional<String> words(String text) {
-    return Optional.of(text).filter(words -> !words.isEmpty());
+  private static List<String> words(Fields note, String name) {
+    return note.values(name, WORDS, text -> Optional.of(text).filter(words -> !words.isEmpty()));
   }
 
   private static String text(Fields fields, String name) {
@@ -104,6 +98,6 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
       stops.add(stop.said.json(stop.event.size() == 1 ? stop.event.get(0) : stop.event));
     }
     all.add("notes", stops);
-    WholeFile.write(file, GSON.toJson(all) + "\n");
+    WholeFile.write(file, ResultsFile.GSON.toJson(all) + "\n");
   }
 }

@@ -1,7 +1,5 @@
 package paxoslab.visualizer.playback;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -17,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import paxoslab.grade.ResultsFile;
 import paxoslab.intake.DecodedText;
 import paxoslab.junit.JsonFile;
 import paxoslab.junit.JsonFile.Fields;
@@ -35,8 +34,6 @@ import paxoslab.trace.WholeFile;
 public final class Notes {
   private static final String FORMAT = "paxoslab-notes";
   private static final int VERSION = 1;
-  private static final Gson GSON =
-      new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
 
   /** Those of a note. */
   private static final Set<String> FIELDS =
@@ -108,8 +105,8 @@ public final class Notes {
     /** As a file has it: without what is empty. */
     public JsonObject json(Object event) {
       JsonObject note = new JsonObject();
-      note.add("event", GSON.toJsonTree(event));
-      GSON.toJsonTree(this).getAsJsonObject().asMap().forEach(note::add);
+      note.add("event", ResultsFile.GSON.toJsonTree(event));
+      ResultsFile.GSON.toJsonTree(this).getAsJsonObject().asMap().forEach(note::add);
       note.entrySet()
           .removeIf(
               one ->
@@ -279,6 +276,6 @@ public final class Notes {
       all.addProperty("lecture", true);
     }
     all.add("notes", list);
-    WholeFile.write(file, GSON.toJson(all) + "\n");
+    WholeFile.write(file, ResultsFile.GSON.toJson(all) + "\n");
   }
 }
