@@ -144,8 +144,7 @@ public final class Branch {
     int sent = timeline.indexOf(message.message());
     BitSet led = needed;
     return (inner || timeline.peerLanes().size() == 1)
-        && timeline.arrows().underway(sent).stream()
-            .anyMatch(a -> a.start() == sent && a.isHeard() && led.get(a.end()));
+        && timeline.arrows().leaving(sent).anyMatch(a -> a.isHeard() && led.get(a.end()));
   }
 
   /** True if a link is cut at its end. */

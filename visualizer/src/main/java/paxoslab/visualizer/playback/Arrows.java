@@ -115,6 +115,11 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
         .toList();
   }
 
+  /** Those that leave at an event: a message, and its copies. */
+  public Stream<Arrow> leaving(int index) {
+    return crossing(index, index).stream().filter(arrow -> arrow.start() == index);
+  }
+
   /** Those that left at or before an event and end at or after it, or never, in order. */
   public List<Arrow> underway(int index) {
     Stream<Arrow> ending = crossing(index, index).stream().filter(arrow -> arrow.end() >= 0);

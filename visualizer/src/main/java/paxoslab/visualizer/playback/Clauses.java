@@ -6,7 +6,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import paxoslab.trace.Finding;
-import paxoslab.trace.Header.Group;
 
 /**
  * The clauses of a sentence that tells the finding's events one by one: {@code c1 read b = "", c0
@@ -48,17 +47,11 @@ final class Clauses {
   }
 
   private static boolean names(String words, int index, Timeline timeline) {
-    Stream<Integer> receivers =
-        timeline.arrows().crossing(index, index).stream()
-            .filter(a -> a.start() == index)
-            .map(Arrow::to);
-    return Stream.concat(
-            Stream.of(timeline.event(index).peer()).filter(lane -> lane >= 0), receivers)
+    Stream<Integer> receivers = timeline.arrows().leaving(index).map(Arrow::to);
+    return Stream.concat(Stream.of(timeline.event(index).peer()), receivers)
+        .filter(lane -> lane >= 0)
         .flatMap(
-            lane ->
-                Stream.concat(
-                    Stream.of(timeline.laneName(lane)),
-                    timeline.group(lane).map(Group::name).stream()))
+            lane -> Stream.of(timeline.laneName(lane), timeline.operations().groupOrServer(lane)))
         .anyMatch(name -> Pattern.compile("^(only )?" + name + "\\b").matcher(words).find());
   }
 }

@@ -227,7 +227,7 @@ public final class Operations {
   }
 
   /** In a run with groups, their lanes have the groups' names. */
-  private String groupOrServer(int lane) {
+  String groupOrServer(int lane) {
     return timeline.group(lane).map(Header.Group::name).orElse(timeline.laneName(lane));
   }
 

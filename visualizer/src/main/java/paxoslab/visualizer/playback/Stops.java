@@ -49,12 +49,9 @@ public record Stops(NavigableMap<Integer, Note> noted, NavigableMap<Integer, Not
       return index;
     }
     int replied = run.answer(index).map(reply -> run.indexOf(reply.id())).orElse(-1);
-    int refused =
-        run.arrows().stream()
-            .filter(arrow -> arrow.rejected() && arrow.start() == replied)
-            .mapToInt(Arrow::end)
-            .reduce(run.lastOfStep(index), Math::max);
-    return marks(note, run).stream().reduce(refused, Math::max);
+    Stream<Integer> refused = run.arrows().leaving(replied).filter(Arrow::rejected).map(Arrow::end);
+    return Stream.concat(marks(note, run).stream(), refused)
+        .reduce(run.lastOfStep(index), Math::max);
   }
 
   /** The indexes of the events that the stops are about, and of those that they number. */
