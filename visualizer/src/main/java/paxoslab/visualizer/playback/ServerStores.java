@@ -3,7 +3,6 @@ package paxoslab.visualizer.playback;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,17 +24,17 @@ import paxoslab.trace.TraceEvent.Reply;
  */
 public final class ServerStores {
   private final Timeline timeline;
-  private final Map<Integer, List<Known>> learned = new HashMap<>();
-  private final Map<Integer, List<Read>> reads = new HashMap<>();
+  private final List<Known> learned = new ArrayList<>();
+  private final List<Read> reads = new ArrayList<>();
 
   /** The writes that a client has seen take effect each time that they were chosen. */
   private final Set<ClientOperation> repeated = new HashSet<>();
 
   /** The operations chosen in an instance, and the event at which a server knows of them. */
-  private record Known(int instance, List<Asked> operations, int at) {}
+  private record Known(int lane, int instance, List<Asked> operations, int at) {}
 
   /** A value that a server read in its own copy, and the one that its peer's decisions give. */
-  private record Read(String key, String value, String computed) {}
+  private record Read(int lane, String key, String value, String computed) {}
 
   public ServerStores(Timeline timeline) {
     this.timeline = timeline;
@@ -50,12 +49,10 @@ public final class ServerStores {
       Learned fact = Learned.at(timeline, i).orElse(null);
       if (fact != null && known.add(List.of(fact.lane(), fact.instance()))) {
         List<Asked> operations = timeline.operations().of(fact.value());
-        learned
-            .computeIfAbsent(fact.lane(), lane -> new ArrayList<>())
-            .add(new Known(fact.instance(), operations, fact.since(timeline, i)));
+        learned.add(new Known(fact.lane(), fact.instance(), operations, fact.since(timeline, i)));
       }
     }
-    learned.values().forEach(all -> all.sort(Comparator.comparingInt(Known::instance)));
+    learned.sort(Comparator.comparingInt(Known::instance));
     for (int i = 0; i < timeline.size() && timeline.hasClients(); i++) {
       if (timeline.event(i) instanceof Reply reply
           && reply.msg() instanceof GetReply answer
@@ -68,7 +65,7 @@ public final class ServerStores {
   /** The indexes of the events at which a server learns a decision, with their messages. */
   BitSet changes() {
     BitSet changes = new BitSet();
-    for (Known known : learned.values().stream().flatMap(List::stream).toList()) {
+    for (Known known : learned) {
       changes.set(known.at());
       // Who reports a decision may have been told of it.
       int cause = timeline.cause(known.at());
@@ -83,14 +80,13 @@ public final class ServerStores {
   /** An answer shows the server's copy unless the read has an instance: then it may be older. */
   private void read(int index, String value) {
     int lane = timeline.lane(index);
-    timeline
-        .operations()
-        .at(index)
-        .filter(read -> timeline.operations().chosenAt(read) < 0)
-        .map(
-            read -> new Read(read.key(), value, computed(index, lane).getOrDefault(read.key(), "")))
-        .filter(read -> !read.value().equals(read.computed()))
-        .ifPresent(read -> reads.computeIfAbsent(lane, l -> new ArrayList<>()).add(read));
+    ClientOperation read = timeline.operations().at(index).orElse(null);
+    if (read != null && timeline.operations().chosenAt(read) < 0) {
+      String computed = computed(index, lane).getOrDefault(read.key(), "");
+      if (!value.equals(computed)) {
+        reads.add(new Read(lane, read.key(), value, computed));
+      }
+    }
   }
 
   /** The same of all operations. */
@@ -107,8 +103,7 @@ public final class ServerStores {
       return List.of();
     }
     Map<Integer, Integer> first = new TreeMap<>();
-    learned.values().stream()
-        .flatMap(List::stream)
+    learned.stream()
         .filter(known -> known.operations().stream().anyMatch(a -> a.operation() == operation))
         .forEach(known -> first.merge(known.instance(), known.at(), Math::min));
     return first.size() > 1 ? List.copyOf(first.values()) : List.of();
@@ -135,8 +130,8 @@ public final class ServerStores {
   /** The value of each key at a server, right after an event. */
   public Map<String, String> at(int index, int lane) {
     Map<String, String> store = computed(index, lane);
-    for (Read read : reads.getOrDefault(lane, List.of())) {
-      if (read.computed().equals(store.getOrDefault(read.key(), ""))) {
+    for (Read read : reads) {
+      if (read.lane() == lane && read.computed().equals(store.getOrDefault(read.key(), ""))) {
         store.put(read.key(), read.value());
         store.remove(read.key(), "");
       }
@@ -148,8 +143,8 @@ public final class ServerStores {
     Map<String, String> store = new LinkedHashMap<>();
     Set<Asked> done = new HashSet<>();
     int next = 0;
-    for (Known known : learned.getOrDefault(lane, List.of())) {
-      if (known.instance() == next && known.at() <= index) {
+    for (Known known : learned) {
+      if (known.lane() == lane && known.instance() == next && known.at() <= index) {
         next++;
         known.operations().stream()
             .filter(asked -> done.add(asked) || repeated.contains(asked.operation()))
