@@ -49,7 +49,7 @@ final class GroupRows {
     this.clients =
         parts.operations().stream().map(one -> one.client()).distinct().sorted().toList();
     parts.groups().forEach(group -> held.add(new TreeSet<>()));
-    IntStream.range(0, parts.count()).forEach(held.get(parts.first())::add);
+    IntStream.range(0, parts.declared().count()).forEach(held.get(parts.first())::add);
     for (Move move : parts.moves()) {
       held.get(move.to()).addAll(move.parts());
     }

@@ -27,7 +27,8 @@ final class Legend extends Marks {
   Legend(Plan plan) {
     super(plan);
     if (timeline.parts().isPresent()) {
-      line("another " + timeline.parts().get().word(), theme.faint(theme.muted(), 0.3), 0);
+      String part = timeline.parts().get().declared().word();
+      line("another " + part, theme.faint(theme.muted(), 0.3), 0);
       return;
     }
     List<Arrow> drawn =

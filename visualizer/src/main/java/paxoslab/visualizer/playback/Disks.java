@@ -23,6 +23,7 @@ public final class Disks {
 
   private final List<TraceEvent> events;
   private final Map<Integer, Shelf> shelves = new HashMap<>();
+  private final Set<Integer> lost;
 
   /**
    * What a disk has under one name.
@@ -75,7 +76,7 @@ public final class Disks {
 
   Disks(Timeline timeline) {
     events = timeline.trace().events();
-    Set<Integer> lost =
+    lost =
         RunIndex.all(events, Disk.class)
             .filter(disk -> disk.op() == DiskOp.LOST)
             .map(Disk::cause)
@@ -87,6 +88,11 @@ public final class Disks {
         shelves.get(kill.peer()).close(i, write -> !lost.contains(write.event()), true);
       }
     }
+  }
+
+  /** True for a write that a crash undid. */
+  boolean isUndone(TraceEvent event) {
+    return lost.contains(event.id());
   }
 
   /** True if an event leaves a peer with its disk alone: it is killed, and wasn't only slow. */

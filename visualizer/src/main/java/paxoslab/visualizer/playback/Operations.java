@@ -304,11 +304,7 @@ public final class Operations {
    * knows the instance. -1 if there is none.
    */
   public int counterpart(int index) {
-    ClientOperation operation = at(index).orElse(null);
-    if (operation == null) {
-      return -1;
-    }
-    return speaksOfInstance(index) ? operation.call() : chosenAt(operation);
+    return at(index).map(one -> speaksOfInstance(index) ? one.call() : chosenAt(one)).orElse(-1);
   }
 
   /** True if the event is about an instance rather than about a client's request. */

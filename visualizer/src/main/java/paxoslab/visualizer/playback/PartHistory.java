@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Parts;
 import paxoslab.trace.Header.Group;
@@ -134,10 +135,7 @@ public final class PartHistory {
   // ---- who has what ----
 
   private int groupOf(String name) {
-    return IntStream.range(0, groups.size())
-        .filter(group -> groups.get(group).name().equals(name))
-        .findFirst()
-        .orElse(0);
+    return Math.max(0, groups.stream().map(Group::name).toList().indexOf(name));
   }
 
   /** The number of the group of a server; -1 for a client. */
@@ -151,18 +149,16 @@ public final class PartHistory {
         .filter(move -> move.getKey().getSimpleName().equals(Messages.name(request)))
         .map(move -> Words.fill(move.getValue(), request.body()))
         .filter(words -> words.contains(" to "))
-        .map(
-            words -> {
-              int to = words.lastIndexOf(" to ");
-              List<Integer> moved =
-                  NUMBER
-                      .matcher(words.substring(0, to))
-                      .results()
-                      .map(number -> Integer.valueOf(number.group()))
-                      .toList();
-              return new Target(moved, groupOf(words.substring(to + 4)));
-            })
+        .map(this::target)
         .findFirst();
+  }
+
+  /** The same from words such as {@code 7, 8 to g2}. */
+  private Target target(String words) {
+    int to = words.lastIndexOf(" to ");
+    Stream<MatchResult> moved = NUMBER.matcher(words.substring(0, to)).results();
+    return new Target(
+        moved.map(n -> Integer.valueOf(n.group())).toList(), groupOf(words.substring(to + 4)));
   }
 
   /** The owner has said yes: to whoever asked it for parts, or gave it some. */
@@ -304,13 +300,9 @@ public final class PartHistory {
     return objects().stream().anyMatch(its -> part(its) == part);
   }
 
-  /** Such as {@code shard}. */
-  public String word() {
-    return parts.word();
-  }
-
-  public int count() {
-    return parts.count();
+  /** How many parts there are, and what the lab calls them. */
+  public Parts declared() {
+    return parts;
   }
 
   public List<Group> groups() {

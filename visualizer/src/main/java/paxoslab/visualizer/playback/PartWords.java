@@ -50,7 +50,7 @@ public record PartWords(Timeline timeline, PartHistory parts) {
     return "%s hands %s %d to %s%s"
         .formatted(
             name(move.from()),
-            parts.word(),
+            parts.declared().word(),
             parts.part(object),
             name(move.to()),
             value == null ? "" : ", with %s = \"%s\"".formatted(object, value));
