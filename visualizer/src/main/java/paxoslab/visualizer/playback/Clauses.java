@@ -11,7 +11,7 @@ import paxoslab.trace.Finding;
  * The clauses of a sentence that tells the finding's events one by one: {@code c1 read b = "", c0
  * made it "1", and c1 overwrote that}. Each is the sentence of its event, wherever that is shown.
  */
-final class Clauses {
+record Clauses(Finding finding, Timeline timeline) {
   /** A comma in brackets or quotes ends nothing. */
   private static final Pattern CLAUSE =
       Pattern.compile("(?:and )?((?:\\([^()]*\\)|\"[^\"]*\"|[^,\"().])+)(?:, |$)");
@@ -19,13 +19,11 @@ final class Clauses {
   /** A clause, and where it ends in its sentence. */
   record Clause(String words, int end) {}
 
-  private Clauses() {}
-
   /**
    * The clauses after the colon by the index of their events. Empty unless there is one for each
    * event that the finding marks, and each begins with somebody who took part in its event.
    */
-  static TreeMap<Integer, Clause> of(Finding finding, String sentence, Timeline timeline) {
+  TreeMap<Integer, Clause> in(String sentence) {
     TreeMap<Integer, Clause> clauses = new TreeMap<>();
     int colon = sentence.indexOf(": ");
     List<Integer> marks = finding.marks().stream().map(timeline::indexOf).toList();
@@ -37,7 +35,7 @@ final class Clauses {
     int end = stop < 0 ? sentence.length() : stop;
     Matcher clause = CLAUSE.matcher(sentence).region(colon + 2, end);
     for (int mark : marks) {
-      if (!clause.lookingAt() || !names(clause.group(1), mark, timeline)) {
+      if (!clause.lookingAt() || !names(clause.group(1), mark)) {
         return new TreeMap<>();
       }
       clauses.put(mark, new Clause(clause.group(1), clause.end(1)));
@@ -46,7 +44,7 @@ final class Clauses {
     return clause.regionStart() == end ? clauses : new TreeMap<>();
   }
 
-  private static boolean names(String words, int index, Timeline timeline) {
+  private boolean names(String words, int index) {
     Stream<Integer> receivers = timeline.arrows().leaving(index).map(Arrow::to);
     return Stream.concat(Stream.of(timeline.event(index).peer()), receivers)
         .filter(lane -> lane >= 0)

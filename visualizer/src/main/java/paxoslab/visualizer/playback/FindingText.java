@@ -6,7 +6,7 @@ import paxoslab.history.OperationText;
 import paxoslab.trace.Finding;
 
 /** Says a finding's sentence, which is written for a terminal, in the words of a picture. */
-final class FindingText {
+record FindingText(Finding finding, Timeline timeline) {
   /** A client's operation that waits, since another one was chosen in its place. */
   private static final Pattern LOST =
       Pattern.compile(
@@ -26,20 +26,18 @@ final class FindingText {
 
   private static final Pattern SECONDS = Pattern.compile("(?<=at )(0\\.\\d+) s\\b");
 
-  private FindingText() {}
-
   /** The verdict in a few words. */
-  static String verdict(Finding finding, Timeline timeline) {
-    return inPicture(Verdict.of(finding, timeline.trace()), timeline);
+  String verdict() {
+    return inPicture(Verdict.of(finding, timeline.trace()));
   }
 
-  static String of(Finding finding, Timeline timeline) {
+  String sentence() {
     String text = LOST.matcher(finding.text()).replaceFirst(NOT_AGAIN);
-    return inPicture(OPERATION.matcher(text).replaceFirst("$1 "), timeline);
+    return inPicture(OPERATION.matcher(text).replaceFirst("$1 "));
   }
 
   /** Instances, times and operations are written as they are in the drawing. */
-  static String inPicture(String words, Timeline timeline) {
+  private String inPicture(String words) {
     String text =
         SECONDS
             .matcher(words)

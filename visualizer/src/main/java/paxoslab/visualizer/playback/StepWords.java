@@ -31,7 +31,7 @@ record StepWords(Finding finding, String sentence, Timeline timeline) {
     // What broke is what the sentence is about, whatever its words.
     int broken = timeline.indexOf(finding.at());
     Map<List<Integer>, Integer> places = new HashMap<>();
-    Map<Integer, Clause> clauses = Clauses.of(finding, sentence, timeline);
+    Map<Integer, Clause> clauses = new Clauses(finding, timeline).in(sentence);
     for (List<Integer> step : inOrder(steps, broken)) {
       int end = clauses.isEmpty() ? end(step, places.values()) : -1;
       for (int index : step) {
