@@ -1,7 +1,6 @@
 package paxoslab.visualizer.gallery;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,7 @@ public final class GalleryRuns {
    * recorded with, any other as {@link WhatIf#of(Trace, String, Path)} does.
    */
   public static WhatIf whatIf(Trace trace, @Nullable String solution, Path root)
-      throws NoWhatIfException {
+      throws NoWhatIfException, IOException {
     Header header = trace.header();
     if (solution == null && header.solution() == null && Labs.names(root).contains(header.lab())) {
       return scripted(trace, Labs.find(header, root), root);
@@ -41,38 +40,27 @@ public final class GalleryRuns {
     if (exhibit == null || solution != null) {
       return WhatIf.of(trace, solution, root);
     }
-    try {
-      Solution peers = new Recorder(root).solution(exhibit);
-      Scope duel = exhibit.duel();
-      return WhatIf.of(
-          trace,
-          peers,
-          duel == null
-              ? Scenario.of(Scenes.of(exhibit), peers)
-              : recorded -> Recorder.again(peers, duel, recorded));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Solution peers = new Recorder(root).solution(exhibit);
+    Scope duel = exhibit.duel();
+    return duel == null
+        ? WhatIf.of(trace, peers, Scenario.of(Scenes.of(exhibit), peers))
+        : WhatIf.of(trace, peers, recorded -> Recorder.again(peers, duel, recorded));
   }
 
   /** A run of a lab's gallery, with the lesson and the fault of its script. */
   private static WhatIf scripted(Trace trace, InstalledLab lab, Path root)
-      throws NoWhatIfException {
+      throws NoWhatIfException, IOException {
     Shelf shelf = Shelf.of(lab, root);
-    try {
-      for (Path file : shelf.scriptFiles()) {
-        Path run = shelf.run(Shelf.name(file));
-        if (Files.isRegularFile(run) && TraceFile.header(run).equals(trace.header())) {
-          Script script = Script.read(file);
-          LessonMethod lesson = new ScriptedRuns(root, any -> {}).lesson(script.lesson(), lab);
-          Solution servers = new ScriptPlayer(root, any -> {}).solution(script.fault(), lesson);
-          return WhatIf.of(trace, servers, Scenario.of(lesson, servers));
-        }
+    for (Path file : shelf.scriptFiles()) {
+      Path run = shelf.run(Shelf.name(file));
+      if (Files.isRegularFile(run) && TraceFile.header(run).equals(trace.header())) {
+        Script script = Script.read(file);
+        LessonMethod lesson = new ScriptedRuns(root, any -> {}).lesson(script.lesson(), lab);
+        Solution servers = new ScriptPlayer(root, any -> {}).solution(script.fault(), lesson);
+        return WhatIf.of(trace, servers, Scenario.of(lesson, servers));
       }
-      throw new NoWhatIfException(
-          "This lecture is only a recording, so it can't go on otherwise. \"What if\" works in the runs of your own tests.");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
+    throw new NoWhatIfException(
+        "This lecture is only a recording, so it can't go on otherwise. \"What if\" works in the runs of your own tests.");
   }
 }

@@ -3,6 +3,7 @@ package paxoslab.visualizer.image;
 import com.google.gson.Gson;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -230,15 +231,17 @@ final class HtmlExporter {
   }
 
   /** A page with its texts, all at once: a text of the run may hold the name of another place. */
-  static String filled(String template, Map<String, String> texts) throws IOException {
+  static String filled(String template, Map<String, String> texts) {
     return PLACE
         .matcher(resource(template))
         .replaceAll(place -> Matcher.quoteReplacement(texts.getOrDefault(place.group(), "")));
   }
 
-  static String resource(String name) throws IOException {
+  static String resource(String name) {
     try (InputStream in = HtmlExporter.class.getResourceAsStream(name)) {
       return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

@@ -1,7 +1,5 @@
 package paxoslab.visualizer.image;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,10 +37,6 @@ public final class SvgDiagrams implements DiagramMaker {
   public Optional<String> story(Trace trace, Map<String, String> sources) {
     Map<String, List<String>> lines = new TreeMap<>();
     sources.forEach((name, text) -> lines.put(name, text.lines().toList()));
-    try {
-      return StoryPage.part(trace, new Code(lines, false, false));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return StoryPage.part(trace, new Code(lines, false, false));
   }
 }

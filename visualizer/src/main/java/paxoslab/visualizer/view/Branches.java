@@ -65,7 +65,7 @@ final class Branches {
   @FunctionalInterface
   interface Opener {
     /** Gets a recorded run ready to be branched. */
-    WhatIf open(Trace trace) throws NoWhatIfException;
+    WhatIf open(Trace trace) throws NoWhatIfException, IOException;
 
     /** Gets a run by hand ready, of a solution as {@link SolutionFinder#find} knows it. */
     default WhatIf begin(String solution, int peers) throws NoWhatIfException {
