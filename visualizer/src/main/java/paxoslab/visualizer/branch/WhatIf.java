@@ -2,11 +2,11 @@ package paxoslab.visualizer.branch;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
@@ -101,16 +101,16 @@ public final class WhatIf {
 
   /** All runs, each right below the one that it parts from, those of one parent in order. */
   public List<Branch> tree() {
-    List<Branch> tree = new ArrayList<>();
-    add(original(), tree);
-    return List.copyOf(tree);
+    return below(original()).toList();
   }
 
-  private void add(Branch branch, List<Branch> tree) {
-    tree.add(branch);
-    branches.stream()
-        .filter(other -> other.parent().filter(parent -> parent == branch).isPresent())
-        .forEach(child -> add(child, tree));
+  private Stream<Branch> below(Branch run) {
+    return Stream.concat(Stream.of(run), children(run).flatMap(this::below));
+  }
+
+  /** The runs that part from one, in the order in which they were played. */
+  public Stream<Branch> children(Branch run) {
+    return branches.stream().filter(other -> other.parent().equals(Optional.of(run)));
   }
 
   /** Plays on from a run, with one of its changes. May take seconds: not for a window's thread. */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +44,6 @@ final class Branches {
   final CompareView view = new CompareView(tools);
   final Asking asking = new Asking(this, view);
   private final Playing playing;
-
-  /** The run that was opened. */
-  private Timeline recorded = RunScreen.NONE.timeline();
 
   /** That of the run that is open; null until somebody asks. */
   private @Nullable Session session;
@@ -116,8 +112,7 @@ final class Branches {
   }
 
   /** Another trace is open: its branches are its own. What was played by hand stays. */
-  void opened(Timeline run) {
-    recorded = run;
+  void opened() {
     session = null;
     playing.forget();
   }
@@ -145,7 +140,7 @@ final class Branches {
   }
 
   private void open() {
-    Trace trace = recorded.trace();
+    Trace trace = window.recorded.timeline().trace();
     left = window.index();
     playing.play(
         "What if: the run is played again …",
@@ -184,7 +179,8 @@ final class Branches {
 
   /** Goes on by hand where that is possible; false if nothing was begun yet. */
   boolean resume(boolean atStart) {
-    if (!atStart && recorded.trace().header().scenario().equals(LiveRun.SCENARIO)) {
+    Header recorded = window.recorded.timeline().trace().header();
+    if (!atStart && recorded.scenario().equals(LiveRun.SCENARIO)) {
       if (!isOn()) {
         toggle();
       }
@@ -210,7 +206,7 @@ final class Branches {
     byHand = now.isByHand() ? now : byHand;
     window.show(run, at, now.isByHand());
     session = now;
-    view.show(window.run(), now.above(recorded), false);
+    view.show(window.run(), now.above(window.recorded.timeline()), false);
     window.screens().put(view);
   }
 
@@ -294,9 +290,7 @@ final class Branches {
 
   /** The run that was played last from the one that is shown. */
   private Optional<Branch> next() {
-    return now().tree().tree().stream()
-        .filter(run -> run.parent().equals(Optional.of(now().shown())))
-        .max(Comparator.comparingInt(Branch::number));
+    return now().tree().children(now().shown()).reduce((earlier, later) -> later);
   }
 
   void redo() {

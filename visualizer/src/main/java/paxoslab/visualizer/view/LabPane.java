@@ -38,7 +38,7 @@ final class LabPane extends BorderPane implements Opener.Window {
   private RunScreen run = RunScreen.NONE;
 
   /** The run that was opened, of which others may be branches. */
-  private RunScreen recorded = RunScreen.NONE;
+  RunScreen recorded = RunScreen.NONE;
 
   private @Nullable Path file;
 
@@ -112,7 +112,7 @@ final class LabPane extends BorderPane implements Opener.Window {
   @Override
   public void show(RunScreen opened) {
     file = null;
-    branches.opened(opened.timeline());
+    branches.opened();
     screens.opened();
     recorded = opened;
     display(opened);
@@ -231,7 +231,8 @@ final class LabPane extends BorderPane implements Opener.Window {
   @Override
   public void beside(RunScreen other) {
     player.pause();
-    branches.opened(run.timeline());
+    recorded = run;
+    branches.opened();
     screens.compare.compare(run, other);
     screens.put(screens.compare);
   }

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.view;
 
-import java.util.List;
 import javafx.application.Platform;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -76,14 +75,10 @@ final class NoteBar extends HBox {
   /** The choices of a question, and what its answer points to, are written into the file alone. */
   private Note written() {
     String question = ask.getText().strip();
-    boolean same = question.equals(before.ask());
+    Note kept = question.equals(before.ask()) ? before : new Note("");
+    String text = field.getText().strip();
     return new Note(
-        field.getText().strip(),
-        question,
-        same ? before.choices() : List.of(),
-        same ? before.right() : 0,
-        answer.getText().strip(),
-        same ? before.marks() : List.of());
+        text, question, kept.choices(), kept.right(), answer.getText().strip(), kept.marks());
   }
 
   private void onKey(KeyEvent key) {
