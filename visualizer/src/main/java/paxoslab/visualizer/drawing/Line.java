@@ -34,7 +34,7 @@ record Line(List<Point> points, Box around) {
   /**
    * A point on a line.
    *
-   * @param right how far the line goes to the right there, and
+   * @param right how far to the right one gets who leaves it upwards at a right angle, and
    * @param down how far down, on a way of length 1
    */
   record Spot(Point at, double right, double down) {}
@@ -51,7 +51,8 @@ record Line(List<Point> points, Box around) {
     Point to = points.get(piece);
     double length = Math.max(0.001, from.distance(to));
     Point at = from.toward(to, rest / length);
-    return new Spot(at, (to.x() - from.x()) / length, (to.y() - from.y()) / length);
+    double forwards = to.x() < from.x() ? -length : length;
+    return new Spot(at, (to.y() - from.y()) / forwards, (from.x() - to.x()) / forwards);
   }
 
   /** True if most of it is seen with a word on it, and enough to follow it. */

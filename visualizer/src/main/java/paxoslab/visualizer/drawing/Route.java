@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -266,12 +267,7 @@ record Route(Arrow arrow, List<Point> points) {
 
   /** The beginning of the way, up to {@code share} (0 to 1) of it. */
   List<Point> until(double share) {
-    List<Point> part = new ArrayList<>();
-    double place = share * (points.size() - 1);
-    for (int i = 0; i < place; i++) {
-      part.add(points.get(i));
-    }
-    part.add(along(share));
-    return part;
+    int passed = (int) Math.max(0, Math.ceil(share * (points.size() - 1)));
+    return Stream.concat(points.stream().limit(passed), Stream.of(along(share))).toList();
   }
 }

@@ -32,8 +32,7 @@ public final class Times {
   }
 
   private static String number(long micros, int unit, int decimals) {
-    BigDecimal value =
-        BigDecimal.valueOf(micros).divide(BigDecimal.valueOf(unit), decimals, RoundingMode.HALF_UP);
-    return value.signum() == 0 ? "0" : value.stripTrailingZeros().toPlainString();
+    BigDecimal value = BigDecimal.valueOf(micros).divide(BigDecimal.valueOf(unit));
+    return value.setScale(decimals, RoundingMode.HALF_UP).stripTrailingZeros().toPlainString();
   }
 }
