@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import javax.imageio.ImageIO;
-import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.ShivizLog;
@@ -87,18 +86,6 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       case MMD -> forMermaid(timeline.size());
       case PNG, SVG, SHIVIZ -> new Excerpt(0, timeline.size(), 0, Optional.empty());
     };
-  }
-
-  /**
-   * Writes one page that tells how the run broke a rule.
-   *
-   * @param code the sources that were played; the staff's are left out
-   * @param trace the run's file, as a command names it; null if it is in none
-   * @throws IOException if the file cannot be written
-   * @throws IllegalArgumentException if the run breaks no rule
-   */
-  public void story(Code code, @Nullable String trace, Path file) throws IOException {
-    WholeFile.write(file, StoryPage.text(timeline, code, trace));
   }
 
   BufferedImage image() {

@@ -31,11 +31,6 @@ public final class Playhead {
     index = Math.max(0, Math.min(newIndex, timeline.size() - 1));
   }
 
-  /** Goes to the event with this id, or to the last one before it. */
-  public void seekEvent(int id) {
-    seek(timeline.indexAtOrBefore(id));
-  }
-
   /** Goes some events forwards, or backwards if negative. */
   public void step(int events) {
     seek((int) Math.max(0, Math.min((long) index + events, Integer.MAX_VALUE)));

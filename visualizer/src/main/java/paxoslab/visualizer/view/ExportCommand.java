@@ -11,15 +11,16 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.Progress;
 import paxoslab.cli.UserError;
-import paxoslab.junit.ProjectRoot;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceFormatException;
+import paxoslab.trace.WholeFile;
 import paxoslab.visualizer.drawing.Theme;
 import paxoslab.visualizer.image.EventRange;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;
+import paxoslab.visualizer.image.StoryPage;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Notes;
 import paxoslab.visualizer.playback.Timeline;
@@ -170,9 +171,9 @@ final class ExportCommand implements Callable<Integer> {
     boolean terminal = Boolean.getBoolean("lab.terminal.err");
     try (Progress progress = new Progress(spec.commandLine().getErr(), terminal)) {
       progress.now("writing " + to);
-      Code code = Code.find(run.timeline().trace().header(), null, ProjectRoot.ofProcess());
+      Code code = Code.find(run.timeline().trace().header());
       if (story) {
-        run.story(code, trace.toString(), to);
+        WholeFile.write(to, StoryPage.text(run.timeline(), code, trace.toString()));
       } else {
         IntConsumer done = percent -> progress.now(() -> "writing " + to + ": " + percent + " %");
         Optional<String> leftOut = run.write(code, kind, to, done);

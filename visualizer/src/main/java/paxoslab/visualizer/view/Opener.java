@@ -178,7 +178,7 @@ final class Opener {
       if (anywhere) {
         screen.playhead().mainFinding();
       } else {
-        screen.playhead().seekEvent(at);
+        screen.playhead().seek(screen.timeline().indexAtOrBefore(at));
       }
       window.show(screen);
       List<String> problems = new ArrayList<>(file.problems());

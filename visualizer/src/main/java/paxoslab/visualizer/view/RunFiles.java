@@ -14,9 +14,11 @@ import javafx.scene.input.TransferMode;
 import javafx.stage.FileChooser;
 import paxoslab.cli.FileTrouble;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.WholeFile;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;
+import paxoslab.visualizer.image.StoryPage;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Asks which run to open, and writes runs: as pictures, pages and traces. */
@@ -115,7 +117,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
         () -> {
           try {
             if (story) {
-              new RunExporter(own, options).story(run.code(), name, file);
+              WholeFile.write(file, StoryPage.text(own, run.code(), name));
               return "wrote " + file;
             }
             return new RunExporter(own, options)

@@ -79,7 +79,7 @@ class PlayheadTest {
   void anEmptyRunHasNoPresentEvent() {
     Playhead playhead = new Playhead(new Timeline(new TraceBuilder("T", "test", 3).build()));
     playhead.seek(10);
-    playhead.seekEvent(3);
+    playhead.seek(playhead.timeline().indexAtOrBefore(3));
     playhead.step(-1);
     assertThat(playhead.event()).isEmpty();
     assertThat(playhead.index()).isZero();
