@@ -100,8 +100,13 @@ record RunCards(Consumer<Path> open, Executor background) {
               label.setText(lecture ? lastSentence(words) : words);
             }
           });
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException e) {
       // The card has a title all the same, and opening it says what is wrong.
+    } catch (RuntimeException e) {
+      // A mistake of the lab's own is reported like any other, and the next cards are still drawn.
+      Thread.currentThread()
+          .getUncaughtExceptionHandler()
+          .uncaughtException(Thread.currentThread(), e);
     }
   }
 
