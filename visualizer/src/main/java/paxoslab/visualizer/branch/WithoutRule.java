@@ -3,9 +3,7 @@ package paxoslab.visualizer.branch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
@@ -40,9 +38,9 @@ public record WithoutRule(String rule, String fault, List<String> steps) {
   }
 
   private static WithoutRule read(String paragraph) {
-    List<String> lines = new ArrayList<>(paragraph.lines().map(String::strip).toList());
-    String[] head = lines.remove(0).split(" ", -1);
-    return new WithoutRule(head[0], head[1], lines);
+    List<String> lines = paragraph.lines().map(String::strip).toList();
+    String[] head = lines.get(0).split(" ", -1);
+    return new WithoutRule(head[0], head[1], lines.subList(1, lines.size()));
   }
 
   /** The rule with this id; if it can't be switched off, the exception says which can. */
@@ -53,13 +51,12 @@ public record WithoutRule(String rule, String fault, List<String> steps) {
           "a rule can be switched off only where the reference solution is, and this tree has"
               + " none");
     }
-    for (WithoutRule one : all) {
-      if (one.rule().equals(id)) {
-        return one;
-      }
+    List<String> rules = all.stream().map(WithoutRule::rule).toList();
+    if (!rules.contains(id)) {
+      throw new NoWhatIfException(
+          "no rule \"%s\" can be switched off; use %s".formatted(id, String.join(", ", rules)));
     }
-    String known = all.stream().map(WithoutRule::rule).collect(Collectors.joining(", "));
-    throw new NoWhatIfException("no rule \"%s\" can be switched off; use %s".formatted(id, known));
+    return all.get(rules.indexOf(id));
   }
 
   /** The reference solution without this rule. */

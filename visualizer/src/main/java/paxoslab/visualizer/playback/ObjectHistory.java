@@ -141,12 +141,9 @@ public record ObjectHistory(String name, List<Held> values) {
   /** The operations that made the value which another one was told, and that ended it. */
   List<ClientOperation> around(Timeline timeline, ClientOperation told) {
     int place = source(timeline, told).map(values::indexOf).orElse(-1);
-    return values.stream()
-        .skip(Math.max(0, place))
-        .limit(place < 0 ? 0 : 2)
-        .map(Held::by)
-        .filter(Objects::nonNull)
-        .toList();
+    List<Held> both =
+        place < 0 ? List.of() : values.subList(place, Math.min(place + 2, values.size()));
+    return both.stream().map(Held::by).filter(Objects::nonNull).toList();
   }
 
   /** The last value before an operation began that is what it was told. */

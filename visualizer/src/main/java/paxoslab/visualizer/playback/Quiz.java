@@ -6,9 +6,10 @@ import paxoslab.trace.TraceEvent;
 
 /** Questions for a class, before the next event is shown. */
 public record Quiz(Timeline timeline) {
-  /** The index of the first event from one on at which there is a question. */
+  /** The index of the next event with a question from one on, or else of the first. */
   public OptionalInt next(int from) {
-    return IntStream.range(Math.max(0, from), timeline.size())
+    return IntStream.range(0, timeline.size())
+        .map(i -> (from + i) % timeline.size())
         .filter(index -> !at(index).isEmpty())
         .findFirst();
   }

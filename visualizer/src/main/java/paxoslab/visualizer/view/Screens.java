@@ -93,10 +93,7 @@ final class Screens extends StackPane {
 
   /** The next event after which a class can guess, or else the first; empty if there is none. */
   OptionalInt question() {
-    RunScreen run = window.run();
-    Quiz quiz = new Quiz(run.timeline());
-    OptionalInt next = quiz.next(run.index());
-    return next.isPresent() ? next : quiz.next(0);
+    return new Quiz(window.run().timeline()).next(window.index());
   }
 
   /** Goes to where something can be asked, hides what comes next, and asks for it; or ends that. */
