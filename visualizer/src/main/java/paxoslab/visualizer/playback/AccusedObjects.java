@@ -26,13 +26,9 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
 
   /** False if a rule of Paxos broke below the lab's servers. */
   static boolean areKnown(Timeline timeline) {
-    return Evidence.main(timeline.trace())
-        .map(
-            finding ->
-                finding.law() != null
-                    || LabRules.ofEachLab().stream()
-                        .anyMatch(rule -> rule.id().equals(finding.rule())))
-        .orElse(true);
+    List<String> known = LabRules.ofEachLab().stream().map(rule -> rule.id()).toList();
+    return Evidence.main(timeline.trace()).stream()
+        .allMatch(finding -> finding.law() != null || known.contains(finding.rule()));
   }
 
   static AccusedObjects of(Timeline timeline) {

@@ -1,7 +1,7 @@
 package paxoslab.visualizer.playback;
 
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,15 +27,11 @@ public record Cut(int start, int end, String text) {
 
   /** All partitions of a run. */
   static List<Cut> all(Timeline run) {
-    List<Cut> cuts = new ArrayList<>();
-    int end = run.size();
-    for (int i = run.size() - 1; i >= 0; i--) {
-      if (run.event(i) instanceof Partition cut) {
-        cuts.add(0, new Cut(i, end, cut.groups()));
-      }
-      end = run.event(i) instanceof Partition || run.event(i) instanceof Heal ? i : end;
-    }
-    return cuts;
+    BitSet ends = run.where(event -> event instanceof Partition || event instanceof Heal);
+    ends.set(run.size());
+    return run.where(Partition.class::isInstance).stream()
+        .mapToObj(i -> new Cut(i, ends.nextSetBit(i + 1), ((Partition) run.event(i)).groups()))
+        .toList();
   }
 
   /** The groups of lanes; empty for a one-way cut, or text that cannot be understood. */

@@ -58,12 +58,10 @@ public final class Roles {
    */
   private static Map<Integer, Integer> timeouts(Timeline timeline) {
     Map<Integer, Integer> timeouts = new HashMap<>();
-    for (int i = 0; i < timeline.size(); i++) {
-      if (timeline.event(i) instanceof TraceEvent.Send) {
-        int cause = Origins.trigger(timeline, i);
-        if (cause >= 0 && timeline.event(cause) instanceof TraceEvent.Timer) {
-          timeouts.putIfAbsent(cause, i);
-        }
+    for (int sent : timeline.where(TraceEvent.Send.class::isInstance).stream().toArray()) {
+      int cause = Origins.trigger(timeline, sent);
+      if (cause >= 0 && timeline.event(cause) instanceof TraceEvent.Timer) {
+        timeouts.putIfAbsent(cause, sent);
       }
     }
     return timeouts;
