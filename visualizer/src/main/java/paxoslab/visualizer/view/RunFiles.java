@@ -110,12 +110,12 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
     SnapshotOptions usual = SnapshotOptions.DEFAULT;
     SnapshotOptions options =
         new SnapshotOptions(at, usual.width(), usual.height(), window.theme());
-    // A timeline is for one thread.
-    Timeline own = new Timeline(run.timeline().trace(), run.timeline().notes());
     IntConsumer percent = done -> later("Writing %s: %d %% …".formatted(file, done));
     Supplier<String> writing =
         () -> {
           try {
+            // A timeline is for one thread.
+            Timeline own = new Timeline(run.timeline().trace(), run.timeline().notes());
             if (story) {
               WholeFile.write(file, StoryPage.text(own, run.code(), name));
               return "wrote " + file;
