@@ -171,7 +171,8 @@ public final class ServerLog {
    */
   void commit(int index, int lane, int count, boolean own) {
     decides.set(index, decides.get(index) || (own && count > committed(index, lane)));
-    commits.set(index, lane, count);
+    // A late message takes nothing back.
+    commits.set(index, lane, own ? count : Math.max(count, committed(index, lane)));
   }
 
   /** A server answers a client, which shows that it knows what a majority has to be committed. */

@@ -63,6 +63,13 @@ class ServerLogTest {
   }
 
   @Test
+  void aLateMessageTakesNoCommitBack() {
+    log.commit(3, 1, 2, false);
+    log.commit(4, 1, 0, false);
+    assertThat(log.committed(4, 1)).isEqualTo(2);
+  }
+
+  @Test
   void aNewLeaderThatRepeatsWhatItHeardCommitsNothing() {
     log.put(1, 0, 0, 0, entries("a"));
     log.put(2, 1, 0, 0, entries("a"));
