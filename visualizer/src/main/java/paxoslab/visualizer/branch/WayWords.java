@@ -61,7 +61,10 @@ final class WayWords {
               .orElse(".");
       return asker + " stops before it can try again" + next;
     } else if (retry != null) {
-      return run.laneName(retry.from()) + " acts after a timeout.";
+      boolean leads =
+          way.successor().filter(one -> run.lane(one.index()) == retry.from()).isPresent();
+      return run.laneName(retry.from())
+          + (leads ? " has to take over first." : " acts after a timeout.");
     } else if (sibling != null) {
       String peer = run.laneName(sibling.from() + sibling.to() - Way.asker(sibling));
       return "The answer of " + peer + " is enough for " + asker + ".";

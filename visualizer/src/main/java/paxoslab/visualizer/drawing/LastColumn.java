@@ -26,7 +26,10 @@ final class LastColumn extends Marks {
     if (column < 0 || servers.isEmpty()) {
       return;
     }
-    boolean logs = !timeline.table().log().isEmpty();
+    Strip strip = plan.look().strip();
+    int now = strip == null || strip.held() < 0 ? plan.present() : strip.held();
+    boolean logs =
+        servers.stream().anyMatch(lane -> !timeline.table().log().at(now, lane).isEmpty());
     String head = logs ? timeline.table().log().head() : holdings.heads().get(column);
     double left = view.area().right() + sketch.px(APART);
     double above = view.y(servers.get(0)) - sketch.px(20);
@@ -39,9 +42,9 @@ final class LastColumn extends Marks {
     for (int lane : servers) {
       double baseline = view.y(lane) + font.size() * 0.36;
       if (logs) {
-        new LogBoxes(plan).draw(plan.present(), lane, left, right - sketch.px(APART / 2), baseline);
+        new LogBoxes(plan).draw(now, lane, left, right - sketch.px(APART / 2), baseline);
       } else {
-        String held = holdings.at(plan.present(), lane, column);
+        String held = holdings.at(now, lane, column);
         sketch.fitted(left, baseline, right - left, held, font, theme.text());
       }
     }

@@ -18,6 +18,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -198,7 +199,10 @@ record Plan(
         stops == null
             ? evidence().containsKey(index)
             : stops.contains(index) && !call && !(event instanceof TraceEvent.Result);
-    return says ? EventWords.inShort(event, timeline) : "";
+    String words = says ? EventWords.inShort(event, timeline) : "";
+    // A number at an answer stands for the step that it confirms.
+    int asked = says && words.isEmpty() && look.parts() ? Origins.trigger(timeline, index) : -1;
+    return asked < 0 ? words : timeline.table().told(asked);
   }
 
   /** The same for a step that is told beside the picture: what is sent there says most. */

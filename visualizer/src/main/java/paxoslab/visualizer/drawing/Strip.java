@@ -13,9 +13,10 @@ import java.util.List;
  * @param ends those of the message from which somebody chooses
  * @param parting where words beside it tell how it parts from another run, the index of the first
  *     event that differs, or 0 if none does; else -1
+ * @param held there, the index of the event after which it shows what each server holds
  */
 public record Strip(
-    Axis axis, double middle, int message, boolean open, List<End> ends, int parting) {
+    Axis axis, double middle, int message, boolean open, List<End> ends, int parting, int held) {
   /** How a message's way can end, and where in the free room that is drawn. */
   public enum End {
     ARRIVES("arrives", 0.17),

@@ -190,7 +190,7 @@ final class CompareView extends BorderPane {
     double place = run.timeline().size() == 0 ? 0 : both.axis.at(run.index());
     int shown =
         run.playhead().atEnd() ? both.others.length() : both.theirs.firstFrom(Math.nextUp(place));
-    Function<Axis, Strip> strip = axis -> new Strip(axis, place, -1, false, List.of(), -1);
+    Function<Axis, Strip> strip = axis -> new Strip(axis, place, -1, false, List.of(), -1, -1);
     lower.strip(run, run.index(), Look.ALL.keeping(both.kept).in(strip.apply(both.axis)));
     Look theirs = Look.ALL.keeping(both.others).in(strip.apply(both.theirs));
     upper.strip(compared(), Math.max(0, shown - 1), theirs);
@@ -222,7 +222,7 @@ final class CompareView extends BorderPane {
         run.index(),
         look.keeping(kept)
             .dimming(dims && message >= 0 ? excerpt.lit() : null)
-            .in(new Strip(axis.until(length), place, message, true, ends, -1)));
+            .in(new Strip(axis.until(length), place, message, true, ends, -1, -1)));
   }
 
   /**
@@ -245,18 +245,18 @@ final class CompareView extends BorderPane {
     Both both = both(kept, others, lit);
     lanes = (clients ? run.timeline().laneNames() : run.timeline().peerLanes()).size();
     fit();
-    draw(lower, run, own, both.kept, both.axis);
-    draw(upper, compared(), their, both.others, both.theirs);
+    // Logs of different moments would differ without any choice.
+    long until = Math.max(own.run().time(own.last(kept)), their.run().time(their.last(others)));
+    lower.strip(run, own.last(kept), look(own, kept, both.axis, until));
+    upper.strip(compared(), their.last(others), look(their, others, both.theirs, until));
   }
 
-  private void draw(LanesView view, RunScreen screen, Excerpt excerpt, BitSet kept, Axis axis) {
-    Timeline timeline = screen.timeline();
-    int broken = timeline.trace().failure().map(timeline::indexOf).orElse(0);
-    int last = timeline.lastOfStep(Math.max(broken, kept.length() - 1));
+  private Look look(Excerpt excerpt, BitSet kept, Axis axis, long until) {
+    Timeline timeline = excerpt.run();
+    int held = (int) timeline.trace().events().stream().filter(e -> e.t() <= until).count() - 1;
     int fork = other == null ? 0 : Math.min(shared(run), shared(other));
-    Strip strip = new Strip(axis, 0, excerpt.message(), false, List.of(), fork);
-    Look look = Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit());
-    view.strip(screen, last, look.in(strip));
+    Strip strip = new Strip(axis, 0, excerpt.message(), false, List.of(), fork, held);
+    return Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit()).in(strip);
   }
 
   /** The index of the first event of the step in which a run parts from the other. */

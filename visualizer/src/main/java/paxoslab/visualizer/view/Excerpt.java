@@ -128,7 +128,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         all.stream()
             .filter(i -> i >= end)
             .limit(Look.STEPS)
-            .filter(i -> run.event(i) instanceof TraceEvent.Kill || isAnswer(i))
+            .filter(i -> run.event(i) instanceof TraceEvent.Kill || (withClients && isAnswer(i)))
             .limit(2)
             .reduce(end, (any, i) -> i + 1);
     // A server's term or log would change without a cause, so there all that matters is drawn.
@@ -142,7 +142,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         .filter(i -> i >= first && i < length)
         .filter(i -> i < parting || (whole && i < last) || run.event(i) instanceof TraceEvent.Kill)
         .forEach(kept::set);
-    addReplies(kept, first);
+    addReplies(kept, withClients ? first : run.size());
     run.arrows().stream().filter(this::isChosen).forEach(arrow -> arrow.addTo(kept));
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     run.arrows().stream()
@@ -160,6 +160,12 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     run.arrows().stream()
         .filter(a -> sent.get(a.start()) && !a.loopback() && a.end() < kept.length())
         .forEach(arrow -> arrow.addTo(kept));
+  }
+
+  /** The index of the event with which a picture of some events ends. */
+  int last(BitSet kept) {
+    int broken = run.trace().failure().map(run::indexOf).orElse(0);
+    return run.lastOfStep(Math.max(broken, kept.length() - 1));
   }
 
   private BitSet withoutClients(BitSet kept) {
