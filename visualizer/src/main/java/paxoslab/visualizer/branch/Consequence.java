@@ -18,7 +18,6 @@ import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
-import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -58,11 +57,9 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     Way after = fresh.to(question);
     Finding broke = was.trace().failure().orElse(null);
     String title = branch.before().number() == 0 ? "As it ran" : "Before this choice";
-    Tale upper = new WayWords(before, after).tale(title, List.of());
-    // The steps of a mistake that both runs share have the same numbers in both.
-    List<ProofPoint> shared = upper.steps().stream().filter(one -> one.index() < parting).toList();
     WayWords told = new WayWords(after, before);
-    Tale lower = told.tale(change.title(), upper.broken() ? shared : List.of());
+    Tale upper = new WayWords(before, after).tale(title);
+    Tale lower = told.tale(change.title());
 
     String result;
     String detail;
@@ -74,7 +71,10 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       boolean again = same || rule(was).equals(rule(is));
       result = again ? "the mistake still shows" : another + verdict;
       if (before.choosesTwice() && !after.choosesTwice()) {
-        detail = "The lab stops at the broken rule, before a second value is chosen.";
+        detail =
+            "A rule still breaks, but so far "
+                + Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen")
+                + ".";
       } else {
         String now = again && !same ? " This time " + verdict + "." : "";
         detail = first.same() ? EARLY : told.despite() + now;
@@ -107,7 +107,9 @@ public record Consequence(String heading, String detail, Tale before, Tale after
 
   /** The index of the last event that is told; a proposal is followed until it has an effect. */
   private static int last(Tale tale, Way way) {
-    int last = tale.events().stream().reduce(-1, Math::max);
+    // Nothing that Paxos decides meanwhile is needed to see why a late message is refused.
+    int late = way.run().isPaxos() && way.chosen() != null ? way.chosen().end() : -1;
+    int last = tale.events().stream().filter(i -> i != late).reduce(-1, Math::max);
     boolean proposes = last >= 0 && !tale.broken() && way.run().carries(last) instanceof AcceptArgs;
     return way.until(proposes ? way.run().size() : -1)
         .map(Milestone::index)
@@ -207,7 +209,10 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         .filter(one -> isAnswer(one, run))
         .findFirst()
         .filter(one -> is.to(one.question()).endsLike(was.to(one.question())))
-        .map(one -> " " + run.laneName(run.lane(one.index())) + " gets its answer without delay.")
+        .map(
+            one ->
+                " The client %s gets its answer without delay."
+                    .formatted(run.laneName(run.lane(one.index()))))
         .orElse("");
   }
 }

@@ -206,7 +206,6 @@ record Way(
   }
 
   boolean choosesTwice() {
-    List<Milestone> chosen = Milestone.decisions(run, 0);
-    return chosen.size() == 2 && chosen.get(0).question().equals(chosen.get(1).question());
+    return Milestone.choosesTwice(run);
   }
 }

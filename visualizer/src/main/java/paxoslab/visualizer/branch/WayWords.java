@@ -1,7 +1,6 @@
 package paxoslab.visualizer.branch;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -117,21 +116,19 @@ final class WayWords {
 
   /**
    * Tells the proof of a broken rule, or else the way to the milestone; and what the choice adds.
-   *
-   * @param shared earlier steps to begin with, unless it has a proof of its own
    */
-  Tale tale(String title, List<ProofPoint> shared) {
+  Tale tale(String title) {
     Finding broken = run.trace().failure().orElse(null);
     Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
     String verdict = broken == null ? "No rule breaks" : Evidence.of(broken, run).verdict();
     if (way.choosesTwice() && run.notes() == null) {
       verdict = "Two values were chosen"; // Two rules tell this, each in its own steps.
-    } else {
-      for (ProofPoint step : broken == null ? shared : ProofPoint.of(broken, run)) {
+    } else if (broken != null) {
+      for (ProofPoint step : ProofPoint.of(broken, run)) {
         steps.merge(step.index(), step.words(), (first, second) -> first + ". " + second);
       }
     }
-    if (way.choosesTwice()) {
+    if (broken != null && (way.choosesTwice() || other.choosesTwice())) {
       Tale.addDecisions(steps, run, 0);
     }
     (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
@@ -140,10 +137,7 @@ final class WayWords {
         .filter(one -> way.choice() == (one.copy() ? Kind.TWICE : Kind.DELAY))
         .forEach(
             one ->
-                add(
-                    steps,
-                    one.end(),
-                    (one.copy() ? "The copy " : "The delayed message ") + end(one)));
+                add(steps, one.end(), (one.copy() ? "The copy " : "The late message ") + end(one)));
     return Tale.of(title + (way.choice() == null ? fate() : ""), verdict, broken != null, steps);
   }
 
@@ -170,6 +164,12 @@ final class WayWords {
     adoption.ifPresent(
         one -> add(steps, one.index(), one.words().replace("has reported", "still had")));
     way.sibling(other).ifPresent(sibling -> addSibling(steps, sibling));
+    // An election that only the other run needs may happen here, too.
+    other
+        .successor()
+        .filter(any -> other.retry(way).isPresent())
+        .map(next -> way.to(next.question()).goal())
+        .ifPresent(next -> add(steps, next.index(), after(next.index()) + next.step()));
     return steps;
   }
 

@@ -32,11 +32,11 @@ final class LastColumn extends Marks {
         servers.stream().anyMatch(lane -> !timeline.table().log().at(now, lane).isEmpty());
     String head = logs ? timeline.table().log().head() : holdings.heads().get(column);
     double left = view.area().right() + sketch.px(APART);
-    double above = view.y(servers.get(0)) - sketch.px(20);
-    sketch.fitted(left, above, right - left, head, sketch.font(14, false), theme.muted());
-    if (logs) {
-      double below = view.y(servers.get(servers.size() - 1)) + sketch.px(30);
-      sketch.words(left, below, "filled: committed", sketch.font(14, false), theme.muted());
+    List<String> heads = logs ? List.of("filled = committed", head) : List.of(head);
+    for (int row = 0; row < heads.size(); row++) {
+      double above = view.y(servers.get(0)) - sketch.px(18 + 16 * row);
+      sketch.fitted(
+          left, above, right - left, heads.get(row), sketch.font(14, false), theme.muted());
     }
     Font font = sketch.font(16, false);
     for (int lane : servers) {

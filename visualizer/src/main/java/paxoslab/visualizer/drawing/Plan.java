@@ -184,14 +184,23 @@ record Plan(
 
   /** An event's effect in two words, if its sign says so; empty for all others. */
   String inShort(int index) {
-    if (told.containsKey(index)) {
-      return told.get(index);
-    }
+    String words = told.containsKey(index) ? told.get(index) : ownWords(index);
+    // Of two pictures each has room for the point alone.
+    return look.parts() && timeline.isPaxosAlone() && proof.numbers().containsKey(index)
+        ? words.replaceFirst("^promises \\d+, ", "")
+        : words;
+  }
+
+  private String ownWords(int index) {
     Set<Integer> stops = look.stops();
     TraceEvent event = timeline.event(index);
     // In a run of Paxos a call says what it is beside its sign.
     boolean call = event instanceof TraceEvent.Call && !timeline.hasClients();
-    boolean proves = proof.numbers().containsKey(index) && !timeline.isPaxos();
+    // Where two values are chosen, that says more than the rule which an acceptor breaks.
+    boolean proves =
+        proof.numbers().containsKey(index)
+            && timeline.trace().failure().isPresent()
+            && !Milestone.choosesTwice(timeline);
     if (look.parts() && evidence().containsKey(index) && !proves) {
       return inTale(index);
     }

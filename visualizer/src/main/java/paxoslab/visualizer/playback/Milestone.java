@@ -97,6 +97,12 @@ public record Milestone(String question, String words, String step, String never
     return decisions(run, 0).stream().reduce((earlier, later) -> later).map(Milestone::words);
   }
 
+  /** True if a run ends with two values for one instance. */
+  public static boolean choosesTwice(Timeline run) {
+    List<Milestone> chosen = decisions(run, 0);
+    return chosen.size() == 2 && chosen.get(0).question.equals(chosen.get(1).question);
+  }
+
   /** Where a majority has accepted a value for the first time, or else a peer reports it. */
   public static List<Milestone> decisions(Timeline run, int usual) {
     Map<AcceptArgs, Set<String>> voters = new HashMap<>();

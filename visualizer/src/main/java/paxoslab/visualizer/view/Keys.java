@@ -39,7 +39,6 @@ final class Keys {
       W                 what if a message came now, later or never?
       L                 play by hand: start a run, or go on with it
       1 2 3 4  Tab      choose a message's end; ask about the next message
-      ↑ ↓               of two runs with many lanes, the one or the other
       Enter             deliver all messages, or play on to the end
       S  J              by hand: start a value; on to the next timeout
       Ctrl+Z Y S        undo, redo, save

@@ -73,11 +73,11 @@ class ConsequenceTest {
     Consequence paxos =
         of("docs/gallery/02-adoption", "delay accept 3 \"first\" from p0 to p1 by 1 s");
     assertThat(steps(paxos.after()))
-        .endsWith("The delayed message comes: p1 refuses it, as it has promised 5");
+        .endsWith("The late message comes: p1 refuses it, as it has promised 5");
     Consequence raft = of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
     assertThat(raft.heading()).endsWith("is delayed by 1 s, a new try overtakes it");
     assertThat(steps(raft.after()))
-        .endsWith("The delayed message comes: s2 refuses it, as it is in term 2 by now");
+        .endsWith("The late message comes: s2 refuses it, as it is in term 2 by now");
   }
 
   @Test
