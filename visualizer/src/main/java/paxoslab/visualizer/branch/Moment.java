@@ -14,8 +14,4 @@ import org.jspecify.annotations.Nullable;
 public record Moment(
     List<InFlight> waiting, @Nullable Change all, @Nullable Change hold, List<String> fixed) {
   public static final Moment NOTHING = new Moment(List.of(), null, null, List.of());
-
-  static Moment nothing(String why) {
-    return new Moment(List.of(), null, null, List.of(why));
-  }
 }

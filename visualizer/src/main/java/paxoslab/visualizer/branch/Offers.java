@@ -38,18 +38,11 @@ final class Offers {
     Losses.of(timeline.trace().events()).forEach(loss -> losses.put(loss.event(), loss));
   }
 
-  /** The choices after the step to which an event belongs. */
+  /** The choices after the step to which an event belongs; none after the last one. */
   Moment at(int index) {
-    if (timeline.size() == 0) {
-      return Moment.nothing("The run has no events.");
-    }
     int last = timeline.lastOfStep(index);
-    if (last == timeline.size() - 1) {
-      boolean broken = timeline.trace().failure().isPresent();
-      String end = broken ? "The run stops here, as a rule is broken." : "The run ends here.";
-      return Moment.nothing(end + " Go back some events.");
-    }
-    return new Step(last, timeline.time(last), false).moment();
+    boolean ends = last >= timeline.size() - 1;
+    return ends ? Moment.NOTHING : new Step(last, timeline.time(last), false).moment();
   }
 
   /** The same at the end of a run by hand, at a virtual time in microseconds. */

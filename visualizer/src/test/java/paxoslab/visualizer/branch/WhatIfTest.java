@@ -323,8 +323,7 @@ class WhatIfTest {
   @Test
   void whatCannotBeChangedIsSaidInWords() throws Exception {
     Branch alone = reference("A01").original();
-    assertThat(alone.at(alone.timeline().size() - 1).fixed())
-        .containsExactly("The run ends here. Go back some events.");
+    assertThat(alone.at(alone.timeline().size() - 1)).isEqualTo(Moment.NOTHING);
     Branch cut = reference("A03").original();
     assertThat(
             IntStream.range(0, cut.timeline().size())
