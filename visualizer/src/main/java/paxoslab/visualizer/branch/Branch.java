@@ -13,6 +13,7 @@ import paxoslab.sim.Choices;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
@@ -149,7 +150,7 @@ public final class Branch {
 
   /** True if a link is cut at its end. */
   public boolean isCut() {
-    return !Links.after(trace().events()).cuts().isEmpty();
+    return !Cut.after(timeline.size() - 1, timeline).isEmpty();
   }
 
   /** Writes it as a trace, which {@code ./lab replay} plays again. */

@@ -14,6 +14,8 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Outcome;
+import paxoslab.visualizer.playback.Cut;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Finds the messages under way at each step of a run, and what else could happen to them. */
@@ -79,14 +81,14 @@ final class Offers {
     private final int last;
     private final long now;
     private final boolean byHand;
-    private final Links links;
+    private final List<Cut> cuts;
     private final List<Arrow> free;
 
     Step(int last, long now, boolean byHand) {
       this.last = last;
       this.now = now;
       this.byHand = byHand;
-      this.links = Links.after(timeline.trace().events().subList(0, last + 1));
+      this.cuts = Cut.after(last, timeline);
       this.free =
           (byHand ? timeline.arrows().underway(last) : timeline.arrows())
               .stream()
@@ -127,19 +129,13 @@ final class Offers {
       if (!isAlive(arrow.to())) {
         return timeline.laneName(arrow.to()) + " has stopped.";
       }
-      return isStopped(arrow) ? words(arrow) + " can't arrive now: the link is cut." : "";
-    }
-
-    private boolean isStopped(Arrow arrow) {
       boolean deaf = arrow.kind() == Arrow.Kind.REQUEST && isDeaf(arrow.to());
-      return deaf || links.isCut(arrow.from(), arrow.to());
+      boolean stopped = deaf || cuts.stream().anyMatch(cut -> cut.parts(arrow.from(), arrow.to()));
+      return stopped ? words(arrow) + " can't arrive now: the link is cut." : "";
     }
 
     private boolean isAlive(int peer) {
-      return timeline
-          .last(last, peer, e -> e instanceof TraceEvent.Kill || e instanceof TraceEvent.Restart)
-          .filter(TraceEvent.Kill.class::isInstance)
-          .isEmpty();
+      return !(timeline.last(last, peer, Origins::isCrash).orElse(null) instanceof TraceEvent.Kill);
     }
 
     private boolean isDeaf(int peer) {

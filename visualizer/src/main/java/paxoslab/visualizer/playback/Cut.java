@@ -34,6 +34,21 @@ public record Cut(int start, int end, String text) {
         .toList();
   }
 
+  /** Those that hold right after an event: a one-way cut adds to others, a partition ends them. */
+  public static List<Cut> after(int index, Timeline run) {
+    BitSet ends =
+        run.where(e -> e instanceof Partition p ? !p.groups().contains(">") : e instanceof Heal);
+    int since = ends.previousSetBit(index);
+    return run.cuts().stream().filter(cut -> since <= cut.start && cut.start <= index).toList();
+  }
+
+  /** True if it lets nothing pass from one peer to the other. */
+  public boolean parts(int from, int to) {
+    return text.contains(">")
+        ? text.equals(from + " > " + to)
+        : groups().stream().noneMatch(group -> group.contains(from) && group.contains(to));
+  }
+
   /** The groups of lanes; empty for a one-way cut, or text that cannot be understood. */
   public List<List<Integer>> groups() {
     if (!GROUPS.matcher(text).matches()) {

@@ -1,0 +1,45 @@
+package paxoslab.visualizer.playback;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.sample.Samples;
+
+class CutTest {
+  private static final String HEAL = "";
+
+  /** True if nothing passes between two peers after some cuts and heals. */
+  private static boolean isCut(int from, int to, String... changes) {
+    List<TraceEvent> events = new ArrayList<>();
+    for (String groups : changes) {
+      int id = events.size();
+      events.add(
+          groups.equals(HEAL)
+              ? new TraceEvent.Heal(id, id)
+              : new TraceEvent.Partition(id, id, groups));
+    }
+    Timeline run =
+        new Timeline(new Trace(Samples.healthy().header(), List.of(), events, List.of()));
+    return Cut.after(run.size() - 1, run).stream().anyMatch(cut -> cut.parts(from, to));
+  }
+
+  @Test
+  void aPartitionCutsWhatNoGroupHolds() {
+    assertThat(isCut(0, 2, "0 2 | 1")).isFalse();
+    assertThat(isCut(0, 1, "0 2 | 1")).isTrue();
+    assertThat(isCut(3, 4, "0 2 | 1")).as("who is not named is alone").isTrue();
+  }
+
+  @Test
+  void aOneWayCutAddsToAPartitionAndANewPartitionReplacesBoth() {
+    assertThat(isCut(0, 1, "0 1 | 2", "0 > 1")).isTrue();
+    assertThat(isCut(0, 2, "0 1 | 2", "0 > 1")).isTrue();
+    assertThat(isCut(1, 0, "0 1 | 2", "0 > 1")).isFalse();
+    assertThat(isCut(0, 1, "0 > 1", "0 1 | 2")).isFalse();
+    assertThat(isCut(0, 1, "0 > 1", HEAL)).isFalse();
+  }
+}
