@@ -6,7 +6,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveRun;
 import paxoslab.sim.Choices;
@@ -117,16 +116,6 @@ public final class Branch {
   /** The choices after the step to which an event belongs; in a run by hand, at its end. */
   public Moment at(int index) {
     return isByHand() ? offers.hand(LiveRun.now(trace())) : offers.at(index);
-  }
-
-  /** The other things that could happen there. */
-  public List<Change> changes(int index) {
-    Moment moment = at(index);
-    return Stream.concat(
-            moment.waiting().stream().flatMap(message -> message.ends().stream()),
-            Stream.ofNullable(moment.hold()))
-        .filter(change -> !change.asItRan())
-        .toList();
   }
 
   /**

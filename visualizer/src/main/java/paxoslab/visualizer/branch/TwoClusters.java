@@ -150,23 +150,12 @@ public final class TwoClusters {
    */
   public Optional<Branch> next(Branch run) {
     Branch from = lastPrepared(run);
-    if (from.depth() == rule.steps().size()) {
-      return Optional.empty();
-    }
-    String step = rule.steps().get(from.depth());
-    return live.tree().stream()
-        .filter(
-            known -> known.parent().equals(Optional.of(from)) && known.title().equals(title(step)))
-        .findFirst()
-        .or(() -> Optional.of(play(from, step)));
+    return stepAfter(from).map(step -> known(from, step).orElseGet(() -> play(from, step)));
   }
 
   /** The step that {@link #next} would play, in words; empty after the last one. */
   public Optional<String> upcoming(Branch run) {
-    int done = lastPrepared(run).depth();
-    return done == rule.steps().size()
-        ? Optional.empty()
-        : Optional.of(title(rule.steps().get(done)));
+    return stepAfter(lastPrepared(run)).map(TwoClusters::title);
   }
 
   /** How far the prepared schedule has come, such as {@code Next, step 3 of 8}. */
@@ -174,19 +163,19 @@ public final class TwoClusters {
     return "Next, step %d of %d".formatted(lastPrepared(run).depth() + 1, rule.steps().size());
   }
 
+  /** The last run on the way to one that has kept to the prepared schedule. */
   private Branch lastPrepared(Branch run) {
-    Branch last = run;
-    while (!isPrepared(last)) {
-      last = last.parent().orElseThrow();
-    }
-    return last;
+    Branch last = run.parent().map(this::lastPrepared).orElse(run);
+    boolean keeps = stepAfter(last).map(TwoClusters::title).equals(Optional.of(run.title()));
+    return keeps && run.depth() == last.depth() + 1 ? run : last;
   }
 
-  private boolean isPrepared(Branch run) {
-    return run.parent().isEmpty()
-        || (run.depth() <= rule.steps().size()
-            && run.title().equals(title(rule.steps().get(run.depth() - 1)))
-            && isPrepared(run.parent().get()));
+  private Optional<String> stepAfter(Branch prepared) {
+    return rule.steps().stream().skip(prepared.depth()).findFirst();
+  }
+
+  private Optional<Branch> known(Branch from, String step) {
+    return live.children(from).filter(child -> child.title().equals(title(step))).findFirst();
   }
 
   private static String title(String step) {
@@ -194,7 +183,8 @@ public final class TwoClusters {
   }
 
   private Branch play(Branch from, String step) {
-    return from.changes(from.lastStep()).stream()
+    return from.at(from.lastStep()).waiting().stream()
+        .flatMap(message -> message.ends().stream())
         .filter(change -> change.text().equals(step))
         .findFirst()
         .map(change -> live.play(from, change))

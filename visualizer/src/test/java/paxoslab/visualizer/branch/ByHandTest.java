@@ -227,7 +227,7 @@ class ByHandTest {
     WhatIf back = WhatIf.of(read, REFERENCE);
     Branch reopened = back.original();
     assertThat(waiting(reopened)).isEqualTo(waiting(run));
-    Branch on = back.play(reopened, reopened.changes(reopened.lastStep()).get(0));
+    Branch on = back.play(reopened, Runs.changes(reopened, reopened.lastStep()).get(0));
     assertGoesOn(on, run);
   }
 

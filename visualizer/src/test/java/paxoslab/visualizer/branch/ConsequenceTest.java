@@ -22,7 +22,7 @@ class ConsequenceTest {
     Branch original = whatIf.original();
     return IntStream.range(0, original.timeline().size())
         .boxed()
-        .flatMap(index -> original.changes(index).stream())
+        .flatMap(index -> Runs.changes(original, index).stream())
         .filter(offered -> offered.text().equals(change))
         .findFirst()
         .map(offered -> Consequence.of(whatIf.play(original, offered), original.timeline()))

@@ -3,6 +3,7 @@ package paxoslab.visualizer.branch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
 import paxoslab.faults.FaultFile;
@@ -41,6 +42,16 @@ public final class Runs {
     try (CarrierPool pool = new CarrierPool()) {
       return new LessonRunner(solution, pool).run(method, 1).trace();
     }
+  }
+
+  /** The other things that could happen after the step to which an event belongs. */
+  public static List<Change> changes(Branch run, int index) {
+    Moment moment = run.at(index);
+    return Stream.concat(
+            moment.waiting().stream().flatMap(message -> message.ends().stream()),
+            Stream.ofNullable(moment.hold()))
+        .filter(change -> !change.asItRan())
+        .toList();
   }
 
   /** A run of a search. */

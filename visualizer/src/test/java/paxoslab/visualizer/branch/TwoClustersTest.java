@@ -63,7 +63,7 @@ class TwoClustersTest {
   void aRunThatLeftTheScheduleGoesBackToIt() throws Exception {
     TwoClusters two = TwoClusters.begin(WithoutRule.find("promise-kept", ROOT), ROOT);
     Branch first = two.next(two.live().original()).orElseThrow();
-    Branch elsewhere = two.live().play(first, first.changes(first.lastStep()).get(1));
+    Branch elsewhere = two.live().play(first, Runs.changes(first, first.lastStep()).get(1));
     Branch second = two.next(elsewhere).orElseThrow();
     assertThat(second.parent()).contains(first);
     assertThat(two.next(first)).as("what was played is not played again").contains(second);

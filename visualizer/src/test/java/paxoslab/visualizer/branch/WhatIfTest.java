@@ -41,7 +41,7 @@ class WhatIfTest {
 
   private static Change findAfter(Branch branch, int from, String text) {
     for (int index = from; index < branch.timeline().size(); index++) {
-      for (Change change : branch.changes(index)) {
+      for (Change change : Runs.changes(branch, index)) {
         if (change.text().equals(text)) {
           return change;
         }
@@ -85,7 +85,7 @@ class WhatIfTest {
     WhatIf whatIf = WhatIf.of(run, null, ROOT);
     Change drop =
         IntStream.range(0, whatIf.original().timeline().size())
-            .mapToObj(whatIf.original()::changes)
+            .mapToObj(index -> Runs.changes(whatIf.original(), index))
             .flatMap(List::stream)
             .filter(change -> change.kind() == Kind.DROP)
             .findFirst()
@@ -131,7 +131,10 @@ class WhatIfTest {
     WhatIf whatIf = reference("B05");
     Branch original = whatIf.original();
     Change delay =
-        original.changes(5).stream().filter(c -> c.kind() == Kind.DELAY).findFirst().orElseThrow();
+        Runs.changes(original, 5).stream()
+            .filter(c -> c.kind() == Kind.DELAY)
+            .findFirst()
+            .orElseThrow();
     Branch branch = whatIf.play(original, delay);
     assertSameUpTo(branch, original, delay.after());
     assertThat(delay.text()).startsWith("delay ").endsWith(" by 1 s");
@@ -153,7 +156,7 @@ class WhatIfTest {
     int exact = 0;
     int last = Boolean.getBoolean("lab.nightly") ? 400 : 300;
     for (int index = 250; index < last; index += 11) {
-      for (Change change : original.changes(index).subList(0, 12)) {
+      for (Change change : Runs.changes(original, index).subList(0, 12)) {
         if (change.kind() == Kind.DELIVER || change.kind() == Kind.TWICE) {
           Branch branch = whatIf.play(original, change);
           assertSameUpTo(branch, original, change.after());
@@ -169,7 +172,7 @@ class WhatIfTest {
   @Test
   void answersOfThePeerThatActedAreNoEventBeforeTheArrival() throws Exception {
     WhatIf whatIf = reference("A01");
-    Branch branch = whatIf.play(whatIf.original(), whatIf.original().changes(0).get(0));
+    Branch branch = whatIf.play(whatIf.original(), Runs.changes(whatIf.original(), 0).get(0));
     assertThat(branch.title()).isEqualTo("deliver prepare 3 from p0 to p1");
     assertThat(parting(branch).t()).isEqualTo(1);
   }
@@ -203,7 +206,7 @@ class WhatIfTest {
     }
     int message = ((TraceEvent.Drop) original.timeline().event(lost)).send();
     Change change =
-        original.changes(lost).stream().filter(c -> c.message() == message).findFirst().get();
+        Runs.changes(original, lost).stream().filter(c -> c.message() == message).findFirst().get();
     assertThat(change.text()).startsWith("deliver ");
     Branch branch = whatIf.play(original, change);
     assertThat(branch.trace().events()).anyMatch(e -> isArrival(e, message));
@@ -220,7 +223,9 @@ class WhatIfTest {
             find(whatIf.original(), "deliver every message by hand from here on"));
     assertThat(held.standsAt()).isLessThan(partsAt(held));
     assertThat(between(held)).isZero();
-    assertThat(held.changes(held.standsAt())).extracting(Change::kind).doesNotContain(Kind.HOLD);
+    assertThat(Runs.changes(held, held.standsAt()))
+        .extracting(Change::kind)
+        .doesNotContain(Kind.HOLD);
     Branch branch = held;
     for (String message :
         List.of(
@@ -230,7 +235,7 @@ class WhatIfTest {
             "the reply \"accepted\" from p2 to p0")) {
       String text = "deliver " + message;
       Change change =
-          branch.changes(branch.standsAt()).stream()
+          Runs.changes(branch, branch.standsAt()).stream()
               .filter(c -> c.text().equals(text))
               .findFirst()
               .orElseThrow(() -> new AssertionError("not offered: " + text));
@@ -284,8 +289,8 @@ class WhatIfTest {
   @Test
   void aSavedBranchIsPlayedAgainAndBranchesOn() throws Exception {
     WhatIf whatIf = reference("B02");
-    Branch one = whatIf.play(whatIf.original(), whatIf.original().changes(20).get(1));
-    Branch two = whatIf.play(one, one.changes(partsAt(one) + 3).get(0));
+    Branch one = whatIf.play(whatIf.original(), Runs.changes(whatIf.original(), 20).get(1));
+    Branch two = whatIf.play(one, Runs.changes(one, partsAt(one) + 3).get(0));
     Path file = directory.resolve("branches/two.jsonl");
     two.save(file);
     Trace read = TraceReader.read(file).trace();
@@ -293,7 +298,7 @@ class WhatIfTest {
     assertThat(read.choices()).extracting(Choice::key).anyMatch(k -> k.startsWith("takes/"));
     Trace again = Scenario.of(read.header(), REFERENCE).play(read);
     assertThat(TraceDiff.first(read, again)).isEmpty();
-    assertThat(WhatIf.of(read, REFERENCE).original().changes(9)).isNotEmpty();
+    assertThat(Runs.changes(WhatIf.of(read, REFERENCE).original(), 9)).isNotEmpty();
   }
 
   @Test
@@ -312,7 +317,7 @@ class WhatIfTest {
   void aSearchsRunBranchesToo() throws Exception {
     Trace found = Runs.searched(REFERENCE);
     WhatIf whatIf = WhatIf.of(found, REFERENCE);
-    Change change = whatIf.original().changes(10).get(0);
+    Change change = Runs.changes(whatIf.original(), 10).get(0);
     Branch branch = whatIf.play(whatIf.original(), change);
     assertSameUpTo(branch, whatIf.original(), change.after());
     assertThat(branch.trace().failure()).isEmpty();

@@ -16,6 +16,7 @@ import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Consequence;
+import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.playback.TraceFile;
 
@@ -32,7 +33,7 @@ class GalleryRunsTest {
     Branch original = whatIf.original();
     int asked = original.timeline().indexOf(24);
     Change lost =
-        original.changes(asked).stream()
+        Runs.changes(original, asked).stream()
             .filter(change -> change.text().startsWith("drop accept 3 \"first\" from p0 to p1"))
             .findFirst()
             .orElseThrow();
@@ -45,10 +46,10 @@ class GalleryRunsTest {
     WhatIf whatIf = GalleryRuns.whatIf(run(name), null, ROOT);
     Branch original = whatIf.original();
     int asked = original.timeline().size() - 1;
-    while (original.changes(asked).isEmpty()) {
+    while (Runs.changes(original, asked).isEmpty()) {
       asked--;
     }
-    Branch other = whatIf.play(original, original.changes(asked).get(0));
+    Branch other = whatIf.play(original, Runs.changes(original, asked).get(0));
     assertThat(other.trace().events()).isNotEqualTo(original.trace().events());
   }
 
@@ -73,7 +74,7 @@ class GalleryRunsTest {
     WhatIf whatIf = GalleryRuns.whatIf(run("04-why-the-highest"), null, ROOT);
     Branch original = whatIf.original();
     Change lost =
-        original.changes(original.timeline().indexOf(78)).stream()
+        Runs.changes(original, original.timeline().indexOf(78)).stream()
             .filter(change -> change.text().startsWith("drop the reply"))
             .findFirst()
             .orElseThrow();

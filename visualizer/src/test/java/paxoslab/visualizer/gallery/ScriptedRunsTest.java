@@ -20,6 +20,7 @@ import paxoslab.lab.Labs;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.branch.Branch;
+import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.gallery.Script.Stop;
 import paxoslab.visualizer.playback.Notes;
@@ -81,10 +82,10 @@ class ScriptedRunsTest {
     assertThat(original.trace().failure().map(Finding::rule))
         .isEqualTo(trace.failure().map(Finding::rule));
     int asked = 0;
-    while (original.changes(asked).isEmpty()) {
+    while (Runs.changes(original, asked).isEmpty()) {
       asked++;
     }
-    Branch other = whatIf.play(original, original.changes(asked).get(0));
+    Branch other = whatIf.play(original, Runs.changes(original, asked).get(0));
     assertThat(other.trace().events()).isNotEqualTo(original.trace().events());
   }
 
