@@ -153,7 +153,7 @@ final class Offers {
         boolean now = why.isEmpty();
         // A link that is cut may heal before a message comes late.
         if (now || (!byHand && !isLostHere(arrow) && isAlive(arrow.to()))) {
-          waiting.add(inFlight(arrow, words(arrow), now));
+          waiting.add(inFlight(arrow, now));
         }
         if (!now) {
           fixed.add(why);
@@ -164,9 +164,9 @@ final class Offers {
       return new Moment(waiting, all, held ? null : hold(), List.copyOf(fixed));
     }
 
-    private InFlight inFlight(Arrow arrow, String words, boolean arrives) {
+    private InFlight inFlight(Arrow arrow, boolean arrives) {
+      String words = words(arrow);
       long sent = timeline.time(arrow.start());
-      boolean lost = arrow.isLost();
       boolean heard = arrow.isHeard();
       Map<String, Long> next = timed(arrow, now + 1 - sent);
       if (!byHand) {
@@ -177,7 +177,7 @@ final class Offers {
         boolean ranSo = heard && arrow.end() == last + 1;
         ends.add(change(Kind.DELIVER, words, arrow, ranSo, next));
       }
-      ends.add(change(Kind.DROP, words, arrow, lost, dropped(arrow, sent)));
+      ends.add(change(Kind.DROP, words, arrow, arrow.isLost(), dropped(arrow, sent)));
       long due = heard && !byHand ? timeline.time(arrow.end()) : now;
       Map<String, Long> late = timed(arrow, due + SECOND - sent);
       if (!byHand) {
@@ -189,14 +189,13 @@ final class Offers {
         twice.put(loss(arrow).twiceKey(), 1L);
         ends.add(change(Kind.TWICE, words, arrow, false, twice));
       }
-      return new InFlight(
-          words, timeline.event(arrow.start()).id(), arrow.from(), arrow.to(), ends);
+      return new InFlight(words, loss(arrow).event(), arrow.from(), arrow.to(), ends);
     }
 
     /** One end of a message; without edits if it ran so. */
     private Change change(
         Kind kind, String text, Arrow arrow, boolean ranSo, Map<String, Long> edits) {
-      int message = timeline.event(arrow.start()).id();
+      int message = loss(arrow).event();
       return ranSo
           ? new Change(kind, text, message, arrow.end(), Map.of())
           : new Change(kind, text, message, last, edits);
@@ -205,15 +204,11 @@ final class Offers {
     /** Each a microsecond after the one before. */
     private Change all(List<InFlight> waiting) {
       Map<String, Long> edits = new LinkedHashMap<>();
-      int later = 0;
-      for (InFlight message : waiting) {
-        int wait = later++;
-        message
-            .end(Kind.DELIVER)
-            .ifPresent(
-                end ->
-                    end.choices()
-                        .forEach((key, takes) -> edits.put(key, takes == 0 ? 0 : takes + wait)));
+      for (int i = 0; i < waiting.size(); i++) {
+        int wait = i;
+        Map<String, Long> own =
+            waiting.get(i).end(Kind.DELIVER).map(Change::choices).orElse(Map.of());
+        own.forEach((key, takes) -> edits.put(key, takes == 0 ? 0 : takes + wait));
       }
       String text =
           waiting.size() == 1 ? waiting.get(0).text() : "all " + waiting.size() + " messages";

@@ -220,11 +220,10 @@ final class Asking {
     // The first press leaves the prepared steps.
     int step = !branches.now().upcoming().isEmpty() && !decides ? 0 : by;
     decides = true;
+    List<InFlight> waiting = moment.waiting();
     asked()
-        .map(
-            message ->
-                Math.floorMod(moment.waiting().indexOf(message) + step, moment.waiting().size()))
-        .ifPresent(place -> asked = moment.waiting().get(place).message());
+        .map(message -> Math.floorMod(waiting.indexOf(message) + step, waiting.size()))
+        .ifPresent(place -> asked = waiting.get(place).message());
     branches.moved();
   }
 }

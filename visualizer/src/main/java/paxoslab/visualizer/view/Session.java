@@ -14,6 +14,7 @@ import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -92,8 +93,7 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   private static boolean matters(Timeline run, InFlight message) {
     int start = run.indexOf(message.message());
     return !message.text().startsWith("the reply \"ok\"")
-        && run.arrows().crossing(start, start).stream()
-            .anyMatch(arrow -> arrow.start() == start && arrow.isHeard());
+        && run.arrows().leaving(start).anyMatch(Arrow::isHeard);
   }
 
   /**
