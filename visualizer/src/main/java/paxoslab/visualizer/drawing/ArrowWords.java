@@ -81,7 +81,7 @@ final class ArrowWords extends Marks {
   /** True for what took far longer than others do, so that the run went on without it. */
   private boolean isSlow(Arrow arrow) {
     boolean late = arrow.isHeard() && micros(arrow) >= Pause.LEAST;
-    if (!late || plan.look().parts() || !timeline.isPaxosAlone()) {
+    if (!late || look.parts() || !timeline.isPaxosAlone()) {
       return false;
     }
     long[] times = drawn.stream().mapToLong(this::micros).sorted().toArray();
@@ -108,25 +108,25 @@ final class ArrowWords extends Marks {
 
   /** While somebody chooses, the requests that led there are named where there is room. */
   boolean isRecalled(Arrow arrow) {
-    Strip strip = plan.look().strip();
+    Strip strip = look.strip();
     return strip != null && strip.open() && arrow.kind() == Kind.REQUEST && !arrow.loopback();
   }
 
   /** True for a message that is decided about, or told, and the same to others: it has its word. */
   boolean isLikeChosen(Arrow arrow) {
-    Strip strip = plan.look().strip();
+    Strip strip = look.strip();
     int sent = arrow.start();
     return strip != null
         && (!arrow.copy() || plan.isChosen(arrow))
         && IntStream.rangeClosed(timeline.firstOfStep(sent), timeline.lastOfStep(sent))
-            .filter(i -> i == strip.message() || (plan.look().parts() && plan.topic().contains(i)))
+            .filter(i -> i == strip.message() || (look.parts() && plan.topic().contains(i)))
             .anyMatch(i -> Objects.equals(timeline.carries(i), timeline.carries(sent)));
   }
 
   /** True if the peer that tells a decision has the word at its sign. */
   private boolean isNamed(Arrow arrow) {
     // In a store's run without a lecture there may be no room for words at its signs.
-    boolean told = !timeline.foldsPaxos() || plan.look().stops() != null;
+    boolean told = !timeline.foldsPaxos() || look.stops() != null;
     return told
         && IntStream.rangeClosed(timeline.firstOfStep(arrow.start()), arrow.start())
             .anyMatch(this::isChosen);
@@ -146,8 +146,8 @@ final class ArrowWords extends Marks {
    */
   boolean explains(Arrow arrow) {
     return timeline.bringsValue(arrow.start())
-        || plan.look().strip() != null
-        || (isMissed(arrow) && (timeline.hasClients() || plan.look().isForClass()));
+        || look.strip() != null
+        || (isMissed(arrow) && (timeline.hasClients() || look.isForClass()));
   }
 
   /** True for a lost message that needs a word: a cross says enough of what a peer asks others. */

@@ -48,6 +48,6 @@ final class DiskMarks extends Marks {
     Point middle = from.toward(to, 0.5);
     double sign = sketch.px(WIDTH);
     Mark.Font font = sketch.font(14, false);
-    plan.labels().at(middle, sign, Side.MIDDLE, "to disk", font, theme.second(), RANK);
+    labels.at(middle, sign, Side.MIDDLE, "to disk", font, theme.second(), RANK);
   }
 }

@@ -35,8 +35,8 @@ final class EventMarks extends Marks {
     Box area = view.area();
     double left = view.x(plan.present()) - width / 2;
     sketch.box(new Box(left, area.y(), width, area.height()), 4, theme.now());
-    for (double x : plan.look().isForClass() ? new double[0] : new double[] {left, left + width}) {
-      plan.labels().edge(new Point(x, area.y()), new Point(x, area.bottom()));
+    for (double x : look.isForClass() ? new double[0] : new double[] {left, left + width}) {
+      labels.edge(new Point(x, area.y()), new Point(x, area.bottom()));
     }
   }
 
@@ -44,7 +44,7 @@ final class EventMarks extends Marks {
     for (int i = view.first(), end = view.end(); i < end; i++) {
       int lane = timeline.lane(i);
       boolean later = plan.isHidden(i);
-      boolean placed = !later || plan.look().isForClass();
+      boolean placed = !later || look.isForClass();
       if (lane >= 0 && placed && !view.isFolded(lane) && plan.isKept(i)) {
         // What a group does is seen at its parts.
         if (!later && (view.rows() == null || timeline.isClient(lane))) {
@@ -52,18 +52,17 @@ final class EventMarks extends Marks {
         }
         double cross = timeline.event(i) instanceof TraceEvent.Kill ? 2 * CROSS : 0;
         double sign = sketch.px(Math.max(cross, beginsStep(i) ? SIGN : 0));
-        plan.labels().reserve(Box.around(view.at(i, lane), sign, sign));
+        labels.reserve(Box.around(view.at(i, lane), sign, sign));
       }
     }
-    if (plan.look().kept() == null || plan.look().marks() == null || plan.look().isForClass()) {
+    if (look.kept() == null || look.marks() == null || look.isForClass()) {
       drawRuler();
     }
   }
 
   private void drawPoint(int i, TraceEvent e, Point at) {
     boolean past =
-        i <= plan.present()
-            && (plan.isLit(i) || (plan.look().parts() && e instanceof TraceEvent.Kill));
+        i <= plan.present() && (plan.isLit(i) || (look.parts() && e instanceof TraceEvent.Kill));
     int text = past ? theme.text() : theme.faint(theme.text(), 0.3);
     boolean completes = e instanceof TraceEvent.Result r && r.isStores();
     boolean barred = isOperation(e) && plan.hasBars(); // Its bar begins or ends here.
@@ -148,7 +147,7 @@ final class EventMarks extends Marks {
    * @param all true for those that say little, too; else of these only the present one has a word
    */
   void label(boolean all) {
-    if (plan.look().isForClass()) {
+    if (look.isForClass()) {
       IntStream.range(view.first(), view.end()).forEach(i -> label(i, false));
       return;
     }
@@ -168,14 +167,14 @@ final class EventMarks extends Marks {
     int lane = timeline.lane(i);
     if (text.isEmpty() || !plan.inShort(i).isEmpty() || view.isFolded(lane) || !plan.isKept(i)) {
       return;
-    } else if (plan.look().parts()
+    } else if (look.parts()
         && !plan.isLit(i)
         && !(e instanceof TraceEvent.Kill || e instanceof TraceEvent.Call || chosen(e))) {
       return; // Two runs have room only for words on what is bright, and on how they go on.
     }
     boolean starts = e instanceof TraceEvent.Call;
-    boolean now = i == plan.present() && !plan.look().isForClass();
-    Set<Integer> stops = plan.look().stops();
+    boolean now = i == plan.present() && !look.isForClass();
+    Set<Integer> stops = look.stops();
     boolean decides = chosen(e) && stops != null;
     boolean lives = e instanceof TraceEvent.Kill || e instanceof TraceEvent.Restart;
     boolean matters = evidence.contains(i) || starts || decides || lives;
@@ -192,13 +191,13 @@ final class EventMarks extends Marks {
       double left = Math.min(view.x(i), view.area().right() - half);
       Point above =
           new Point(Math.max(left, view.area().x() + half), view.area().y() - sketch.px(12));
-      plan.labels().near(List.of(above), fits, font, plan.inkAt(i, theme.muted()), rank);
+      labels.near(List.of(above), fits, font, plan.inkAt(i, theme.muted()), rank);
     } else {
       boolean disc = evidence.contains(i) || (stops != null && stops.contains(i));
       double sign = disc || e instanceof TraceEvent.Kill ? FindingMarks.DISC : SIGN;
       sign = plan.hasBars() && timeline.isClient(lane) ? OperationMarks.BESIDE : sign;
       Side side = starts ? Side.LEFT : e instanceof TraceEvent.Restart ? Side.RIGHT : Side.MIDDLE;
-      plan.labels().at(view.at(i, lane), sketch.px(sign), side, text, font, ink, rank);
+      labels.at(view.at(i, lane), sketch.px(sign), side, text, font, ink, rank);
     }
   }
 
@@ -237,7 +236,7 @@ final class EventMarks extends Marks {
       return d.deaf() ? "gets no requests" : "gets them again";
     } else if (e instanceof TraceEvent.Note n) {
       // A lecture has words of its own.
-      return plan.look().isForClass() ? "" : n.text();
+      return look.isForClass() ? "" : n.text();
     }
     return fully ? aside(e) : "";
   }

@@ -200,9 +200,9 @@ final class LaneHeads extends Marks {
     String name = group == null ? timeline.laneName(lane) : group.name();
     sketch.fitted(left, baseline, room, name, new Font(size, true), theme.text());
     boolean stopped = timeline.size() > 0 && timeline.killedAt(lane) <= plan.present();
-    boolean second = view.laneHeight() >= sketch.px(SECOND_LINE) && !plan.look().parts();
+    boolean second = view.laneHeight() >= sketch.px(SECOND_LINE) && !look.parts();
     // On a slide, the last lane has room for two lines as well.
-    next = baseline + sketch.px(plan.look().isForClass() ? 20 : 22);
+    next = baseline + sketch.px(look.isForClass() ? 20 : 22);
     double below = next;
     double low = view.y(lane) + view.laneHeight() / 2 + sketch.px(BELOW_LANE);
     // The last lane ends with the picture.
@@ -210,7 +210,7 @@ final class LaneHeads extends Marks {
         Math.min(
             low,
             view.area().bottom()
-                + sketch.px(plan.look().strip() != null ? BELOW_LANE : plan.hasRuler() ? 0 : -4));
+                + sketch.px(look.strip() != null ? BELOW_LANE : plan.hasRuler() ? 0 : -4));
     bottom = view.folded().isEmpty() ? bottom : Math.min(bottom, view.thinRow().y());
     if (group != null) {
       String servers = group.nodes().size() + " servers";
@@ -327,7 +327,7 @@ final class LaneHeads extends Marks {
 
   /** A class reads of a disk only what is in the columns as well. */
   private boolean isTold(@Nullable Value value) {
-    return !plan.look().isForClass() || !timeline.isPaxos() || value instanceof Value.Struct;
+    return !look.isForClass() || !timeline.isPaxos() || value instanceof Value.Struct;
   }
 
   /**

@@ -66,7 +66,7 @@ final class Legend extends Marks {
     if (drawn.stream().anyMatch(a -> a.isLost() || a.outcome() == Arrow.Outcome.UNHEARD)) {
       entries.add(new Entry("lost", SWATCH, this::cross));
     }
-    if (plan.look().kept() == null || sketch.hasDashes()) {
+    if (look.kept() == null || sketch.hasDashes()) {
       line("on its way", theme.second(), 4);
     }
     if (view.area().x() <= LaneHeads.names(sketch, timeline)) {

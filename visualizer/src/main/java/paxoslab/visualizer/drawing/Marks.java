@@ -11,6 +11,8 @@ abstract class Marks {
   final Theme theme;
   final Viewport view;
   final Timeline timeline;
+  final Look look;
+  final Labels labels;
 
   Marks(Plan plan) {
     this.plan = plan;
@@ -18,5 +20,7 @@ abstract class Marks {
     this.theme = sketch.theme();
     this.view = plan.view();
     this.timeline = plan.timeline();
+    this.look = plan.look();
+    this.labels = plan.labels();
   }
 }

@@ -59,7 +59,7 @@ final class OperationMarks extends Marks {
         Point bar =
             new Point(Math.max(box.x(), Math.min(place.x(), box.right())), view.y(one.client()));
         sketch.line(bar, place, 3, theme.violation());
-        plan.labels().line(List.of(bar, place));
+        labels.line(List.of(bar, place));
       }
     }
   }
@@ -110,12 +110,12 @@ final class OperationMarks extends Marks {
 
   private void bar(ClientOperation one) {
     Box place = box(one);
-    plan.labels().reserve(place.grown(-sketch.px(6)));
+    labels.reserve(place.grown(-sketch.px(6)));
     boolean wrong = isWrong(one);
     boolean answered = isAnswered(one);
     Font font = sketch.font(15, false);
     String words = one.text(LETTERS);
-    boolean asks = plan.look().quiz() && one.call() == plan.present();
+    boolean asks = look.quiz() && one.call() == plan.present();
     boolean disc = plan.evidence().getOrDefault(one.result(), 0) > 0;
     boolean begins =
         asks || plan.evidence().getOrDefault(one.call(), 0) > 0 || (disc && isAtOnce(one));
@@ -135,7 +135,7 @@ final class OperationMarks extends Marks {
             ? ObjectHistory.answer(timeline, one)
             : timeline.operations().asked(one, plan.present());
     int now = plan.present();
-    boolean asked = !asks && plan.look().quiz() && plan.timeline().lane(now) == one.client();
+    boolean asked = !asks && look.quiz() && timeline.lane(now) == one.client();
     double right =
         asked
             ? Math.min(box.right(), view.x(now) - sketch.px(FindingMarks.DISC))

@@ -63,7 +63,7 @@ final class PartProof extends Marks {
       Point bar = new Point(view.x(index), view.y(reply.to()) + sketch.px(20));
       Point from = view.at(index, reply.from());
       sketch.line(from, bar, 1.5, theme.text());
-      plan.labels().line(List.of(from, bar));
+      labels.line(List.of(from, bar));
       sketch.head(bar, -Math.PI / 2, sketch.px(12), Arrow.Kind.REPLY, theme.text());
     }
   }
@@ -110,7 +110,7 @@ final class PartProof extends Marks {
 
   private void red(Point from, Point tip, double dash) {
     sketch.blame(from, tip, dash);
-    plan.labels().line(List.of(from, tip));
+    labels.line(List.of(from, tip));
   }
 
   /** Says below a strand what happened to it. */
@@ -121,6 +121,6 @@ final class PartProof extends Marks {
     double y =
         rows.y(object, group) + rows.wide() / 2 + Math.min(1.15 * font.size(), rows.note() * 0.8);
     sketch.words(x, y, words, font, theme.violation());
-    plan.labels().reserve(new Box(x, y - font.size(), wide, font.size() * 1.2));
+    labels.reserve(new Box(x, y - font.size(), wide, font.size() * 1.2));
   }
 }

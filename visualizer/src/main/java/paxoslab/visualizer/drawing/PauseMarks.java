@@ -26,7 +26,7 @@ final class PauseMarks extends Marks {
     for (Pause pause : view.axis().pauses()) {
       if (view.shows(pause.before()) && view.shows(pause.after())) {
         // Also before it is seen: in a lecture no word moves.
-        view.lanes().forEach(lane -> plan.labels().reserve(cut(pause, lane, 14)));
+        view.lanes().forEach(lane -> labels.reserve(cut(pause, lane, 14)));
         if (!plan.isHidden(pause.after())) {
           draw(pause);
         }
@@ -60,14 +60,9 @@ final class PauseMarks extends Marks {
         places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
       }
     }
-    if (plan.look().strip() == null || plan.look().lit() == null) {
-      plan.labels()
-          .near(
-              places,
-              words,
-              font,
-              last ? theme.text() : theme.second(),
-              last ? Labels.PROOF : RANK);
+    if (look.strip() == null || look.lit() == null) {
+      labels.near(
+          places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
     }
   }
 
