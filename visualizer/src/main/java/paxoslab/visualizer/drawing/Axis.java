@@ -26,7 +26,7 @@ public final class Axis {
   /** Before a run that begins with a call there is room for its word. */
   private static final double LEAD = 1;
 
-  private final Timeline timeline;
+  final Timeline timeline;
 
   /** By column: its middle. */
   private final double[] middles;
@@ -34,11 +34,7 @@ public final class Axis {
   private final double end;
   private final List<Pause> pauses;
 
-  Axis(Timeline timeline, double[] middles, double end) {
-    this(timeline, middles, end, List.of());
-  }
-
-  private Axis(Timeline timeline, double[] middles, double end, List<Pause> pauses) {
+  Axis(Timeline timeline, double[] middles, double end, List<Pause> pauses) {
     this.timeline = timeline;
     this.middles = middles;
     this.end = end;
@@ -143,25 +139,20 @@ public final class Axis {
       middles[c] = c == 0 ? 0.5 : Math.max(middles[c - 1] + LEAST, byTime);
     }
     double length = middles.length == 0 ? 0 : middles[middles.length - 1] + 0.5;
-    return new Axis(timeline, middles, length);
+    return new Axis(timeline, middles, length, List.of());
   }
 
   /** The time that is as wide as a column: such that half of all steps find more room. */
   private static double unit(long[] times) {
     long[] gaps = new long[Math.max(0, times.length - 1)];
-    for (int c = 1; c < times.length; c++) {
-      gaps[c - 1] = times[c] - times[c - 1];
-    }
+    Arrays.setAll(gaps, c -> times[c + 1] - times[c]);
     long[] sorted = Arrays.stream(gaps).filter(gap -> gap > 0).sorted().toArray();
     return sorted.length == 0 ? 1 : sorted[sorted.length / 2];
   }
 
   /** The middle of an event's column; one past the last event is the diagram's end. */
   public double at(int index) {
-    if (index >= timeline.size()) {
-      return length();
-    }
-    return middles[timeline.column(index)];
+    return index >= timeline.size() ? end : middles[timeline.column(index)];
   }
 
   public double length() {

@@ -18,7 +18,8 @@ final class ColumnWords extends Marks {
     this.page = page;
   }
 
-  void draw(DrawingOptions frame) {
+  void draw() {
+    DrawingOptions frame = page.frame();
     double foot = frame.height() - page.px(FOOT);
     page.box(new Box(0, 0, frame.width(), page.px(HEAD - 8)), 0, theme.ground());
     page.box(new Box(0, foot + page.px(4), frame.width(), page.px(FOOT)), 0, theme.ground());

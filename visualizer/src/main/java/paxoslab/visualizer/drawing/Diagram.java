@@ -3,11 +3,8 @@ package paxoslab.visualizer.drawing;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Evidence;
-import paxoslab.visualizer.playback.LaneOrder;
 import paxoslab.visualizer.playback.Notes.Note;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Stops;
@@ -67,14 +64,8 @@ public final class Diagram {
   }
 
   public Drawing draw(DrawingOptions frame, int present) {
-    return draw(frame, present, Look.ALL);
-  }
-
-  public Drawing draw(DrawingOptions frame, int present, Look look) {
-    Optional<Finding> broken =
-        look.endsNow() ? Evidence.focus(timeline, present) : Evidence.about(timeline, present);
-    Slide slide = Slide.of(timeline, present, broken.filter(any -> !look.quiz()));
-    return draw(frame, present, look, slide, List.of(slide));
+    Slide slide = Slide.of(timeline, present, Evidence.about(timeline, present));
+    return draw(frame, present, Look.ALL, slide, List.of(slide));
   }
 
   /**
@@ -97,13 +88,13 @@ public final class Diagram {
    *
    * @param all the slides that have the same room above the lanes
    */
-  private Drawing draw(DrawingOptions frame, int present, Look look, Slide slide, List<Slide> all) {
+  Drawing draw(DrawingOptions frame, int present, Look look, Slide slide, List<Slide> all) {
     Sketch sketch = new Sketch(frame, measure);
-    double headline = Headline.height(sketch, all, frame.width());
-    Box lanes = aboveObject(sketch, lanes(sketch, frame, headline, 0));
-    Plan plan = plan(sketch, lanes, frame, present, look);
-    drawRun(plan, frame);
-    new Headline(plan).draw(frame.width(), slide);
+    double headline = Headline.height(sketch, all);
+    Box lanes = aboveObject(sketch, lanes(sketch, headline, 0));
+    Plan plan = plan(sketch, lanes, present, look);
+    drawRun(plan);
+    new Headline(plan).draw(slide);
     legend(plan, frame);
     return sketch.finish();
   }
@@ -117,12 +108,12 @@ public final class Diagram {
   /** The lanes alone, for a window or a page that has the words elsewhere. */
   public Drawing drawLanes(DrawingOptions frame, int present, Look look) {
     Sketch sketch = new Sketch(frame, measure);
-    Plan plan = plan(sketch, lanesAlone(sketch, frame, look), frame, present, look);
-    drawRun(plan, frame);
-    if (lacksTable(sketch, frame, look)) {
+    Plan plan = plan(sketch, lanesAlone(sketch, look), present, look);
+    drawRun(plan);
+    if (lacksTable(sketch, look)) {
       new LastColumn(plan).draw(frame.width());
     }
-    if (look.strip() == null && !LaneHeads.isNarrow(sketch, frame)) {
+    if (look.strip() == null && !LaneHeads.isNarrow(sketch)) {
       legend(plan, frame);
     }
     return sketch.finish();
@@ -138,9 +129,8 @@ public final class Diagram {
     // Above lanes that are close together the table's heads need room of their own.
     boolean crowded = timeline.laneNames().size() >= CROWDED;
     double above = timeline.cuts().isEmpty() && !crowded ? 12 : STRIP - 16;
-    Box lanes =
-        aboveObject(sketch, lanes(sketch, frame, above - strip(), -LEGEND - (timed ? 0 : RULER)));
-    drawRun(plan(sketch, lanes, frame, present, look), frame);
+    Box lanes = aboveObject(sketch, lanes(sketch, above - strip(), -LEGEND - (timed ? 0 : RULER)));
+    drawRun(plan(sketch, lanes, present, look));
     return sketch.finish();
   }
 
@@ -165,7 +155,7 @@ public final class Diagram {
     Plan plan = new Plan(sketch, view, new Labels(sketch, lanes), last, look, look.kept());
     drawMarks(plan, true);
     if (wordy) {
-      new LaneHeads(plan, names).draw(frame);
+      new LaneHeads(plan, names).draw();
       plan.labels().write();
     }
     List<Mark> marks =
@@ -187,7 +177,7 @@ public final class Diagram {
     Viewport view = framing.view(frame, lanes, present, look);
     Plan plan = new Plan(sketch, view, labels, present, look, framing.shown(present, look));
     drawMarks(plan, false);
-    new ColumnWords(plan, page).draw(frame);
+    new ColumnWords(plan, page).draw();
     labels.write();
     return page.finish();
   }
@@ -216,10 +206,7 @@ public final class Diagram {
     lanes.forEach(others::clear);
     // The row that the other lanes share lies beside the picture.
     Box area = new Box(head, 0, high, width + (others.isEmpty() ? 0 : Viewport.THIN * scale));
-    Viewport view =
-        Viewport.of(timeline, axis, area, scale, 0.0, 1)
-            .ordered(LaneOrder.plain(timeline.laneNames().size()))
-            .folding(others);
+    Viewport view = Viewport.of(axis, area, scale, 0.0, 1).inPlainOrder().folding(others);
     Sketch sketch = page.down();
     Labels labels = new Labels(sketch, new Box(head, 0, high, width));
     Look look = Look.ALL.keeping(events).marking(List.of());
@@ -249,7 +236,7 @@ public final class Diagram {
 
   /** Of the lanes without the rest of a picture. */
   private Viewport alone(DrawingOptions frame, int present, Look look) {
-    Box lanes = lanesAlone(new Sketch(frame, measure), frame, look);
+    Box lanes = lanesAlone(new Sketch(frame, measure), look);
     return framing.view(frame, lanes, present, framing.near(frame, lanes, present, look));
   }
 
@@ -263,14 +250,13 @@ public final class Diagram {
     return new Box(lanes.x(), lanes.y(), lanes.width(), Math.max(1, lanes.height() - high));
   }
 
-  private Box lanesAlone(Sketch sketch, DrawingOptions frame, Look look) {
+  private Box lanesAlone(Sketch sketch, Look look) {
     // A strip has no legend and no ruler, and less above it.
     Box lanes =
         look.strip() == null
-            ? aboveObject(
-                sketch, lanes(sketch, frame, 0, LaneHeads.isNarrow(sketch, frame) ? -LEGEND : 0))
-            : lanes(sketch, frame, HEAD_OF_STRIP - strip(), FOOT_OF_STRIP - RULER - LEGEND);
-    if (!lacksTable(sketch, frame, look)) {
+            ? aboveObject(sketch, lanes(sketch, 0, LaneHeads.isNarrow(sketch) ? -LEGEND : 0))
+            : lanes(sketch, HEAD_OF_STRIP - strip(), FOOT_OF_STRIP - RULER - LEGEND);
+    if (!lacksTable(sketch, look)) {
       return lanes;
     }
     double left = LaneHeads.names(sketch, timeline);
@@ -279,17 +265,15 @@ public final class Diagram {
   }
 
   /** True where words or code take the table's place, or logs have no room between its rows. */
-  private boolean lacksTable(Sketch sketch, DrawingOptions frame, Look look) {
-    boolean low = frame.height() < sketch.px(ROW_WITH_LOG) * timeline.peerLanes().size();
-    return look.parts()
-        || LaneHeads.isNarrow(sketch, frame)
-        || (low && !timeline.table().log().isEmpty());
+  private boolean lacksTable(Sketch sketch, Look look) {
+    boolean low = sketch.frame().height() < sketch.px(ROW_WITH_LOG) * timeline.peerLanes().size();
+    return look.parts() || LaneHeads.isNarrow(sketch) || (low && !timeline.table().log().isEmpty());
   }
 
-  private Box lanes(Sketch sketch, DrawingOptions frame, double above, double below) {
-    double left = LaneHeads.width(sketch, frame, timeline);
-    double width = frame.width() - left - sketch.px(EDGE);
-    double height = frame.height() - sketch.px(above + strip() + RULER + LEGEND + below);
+  private Box lanes(Sketch sketch, double above, double below) {
+    double left = LaneHeads.width(sketch, timeline);
+    double width = sketch.frame().width() - left - sketch.px(EDGE);
+    double height = sketch.frame().height() - sketch.px(above + strip() + RULER + LEGEND + below);
     return new Box(left, sketch.px(above + strip()), Math.max(1, width), Math.max(1, height));
   }
 
@@ -298,9 +282,9 @@ public final class Diagram {
     return timeline.laneNames().size() <= FEW ? STRIP / 4 : STRIP;
   }
 
-  private Plan plan(Sketch sketch, Box lanes, DrawingOptions frame, int present, Look look) {
-    Look near = framing.near(frame, lanes, present, look);
-    Viewport view = framing.view(frame, lanes, present, near);
+  private Plan plan(Sketch sketch, Box lanes, int present, Look look) {
+    Look near = framing.near(sketch.frame(), lanes, present, look);
+    Viewport view = framing.view(sketch.frame(), lanes, present, near);
     double above = look.isForClass() || look.strip() != null ? STRIP - 16 : strip();
     double foot = look.strip() == null ? 0 : sketch.px(FOOT_OF_STRIP);
     double strip = Math.min(sketch.px(above), lanes.y());
@@ -312,9 +296,9 @@ public final class Diagram {
     return new Plan(sketch, view, labels, present, near, framing.shown(present, near));
   }
 
-  private void drawRun(Plan plan, DrawingOptions frame) {
+  private void drawRun(Plan plan) {
     drawMarks(plan, false);
-    new LaneHeads(plan, plan.view().area().x()).draw(frame);
+    new LaneHeads(plan, plan.view().area().x()).draw();
     if (plan.look().strip() == null && hasObject(timeline)) {
       new OperationMarks(plan).drawObject(plan.view().area().bottom() + plan.sketch().px(14));
     }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.Evidence;
-import paxoslab.visualizer.playback.LaneOrder;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Chooses the part of a run that a picture shows, and gives its events their places. */
@@ -64,8 +63,7 @@ final class Framing {
             ? axes.computeIfAbsent(frame.spacing(), this::axis)
             : new Axis(
                 timeline, look.kept(), look.stops() == null ? numbered(present) : look.stops());
-    Viewport view =
-        Viewport.of(timeline, axis, lanes, frame.scale(), axis.at(present), frame.zoom());
+    Viewport view = Viewport.of(axis, lanes, frame.scale(), axis.at(present), frame.zoom());
     if (look.isForClass() && look.kept() != null) {
       view = room.in(view.whole(), look.kept());
       return IdleClients.fold(view, look.kept());
@@ -81,13 +79,11 @@ final class Framing {
 
   /** Of two runs, a lane has the same place in both. */
   private Viewport strip(DrawingOptions frame, Box lanes, Strip strip, @Nullable BitSet kept) {
-    Viewport view =
-        Viewport.of(timeline, strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
+    Viewport view = Viewport.of(strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
     view = whole(view, frame, strip.parting() < 0 ? NARROWEST : 0);
     boolean clients =
         kept == null || kept.stream().map(timeline::lane).anyMatch(timeline::isClient);
-    return IdleClients.fold(
-        view.ordered(LaneOrder.plain(timeline.laneNames().size())), clients ? null : kept);
+    return IdleClients.fold(view.inPlainOrder(), clients ? null : kept);
   }
 
   private Axis axis(DrawingOptions.Spacing spacing) {

@@ -37,13 +37,13 @@ final class Headline extends Marks {
    *
    * @param slides of which one is shown at a time
    */
-  static double height(Sketch sketch, List<Slide> slides, double width) {
-    double boxes =
-        slides.stream().mapToDouble(one -> rows(sketch, one.boxes(), width)).max().orElse(0);
+  static double height(Sketch sketch, List<Slide> slides) {
+    double boxes = slides.stream().mapToDouble(one -> rows(sketch, one.boxes())).max().orElse(0);
     return SENTENCE + Math.max(boxes, LINE) + SMALL;
   }
 
-  void draw(double width, Slide slide) {
+  void draw(Slide slide) {
+    double width = sketch.frame().width();
     double left = sketch.px(INSET);
     Font small = sketch.font(14, false);
     String place = place();
@@ -63,7 +63,7 @@ final class Headline extends Marks {
     int ink = wrong ? theme.violation() : theme.text();
     sentence(slide.sentence(), left + indent, width - 2 * left - indent, ink);
     for (int i = 0; i < slide.boxes().size(); i++) {
-      box(slide, i, width);
+      box(slide, i);
     }
   }
 
@@ -98,9 +98,9 @@ final class Headline extends Marks {
     return (boxes + rows - 1) / rows;
   }
 
-  private static double wide(Sketch sketch, int boxes, double width) {
+  private static double wide(Sketch sketch, int boxes) {
     int row = inRow(boxes);
-    return (width - sketch.px(2 * INSET + GAP * (row - 1))) / row;
+    return (sketch.frame().width() - sketch.px(2 * INSET + GAP * (row - 1))) / row;
   }
 
   private static List<String> wrapped(Sketch sketch, String text, double wide) {
@@ -108,24 +108,24 @@ final class Headline extends Marks {
   }
 
   /** The height of a box at scale 1: all are as high as the highest. */
-  private static double high(Sketch sketch, List<ProofPoint> boxes, double width) {
-    double wide = wide(sketch, boxes.size(), width);
+  private static double high(Sketch sketch, List<ProofPoint> boxes) {
+    double wide = wide(sketch, boxes.size());
     int lines =
         boxes.stream().mapToInt(b -> wrapped(sketch, b.words(), wide).size()).max().orElse(1);
     return lines * LINE + PAD * 1.4;
   }
 
   /** The height of all rows of boxes, with the gap above each, at scale 1. */
-  private static double rows(Sketch sketch, List<ProofPoint> boxes, double width) {
+  private static double rows(Sketch sketch, List<ProofPoint> boxes) {
     int rows = (boxes.size() + ROW - 1) / ROW;
-    return rows == 0 ? 0 : rows * (high(sketch, boxes, width) + GAP);
+    return rows == 0 ? 0 : rows * (high(sketch, boxes) + GAP);
   }
 
-  private void box(Slide slide, int place, double width) {
+  private void box(Slide slide, int place) {
     ProofPoint point = slide.boxes().get(place);
     int row = inRow(slide.boxes().size());
-    double wide = wide(sketch, slide.boxes().size(), width);
-    double high = sketch.px(high(sketch, slide.boxes(), width));
+    double wide = wide(sketch, slide.boxes().size());
+    double high = sketch.px(high(sketch, slide.boxes()));
     double x = sketch.px(INSET) + place % row * (wide + sketch.px(GAP));
     double y = sketch.px(SENTENCE + GAP + 4) + place / row * (high + sketch.px(GAP));
     boolean right = slide.right() == place + 1;

@@ -84,9 +84,9 @@ final class LaneHeads extends Marks {
   }
 
   /** How wide they are in a picture: names alone where there is little room, or nothing else. */
-  static double width(Sketch sketch, DrawingOptions frame, Timeline timeline) {
+  static double width(Sketch sketch, Timeline timeline) {
     int columns = new Holdings(timeline, 0).heads().size();
-    if (isNarrow(sketch, frame) || columns == 0) {
+    if (isNarrow(sketch) || columns == 0) {
       return names(sketch, timeline);
     } else if (!Holdings.areVotes(timeline)) {
       return sketch.px(INSET + NAME + columns * (timeline.foldsPaxos() ? KEY : COLUMN));
@@ -99,13 +99,13 @@ final class LaneHeads extends Marks {
             .mapToDouble(text -> sketch.width(text, sketch.font(16, true)))
             .reduce(sketch.px(COLUMN + BESIDE), Math::max);
     boolean disks =
-        frame.width() > sketch.px(ROOMY)
+        sketch.frame().width() > sketch.px(ROOMY)
             && early.stream().anyMatch(TraceEvent.Disk.class::isInstance);
     return Math.max(disks ? sketch.px(DISK) : 0, sketch.px(INSET + NAME + COLUMN + BESIDE) + vote);
   }
 
-  static boolean isNarrow(Sketch sketch, DrawingOptions frame) {
-    return frame.width() < sketch.px(NARROW);
+  static boolean isNarrow(Sketch sketch) {
+    return sketch.frame().width() < sketch.px(NARROW);
   }
 
   /** How wide they are with names alone. */
@@ -114,13 +114,13 @@ final class LaneHeads extends Marks {
   }
 
   /** Covers what stands out of the lanes, and writes the heads. */
-  void draw(DrawingOptions frame) {
+  void draw() {
     double top = view.area().y() - sketch.px(Diagram.STRIP);
     double height = view.area().bottom() + sketch.px(Diagram.RULER) - top;
     double left = view.area().x() - sketch.px(10);
     sketch.box(new Box(0, top, left, height), 0, theme.ground());
     double right = view.area().right() + sketch.px(10);
-    sketch.box(new Box(right, top, frame.width() - right, height), 0, theme.ground());
+    sketch.box(new Box(right, top, sketch.frame().width() - right, height), 0, theme.ground());
     double size = Math.min(sketch.px(20), Math.max(sketch.px(14), view.laneHeight()));
     double free = top;
     boolean first = true;

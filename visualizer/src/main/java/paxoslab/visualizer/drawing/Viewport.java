@@ -21,7 +21,6 @@ import paxoslab.visualizer.playback.Timeline;
  * @param rows their places where a group's servers share one; null if each has its own
  */
 record Viewport(
-    Timeline timeline,
     Axis axis,
     Box area,
     double scale,
@@ -41,8 +40,7 @@ record Viewport(
   /** Steps narrower than this can't be told apart. */
   private static final double DENSE = 10;
 
-  static Viewport of(
-      Timeline timeline, Axis axis, Box area, double scale, double middle, double zoom) {
+  static Viewport of(Axis axis, Box area, double scale, double middle, double zoom) {
     // One more than there are: marks and numbers hang over the last one.
     double columns = Math.max(1, axis.length()) + 1;
     double whole = area.width() / columns;
@@ -52,24 +50,17 @@ record Viewport(
     double shown = area.width() / wide;
     double first = Math.max(0, Math.min(middle - shown / 2, columns - shown));
     BitSet none = new BitSet();
-    LaneOrder order = timeline.order();
-    return new Viewport(
-        timeline, axis, area, scale, readable, wide, least, first, none, order, null);
+    LaneOrder order = axis.timeline.order();
+    return new Viewport(axis, area, scale, readable, wide, least, first, none, order, null);
   }
 
-  private Viewport with(BitSet shared, LaneOrder places, @Nullable GroupRows groups) {
+  Timeline timeline() {
+    return axis.timeline;
+  }
+
+  private Viewport with(BitSet shared, LaneOrder places, @Nullable GroupRows rows) {
     return new Viewport(
-        timeline,
-        axis,
-        area,
-        scale,
-        readable,
-        columnWidth,
-        leastZoom,
-        firstColumn,
-        shared,
-        places,
-        groups);
+        axis, area, scale, readable, columnWidth, leastZoom, firstColumn, shared, places, rows);
   }
 
   Viewport folding(BitSet lanes) {
@@ -85,7 +76,7 @@ record Viewport(
 
   /** Steps as wide as here, on another axis or around another place. */
   private Viewport along(Axis other, double middle) {
-    return of(timeline, other, area, scale, middle, columnWidth / readable);
+    return of(other, area, scale, middle, columnWidth / readable);
   }
 
   /** The same run with so many more pixels before its first event. */
@@ -93,8 +84,8 @@ record Viewport(
     return pixels <= 0 ? this : along(axis.leading(pixels / columnWidth), 0);
   }
 
-  Viewport ordered(LaneOrder places) {
-    return with(folded, places, rows);
+  Viewport inPlainOrder() {
+    return with(folded, LaneOrder.PLAIN, rows);
   }
 
   /** The same with all clients, and groups in place of their servers. */
@@ -108,7 +99,7 @@ record Viewport(
 
   /** The same run with all of it in sight. */
   Viewport whole() {
-    return of(timeline, axis, area, scale, 0.0, leastZoom);
+    return of(axis, area, scale, 0.0, leastZoom);
   }
 
   /**
@@ -163,7 +154,7 @@ record Viewport(
     if (rows != null) {
       return rows.lanes();
     }
-    return IntStream.range(0, timeline.laneNames().size())
+    return IntStream.range(0, timeline().laneNames().size())
         .filter(lane -> !isFolded(lane))
         .boxed()
         .sorted(Comparator.comparing(this::place))
@@ -176,7 +167,7 @@ record Viewport(
       return rows.row();
     }
     double taken = folded.isEmpty() ? 0 : THIN * scale;
-    int lanes = timeline.laneNames().size() - folded.cardinality();
+    int lanes = timeline().laneNames().size() - folded.cardinality();
     return (area.height() - taken) / Math.max(1, lanes);
   }
 
@@ -202,14 +193,14 @@ record Viewport(
   List<Arrow> arrows() {
     // A message that never arrives is drawn as a stump, which may reach into sight.
     int from = axis.firstFrom(firstColumn - Route.STUMP);
-    return timeline.arrows().crossing(from, end() - 1).stream()
+    return timeline().arrows().crossing(from, end() - 1).stream()
         .filter(a -> a.end() < 0 || shows(a.start(), a.end()))
         .filter(a -> !(isFolded(a.from()) && isFolded(a.to())))
         .toList();
   }
 
   List<Cut> cuts() {
-    return timeline.cuts().stream().filter(cut -> shows(cut.start(), cut.end())).toList();
+    return timeline().cuts().stream().filter(cut -> shows(cut.start(), cut.end())).toList();
   }
 
   double clamp(double x) {

@@ -8,16 +8,14 @@ import java.util.stream.IntStream;
  * The places of the lanes, from the top: where the network is cut, each side stands together, so
  * that the cut is one line; and the side on which a rule breaks comes last.
  *
- * @param ranks by lane its place, from 0
+ * @param ranks by lane its place, from 0; a lane without one keeps its own
  */
 public record LaneOrder(List<Integer> ranks) {
   /** Of more cuts no order does justice to all. */
   private static final int MOST = 3;
 
   /** The lanes as the run names them. */
-  public static LaneOrder plain(int lanes) {
-    return new LaneOrder(IntStream.range(0, lanes).boxed().toList());
-  }
+  public static final LaneOrder PLAIN = new LaneOrder(List.of());
 
   /** The place of a lane, also of one that the run's header doesn't list. */
   public int rank(int lane) {
@@ -36,7 +34,7 @@ public record LaneOrder(List<Integer> ranks) {
             .limit(MOST)
             .toList();
     if (cuts.isEmpty()) {
-      return plain(lanes);
+      return PLAIN;
     }
     int last = broken < timeline.size() ? timeline.lane(broken) : -1;
     List<Integer> best =

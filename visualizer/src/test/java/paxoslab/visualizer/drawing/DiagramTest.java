@@ -21,6 +21,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.TraceFile;
 import paxoslab.visualizer.sample.LongSample;
@@ -134,7 +135,7 @@ class DiagramTest {
     BitSet only = new BitSet();
     only.set(FINDING);
     Drawing all = diagram.draw(frame, FINDING);
-    Drawing dimmed = diagram.draw(frame, FINDING, Look.ALL.dimming(only));
+    Drawing dimmed = diagram.drawLanes(frame, FINDING, Look.ALL.dimming(only));
     int full = Theme.DARK.phase(Phase.PREPARE);
     assertThat(all.marks(Mark.Path.class)).anyMatch(path -> path.ink() == full);
     assertThat(dimmed.marks(Mark.Path.class)).noneMatch(path -> path.ink() == full);
@@ -222,8 +223,9 @@ class DiagramTest {
     Diagram diagram = new Diagram(new Timeline(Samples.brokenPromise()), MEASURE);
     DrawingOptions frame = DrawingOptions.of(1920, 1080, Theme.DARK);
     Look look = Look.ALL.asking(true);
-    Drawing asked = diagram.draw(frame, FINDING - 1, look);
-    Drawing open = diagram.draw(frame, FINDING - 1, Look.ALL);
+    Slide question = Slide.of("What comes next?");
+    Drawing asked = diagram.draw(frame, FINDING - 1, look, question, List.of(question));
+    Drawing open = diagram.draw(frame, FINDING - 1);
     double playhead = asked.marks(Mark.Ring.class).stream().findFirst().orElseThrow().centre().x();
     assertThat(asked.marks(Mark.Path.class))
         .filteredOn(path -> path.points().get(0).y() < LEGEND)
@@ -239,7 +241,8 @@ class DiagramTest {
         .filteredOn(area -> area.ink() == Theme.DARK.violation())
         .as("where a rule will break")
         .hasSize(1);
-    assertThat(texts(diagram.draw(frame, FINDING, look))).noneMatch(t -> t.contains("promised b"));
+    assertThat(texts(diagram.draw(frame, FINDING, look, question, List.of(question))))
+        .noneMatch(t -> t.contains("promised b"));
   }
 
   @Test

@@ -80,8 +80,8 @@ public final class Figure {
     int end = timeline.size() - 1;
     int steps = timeline.columnCount();
     double[] middles = IntStream.range(0, steps).mapToDouble(step -> step + 0.5).toArray();
-    Axis axis = new Axis(timeline, middles, steps);
-    Viewport view = Viewport.of(timeline, axis, area, 1, axis.at(end), 1);
+    Axis axis = new Axis(timeline, middles, steps, List.of());
+    Viewport view = Viewport.of(axis, area, 1, axis.at(end), 1);
     Box room = new Box(area.x(), 4, picture.right() - area.x() - 4, area.bottom() - 4);
     return new Plan(sketch, view, new Labels(sketch, room), end, Look.ALL, null);
   }
