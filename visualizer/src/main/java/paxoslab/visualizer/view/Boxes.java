@@ -6,7 +6,6 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +33,8 @@ final class Boxes extends VBox {
     int wide = (boxes.size() + rows - 1) / rows;
     getChildren().clear();
     for (int from = 0; from < boxes.size(); from += wide) {
-      HBox row = new HBox();
+      HBox row = Styles.styled(new HBox(), "choices");
       row.getChildren().addAll(boxes.subList(from, Math.min(boxes.size(), from + wide)));
-      row.getStyleClass().add("choices");
       getChildren().add(row);
     }
     Styles.shown(this, !boxes.isEmpty());
@@ -45,12 +43,9 @@ final class Boxes extends VBox {
   private static HBox box(Region sign, VBox words) {
     sign.setMinWidth(Region.USE_PREF_SIZE);
     words.setAlignment(Pos.CENTER_LEFT);
-    HBox box = new HBox(sign, words);
-    box.getStyleClass().add("choice");
+    HBox box = Styles.styled(new HBox(sign, Styles.growing(words)), "choice");
     box.setMinWidth(0);
-    HBox.setHgrow(box, Priority.ALWAYS);
-    HBox.setHgrow(words, Priority.ALWAYS);
-    return box;
+    return Styles.growing(box);
   }
 
   /** One that can be chosen, also by a key. */

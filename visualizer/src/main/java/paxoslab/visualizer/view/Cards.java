@@ -26,8 +26,7 @@ final class Cards extends GridPane {
   static VBox page(String title, String words, Node... content) {
     VBox page = new VBox(new VBox(Styles.label(title, "title"), Styles.text(words, "second")));
     page.getChildren().addAll(content);
-    page.getStyleClass().add("page");
-    return page;
+    return Styles.styled(page, "page");
   }
 
   /** Four cards make a square. */

@@ -10,7 +10,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import paxoslab.explore.LiveRun;
 import paxoslab.rules.RuleEntry;
@@ -48,12 +47,11 @@ final class HandPages {
     HBox row = new HBox(10, new Label("Play with"), peers, new Label("peers that run"), solution);
     row.getChildren().add(start);
     row.setAlignment(Pos.CENTER_LEFT);
-    VBox steps = new VBox();
+    VBox steps = Styles.styled(new VBox(), "how");
     for (String step : STEPS) {
       steps.getChildren().add(Styles.step(steps.getChildren().size() + 1, step));
     }
     steps.getChildren().add(row);
-    steps.getStyleClass().add("how");
     return Cards.page("Play Paxos by hand", "You are the network between real peers.", steps);
   }
 
@@ -78,8 +76,7 @@ final class HandPages {
     RuleEntry rule = Rules.find(without.rule()).orElseThrow();
     VBox words =
         new VBox(Styles.text(rule.title(), "name"), Styles.text(rule.sentence(), "second"));
-    VBox.setVgrow(words, Priority.ALWAYS);
-    VBox card = new VBox(words, Styles.label("Switch it off ▸", "strong"));
+    VBox card = new VBox(Styles.growing(words), Styles.label("Switch it off ▸", "strong"));
     return Styles.clickable(
         card, "Switch off: " + rule.title(), () -> live.without(rule.id()), "card", "rule-card");
   }

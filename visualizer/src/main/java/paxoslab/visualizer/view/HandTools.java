@@ -39,7 +39,7 @@ final class HandTools extends VBox {
   private final Button undo;
   private final Button another;
   private final Button all;
-  private final MenuButton propose = new MenuButton("Propose…");
+  private final MenuButton propose = Styles.styled(new MenuButton("Propose…"), "framed");
   private final Button pass;
 
   private final ChoiceBox<String> peer = new ChoiceBox<>();
@@ -58,7 +58,6 @@ final class HandTools extends VBox {
     another = button("Another message", "Tab", () -> branches.asking.next(1));
     all = button("Deliver all", "Enter", branches::deliverAll);
     openUpwards(propose);
-    propose.getStyleClass().add("framed");
     pass = button("Let time pass", "J", branches::passToNextTimeout);
     MenuButton more = new MenuButton("More");
     more.setId("more-by-hand");

@@ -18,7 +18,7 @@ final class HelpPane extends StackPane {
 
   private static final double LINE = 1.75;
 
-  private final HBox columns = new HBox();
+  private final HBox columns = Styles.styled(new HBox(), "over", "keys");
 
   HelpPane() {
     List<String> groups = List.of(Keys.LIST.strip().split("\\n\\n"));
@@ -28,7 +28,6 @@ final class HelpPane extends StackPane {
       (i < 2 ? left : right).getChildren().add(group(groups.get(i).lines().toList()));
     }
     columns.getChildren().addAll(left, right);
-    columns.getStyleClass().addAll("over", "keys");
     columns.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     getChildren().add(columns);
     setAlignment(Pos.CENTER);

@@ -29,15 +29,10 @@ enum Icon {
   }
 
   Node node() {
-    SVGPath shape = new SVGPath();
+    SVGPath shape = Styles.styled(new SVGPath(), "icon");
     shape.setContent(path);
-    shape.getStyleClass().add("icon");
-    if (this == MORE) {
-      shape.getStyleClass().add("dots");
-    }
+    Styles.toggle(shape, "dots", this == MORE);
     // As large as the grid, whatever it shows.
-    StackPane box = new StackPane(shape);
-    box.getStyleClass().add("icon-box");
-    return box;
+    return Styles.styled(new StackPane(shape), "icon-box");
   }
 }

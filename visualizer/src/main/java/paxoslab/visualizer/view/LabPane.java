@@ -68,15 +68,9 @@ final class LabPane extends BorderPane implements Opener.Window {
 
   /** In a small window texts are smaller, in a large one larger. */
   private void small() {
-    styled("small", getWidth() < SMALL_WIDTH || getHeight() < SMALL_HEIGHT);
-    styled("large", getWidth() > 1.6 * SMALL_WIDTH && getHeight() > 1.4 * SMALL_HEIGHT);
-  }
-
-  private void styled(String style, boolean on) {
-    getStyleClass().remove(style);
-    if (on) {
-      getStyleClass().add(style);
-    }
+    Styles.toggle(this, "small", getWidth() < SMALL_WIDTH || getHeight() < SMALL_HEIGHT);
+    Styles.toggle(
+        this, "large", getWidth() > 1.6 * SMALL_WIDTH && getHeight() > 1.4 * SMALL_HEIGHT);
   }
 
   // ---- what is open ----
@@ -167,7 +161,7 @@ final class LabPane extends BorderPane implements Opener.Window {
     Styles.shown(top, !toClass);
     top.show(watches() ? run.timeline().trace().header() : null);
     Styles.shown(bar, !toClass && watches() && !branches.hasChosen());
-    styled("present", toClass);
+    Styles.toggle(this, "present", toClass);
     moved();
     focus();
   }

@@ -7,7 +7,6 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.Notes.Note;
 
@@ -45,8 +44,7 @@ final class NoteBar extends HBox {
     field.setPromptText(prompt);
     field.setAccessibleText("Note on the present event: " + prompt);
     field.setMinWidth(60);
-    HBox.setHgrow(field, Priority.ALWAYS);
-    return field;
+    return Styles.growing(field);
   }
 
   /** Asks for a note on the present event. */

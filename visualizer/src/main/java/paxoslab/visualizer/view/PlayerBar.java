@@ -7,7 +7,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 
 /** The controls below a run, and the run in small, which moves when it is dragged. */
 final class PlayerBar extends HBox {
@@ -15,7 +14,7 @@ final class PlayerBar extends HBox {
   private static final double NARROW = 700;
 
   private final Button play;
-  private final CanvasView track = new CanvasView("The whole run");
+  private final CanvasView track = Styles.growing(new CanvasView("The whole run"));
   private final Label place = Styles.label("", "quiet");
   private final ComboBox<String> speed = new ComboBox<>();
   private final LabPane window;
@@ -36,7 +35,6 @@ final class PlayerBar extends HBox {
     track.setOnMousePressed(
         e -> player.goTo(window.run().overview().indexAt(track.frame(), e.getX())));
     track.setOnMouseDragged(track.getOnMousePressed());
-    HBox.setHgrow(track, Priority.ALWAYS);
     place.setMinWidth(USE_PREF_SIZE);
     speed.getItems().addAll(SPEEDS);
     speed.setValue("1×");

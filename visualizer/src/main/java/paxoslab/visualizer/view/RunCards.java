@@ -11,7 +11,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import paxoslab.visualizer.drawing.Diagram;
@@ -57,13 +56,11 @@ record RunCards(Consumer<Path> open, Executor background) {
 
   /** Over the whole width, a picture has room for its words. */
   private static Pane banner(CanvasView picture, VBox words) {
-    HBox card = new HBox(words, picture);
-    card.getStyleClass().add("banner");
+    HBox card = Styles.styled(new HBox(words, Styles.growing(picture)), "banner");
     words.getChildren().add(Styles.label("Open ▸", "primary"));
     words.minWidthProperty().bind(card.widthProperty().multiply(HIGH));
     words.setPrefWidth(0);
     picture.prefHeightProperty().bind(words.minWidthProperty());
-    HBox.setHgrow(picture, Priority.ALWAYS);
     return card;
   }
 
@@ -73,12 +70,10 @@ record RunCards(Consumer<Path> open, Executor background) {
     String test = "In the test \"" + plain(mistake.lesson()) + '"';
     VBox words = new VBox(verdict, Styles.text(test, "second"));
     words.setMaxHeight(Region.USE_PREF_SIZE);
-    HBox.setHgrow(words, Priority.ALWAYS);
     Label go = Styles.label("See why ▸", "primary");
     go.setMinWidth(Region.USE_PREF_SIZE);
-    HBox card = new HBox(picture, words, go);
+    HBox card = Styles.growing(new HBox(picture, Styles.growing(words), go));
     card.setPrefWidth(0);
-    HBox.setHgrow(card, Priority.ALWAYS);
     background.execute(() -> read(mistake.trace(), picture, verdict, false));
     String name = "See what went wrong in " + mistake.lesson();
     return Styles.clickable(card, name, () -> open.accept(mistake.trace()), "card", "mistake");

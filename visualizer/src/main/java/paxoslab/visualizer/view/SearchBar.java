@@ -15,7 +15,6 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.EventQuery;
 import paxoslab.visualizer.playback.Playhead;
@@ -71,8 +70,7 @@ final class SearchBar extends HBox {
     filters.setAccessibleText("Saved filters");
     filters.setMinWidth(USE_PREF_SIZE);
     filters.setOnShowing(e -> fillFilters());
-    HBox.setHgrow(field, Priority.ALWAYS);
-    getChildren().addAll(field, outcome, filters);
+    getChildren().addAll(Styles.growing(field), outcome, filters);
     field.textProperty().addListener((o, was, is) -> query());
     field.addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
   }

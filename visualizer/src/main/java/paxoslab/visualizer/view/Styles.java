@@ -17,6 +17,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
@@ -74,10 +75,29 @@ final class Styles {
     return String.format("#%06x", argb & 0xffffff);
   }
 
+  /** Gives a node classes of the style sheet. */
+  static <T extends Node> T styled(T node, String... styles) {
+    node.getStyleClass().addAll(styles);
+    return node;
+  }
+
+  /** Gives a node a class, or takes it away. */
+  static void toggle(Node node, String style, boolean on) {
+    node.getStyleClass().remove(style);
+    if (on) {
+      node.getStyleClass().add(style);
+    }
+  }
+
+  /** Lets a node take the room that is left in its row or column. */
+  static <T extends Node> T growing(T node) {
+    HBox.setHgrow(node, Priority.ALWAYS);
+    VBox.setVgrow(node, Priority.ALWAYS);
+    return node;
+  }
+
   static Label label(String text, String... styles) {
-    Label label = new Label(text);
-    label.getStyleClass().addAll(styles);
-    return label;
+    return styled(new Label(text), styles);
   }
 
   /** A text that takes as many lines as it needs. */
@@ -96,8 +116,7 @@ final class Styles {
    */
   static Button button(
       @Nullable Icon icon, String text, String name, Runnable action, String... styles) {
-    Button button = new Button(text);
-    button.getStyleClass().addAll(styles);
+    Button button = styled(new Button(text), styles);
     if (icon != null) {
       button.setGraphic(icon.node());
       button.setGraphicTextGap(8);
@@ -114,7 +133,6 @@ final class Styles {
 
   /** Makes a box act as a button. A button's own text would not know how wide it may be. */
   static <T extends Node> T clickable(T box, String name, Runnable action, String... styles) {
-    box.getStyleClass().addAll(styles);
     box.setAccessibleRole(AccessibleRole.BUTTON);
     box.setAccessibleText(name);
     box.setFocusTraversable(true);
@@ -126,7 +144,7 @@ final class Styles {
             key.consume();
           }
         });
-    return box;
+    return styled(box, styles);
   }
 
   /** A line of a menu, with a capital letter. */
@@ -147,26 +165,19 @@ final class Styles {
 
   /** The number of a piece of evidence, as the pictures have it. */
   static StackPane disc(int number) {
-    StackPane disc = new StackPane(new Label(String.valueOf(number)));
-    disc.getStyleClass().add("disc");
-    return disc;
+    return styled(new StackPane(new Label(String.valueOf(number))), "disc");
   }
 
   /** A line of a numbered list. */
   static HBox step(int number, String words) {
     // A number or a value stays with its word. A label would cut its last line off by rounding.
     Text text = new Text(words.replaceAll(" (?=\\d|\"\\w{1,6}\")", "\u00a0"));
-    text.getStyleClass().add("words");
-    HBox step = new HBox(disc(number), new TextFlow(text));
-    step.getStyleClass().add("step");
-    return step;
+    return styled(new HBox(disc(number), new TextFlow(styled(text, "words"))), "step");
   }
 
   /** Pushes what follows in a row to its end. */
   static Region space() {
-    Region space = new Region();
-    HBox.setHgrow(space, Priority.ALWAYS);
-    return space;
+    return growing(new Region());
   }
 
   /** Shows a node, or hides it with its place. */
