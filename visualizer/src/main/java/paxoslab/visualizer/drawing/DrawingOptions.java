@@ -4,11 +4,12 @@ package paxoslab.visualizer.drawing;
  * How a run is to be drawn.
  *
  * @param scale of texts and marks: 1 at a desk, up to 2 for a room
- * @param spacing what distances along the lanes mean
+ * @param byTime true if distances along the lanes are virtual time, except that steps at nearly one
+ *     time are kept apart; false if all steps are equally far apart
  * @param zoom how wide steps are: 1 as they can be read, less to see more of a run
  */
 public record DrawingOptions(
-    double width, double height, Theme theme, double scale, Spacing spacing, double zoom) {
+    double width, double height, Theme theme, double scale, boolean byTime, double zoom) {
   /** Below this there is no room for a diagram beside its table. */
   public static final int MIN_WIDTH = 640;
 
@@ -21,21 +22,13 @@ public record DrawingOptions(
   /** A picture of this height has the texts of a desk. */
   private static final double DESK = 900;
 
-  /** The meaning of the distance between two events along the lanes. */
-  public enum Spacing {
-    /** One step after the other, as far apart. */
-    ORDER,
-    /** Virtual time, except that steps at nearly one time are kept apart. */
-    TIME
-  }
-
   public DrawingOptions {
     width = Math.max(1, width);
     height = Math.max(1, height);
   }
 
   public DrawingOptions(double width, double height, Theme theme, double scale) {
-    this(width, height, theme, scale, Spacing.ORDER, 1);
+    this(width, height, theme, scale, false, 1);
   }
 
   /** A frame whose texts grow with the picture. */
@@ -45,15 +38,15 @@ public record DrawingOptions(
         Math.max(MIN_WIDTH, width), Math.max(MIN_HEIGHT, height), theme, scale);
   }
 
-  public DrawingOptions with(Spacing other) {
+  public DrawingOptions byTime(boolean other) {
     return new DrawingOptions(width, height, theme, scale, other, zoom);
   }
 
   public DrawingOptions zoomed(double other) {
-    return new DrawingOptions(width, height, theme, scale, spacing, other);
+    return new DrawingOptions(width, height, theme, scale, byTime, other);
   }
 
   public DrawingOptions scaled(double by) {
-    return new DrawingOptions(width, height, theme, scale * by, spacing, zoom);
+    return new DrawingOptions(width, height, theme, scale * by, byTime, zoom);
   }
 }

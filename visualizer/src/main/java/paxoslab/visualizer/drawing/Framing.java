@@ -1,7 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.BitSet;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +25,7 @@ final class Framing {
   private final Timeline timeline;
   private final WordRoom room;
 
-  private final Map<DrawingOptions.Spacing, Axis> axes =
-      new EnumMap<>(DrawingOptions.Spacing.class);
+  private final Map<Boolean, Axis> axes = new HashMap<>();
 
   Framing(Timeline timeline, TextMeasure measure) {
     this.timeline = timeline;
@@ -60,7 +59,7 @@ final class Framing {
     }
     Axis axis =
         look.kept() == null
-            ? axes.computeIfAbsent(frame.spacing(), this::axis)
+            ? axes.computeIfAbsent(frame.byTime(), this::axis)
             : new Axis(
                 timeline, look.kept(), look.stops() == null ? numbered(present) : look.stops());
     Viewport view = Viewport.of(axis, lanes, frame.scale(), axis.at(present), frame.zoom());
@@ -86,8 +85,8 @@ final class Framing {
     return IdleClients.fold(view.inPlainOrder(), clients ? null : kept);
   }
 
-  private Axis axis(DrawingOptions.Spacing spacing) {
-    return spacing == DrawingOptions.Spacing.TIME
+  private Axis axis(boolean byTime) {
+    return byTime
         ? Axis.byTime(timeline)
         : new Axis(timeline, timeline.selection().all(), numbered(0));
   }
