@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import paxoslab.visualizer.playback.Code.Line;
 
 /** A few statements of a student's code that explain one step, each in one row. */
-public record Snippet(String file, List<Row> rows) {
+public record Snippet(List<Row> rows) {
   private static final int BEFORE = 2;
 
   private static final String CONTROL = "(\\}? ?else|if|for|while|do|try|switch|synchronized)\\b.*";
@@ -45,6 +45,10 @@ public record Snippet(String file, List<Row> rows) {
     boolean isHead() {
       return text.endsWith("{") && !text.matches(CONTROL) && !text.endsWith("-> {");
     }
+
+    String name() {
+      return text.replaceFirst(".*?(\\w+)\\(.*", "$1");
+    }
   }
 
   /**
@@ -52,11 +56,12 @@ public record Snippet(String file, List<Row> rows) {
    * those that set what it uses; or else the nearest. Nothing of a file without any.
    */
   public static Snippet of(Code code, Line line) {
-    List<Statement> all = statements(code.files().getOrDefault(line.file(), List.of()));
+    List<Statement> all = statements(code, line.file());
     if (all.isEmpty()) {
-      return new Snippet(line.file(), List.of());
+      return new Snippet(List.of());
     }
-    int own = indexOf(all, line);
+    int before = (int) all.stream().takeWhile(one -> one.last() < line.number()).count();
+    int own = Math.min(before, all.size() - 1);
     TreeSet<Integer> shown = new TreeSet<>(Set.of(own));
     Set<String> used = new HashSet<>(names(all.get(own).text()));
     int indent = all.get(own).indent();
@@ -90,13 +95,7 @@ public record Snippet(String file, List<Row> rows) {
    */
   public static Optional<String> inOneRow(Code code, Line line) {
     return method(code, line)
-        .map(
-            head ->
-                "in %s, lines %d to %d"
-                    .formatted(
-                        head.text().replaceFirst(".*?(\\w+)\\(.*", "$1"),
-                        head.first(),
-                        line.number()))
+        .map(head -> "in %s, lines %d to %d".formatted(head.name(), head.first(), line.number()))
         .or(() -> code.text(line).map(own -> "line " + line.number() + ": " + own.strip()));
   }
 
@@ -107,7 +106,7 @@ public record Snippet(String file, List<Row> rows) {
 
   /** The head of the method, if a line only returns a variable. */
   private static Optional<Statement> method(Code code, Line line) {
-    return statements(code.files().getOrDefault(line.file(), List.of())).stream()
+    return statements(code, line.file()).stream()
         .filter(one -> one.isHead() && one.first() < line.number())
         .reduce((earlier, later) -> later)
         .filter(any -> code.text(line).orElse("").strip().matches(RETURNS));
@@ -117,7 +116,8 @@ public record Snippet(String file, List<Row> rows) {
     return NAME.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
   }
 
-  private static List<Statement> statements(List<String> lines) {
+  private static List<Statement> statements(Code code, String file) {
+    List<String> lines = code.files().getOrDefault(file, List.of());
     List<Statement> all = new ArrayList<>();
     StringBuilder text = new StringBuilder();
     int first = 0;
@@ -139,14 +139,6 @@ public record Snippet(String file, List<Row> rows) {
       }
     }
     return all;
-  }
-
-  private static int indexOf(List<Statement> all, Line line) {
-    int own = 0;
-    while (own < all.size() - 1 && all.get(own).last() < line.number()) {
-      own++;
-    }
-    return own;
   }
 
   private static Snippet rows(List<Statement> all, Line line, int own, TreeSet<Integer> shown) {
@@ -172,7 +164,7 @@ public record Snippet(String file, List<Row> rows) {
       rows.add(new Row(number, one.indent() - least, one.text(), marked, i > before + 1));
       before = i;
     }
-    return new Snippet(line.file(), List.copyOf(rows));
+    return new Snippet(List.copyOf(rows));
   }
 
   private static int indent(String line) {
