@@ -87,13 +87,7 @@ final class HandTools extends VBox {
             new Label("value"),
             value,
             button("Do it", "Enter", this::step));
-    row.setOnKeyPressed(
-        key -> {
-          if (key.getCode() == KeyCode.ESCAPE) {
-            close();
-            key.consume();
-          }
-        });
+    Keys.on(row, KeyCode.ESCAPE, this::close);
     Styles.shown(row, false);
     getChildren().addAll(row, new HBox(back, undo, another, all, propose, pass, more));
     getStyleClass().addAll("tools", "above");

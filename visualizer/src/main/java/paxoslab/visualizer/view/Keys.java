@@ -1,5 +1,6 @@
 package paxoslab.visualizer.view;
 
+import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -135,6 +136,18 @@ final class Keys {
       case X -> screens::toggleSpacing;
       default -> anywhere(key, window);
     };
+  }
+
+  /** Gives a key a meaning of its own while a node has the keyboard. */
+  static void on(Node node, KeyCode code, Runnable action) {
+    node.addEventFilter(
+        KeyEvent.KEY_PRESSED,
+        key -> {
+          if (key.getCode() == code) {
+            action.run();
+            key.consume();
+          }
+        });
   }
 
   /** The digit from 1 to 9 that a key types, wherever a keyboard has it; else 0. */

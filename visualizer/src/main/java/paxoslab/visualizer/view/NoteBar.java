@@ -5,7 +5,6 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.Notes.Note;
@@ -25,7 +24,7 @@ final class NoteBar extends HBox {
     this.window = window;
     setAlignment(Pos.CENTER_LEFT);
     setStyle("-fx-padding: 8 24 8 24;");
-    addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
+    Keys.on(this, KeyCode.ESCAPE, this::leave);
     about.setMinWidth(USE_PREF_SIZE);
     getChildren()
         .addAll(
@@ -38,12 +37,13 @@ final class NoteBar extends HBox {
     Styles.shown(this, false);
   }
 
-  private static TextField field(String id, String prompt) {
+  private TextField field(String id, String prompt) {
     TextField field = new TextField();
     field.setId(id);
     field.setPromptText(prompt);
     field.setAccessibleText("Note on the present event: " + prompt);
     field.setMinWidth(60);
+    Keys.on(field, KeyCode.ENTER, () -> keep(written()));
     return Styles.growing(field);
   }
 
@@ -79,15 +79,9 @@ final class NoteBar extends HBox {
         text, question, kept.choices(), kept.right(), answer.getText().strip(), kept.marks());
   }
 
-  private void onKey(KeyEvent key) {
-    if (key.getCode() == KeyCode.ENTER && key.getTarget() instanceof TextField) {
-      keep(written());
-      key.consume();
-    } else if (key.getCode() == KeyCode.ESCAPE) {
-      Styles.shown(this, false);
-      window.focus();
-      key.consume();
-    }
+  private void leave() {
+    Styles.shown(this, false);
+    window.focus();
   }
 
   /** Keeps what was written; null removes the note. */

@@ -137,13 +137,7 @@ final class Styles {
     box.setAccessibleText(name);
     box.setFocusTraversable(true);
     box.setOnMouseClicked(e -> action.run());
-    box.setOnKeyPressed(
-        key -> {
-          if (key.getCode() == KeyCode.ENTER) {
-            action.run();
-            key.consume();
-          }
-        });
+    Keys.on(box, KeyCode.ENTER, action);
     return styled(box, styles);
   }
 
