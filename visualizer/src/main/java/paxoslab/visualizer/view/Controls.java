@@ -24,8 +24,8 @@ record Controls(LabPane window, RunFiles files) {
   // ---- clicks in the picture ----
 
   /** Goes to the event at a point; without one, shows all events alike. */
-  void click(LanesView lanes, double x, double y) {
-    OptionalInt event = lanes.eventAt(x, y);
+  void click(double x, double y) {
+    OptionalInt event = window.screens().desk.lanes.touch().eventAt(x, y);
     window.screens().spotlight.off();
     if (event.isPresent()) {
       window.player.goTo(event.getAsInt());

@@ -46,11 +46,11 @@ final class LabPane extends BorderPane implements Opener.Window {
     this.gallery = gallery;
     this.settings = settings;
     controls = new Controls(this, new RunFiles(this, settings, gallery));
-    top = new TopBar(this, course);
     Background reader = new Background("trace reader");
     opener = new Opener(this, settings, reader, Platform::runLater, Opener.LONG_BYTES);
     branches = new Branches(solutions, this);
     screens = new Screens(this, settings);
+    top = new TopBar(this, course);
     bar = new PlayerBar(this);
     Styles.dress(this);
     setTop(top);
@@ -58,8 +58,7 @@ final class LabPane extends BorderPane implements Opener.Window {
     StackPane.setMargin(notice, new Insets(16, 24, 60, 24));
     setBottom(new VBox(notes, bar));
     addEventFilter(KeyEvent.KEY_PRESSED, controls::onKey);
-    screens.desk.lanes.setOnMouseClicked(
-        e -> controls.click(screens.desk.lanes, e.getX(), e.getY()));
+    screens.desk.lanes.setOnMouseClicked(e -> controls.click(e.getX(), e.getY()));
 
     controls.files().openWhatIsDropped();
     layoutBoundsProperty().addListener((o, was, is) -> small());

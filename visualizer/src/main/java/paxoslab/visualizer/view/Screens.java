@@ -27,7 +27,7 @@ final class Screens extends StackPane {
     this.slide = new SlideView(window);
     this.desk = new DeskView(window, settings);
     this.compare = window.branches().view;
-    this.controls = new SlideControls(window);
+    this.controls = new SlideControls(window, this::togglePresent);
     this.settings = settings;
     this.spotlight = new Spotlight(window, desk.lanes, slide);
     getChildren().setAll(desk, controls, help);
@@ -103,8 +103,7 @@ final class Screens extends StackPane {
     if (asks && next.isEmpty()) {
       window.say("There is nothing to guess in this run.");
       return;
-    }
-    if (asks) {
+    } else if (asks) {
       window.player.goTo(next.getAsInt());
       presents = true;
       lectures = false;

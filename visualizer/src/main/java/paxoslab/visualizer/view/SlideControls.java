@@ -11,7 +11,7 @@ import javafx.util.Duration;
 final class SlideControls extends HBox {
   private final PauseTransition time = new PauseTransition(Duration.seconds(3));
 
-  SlideControls(LabPane window) {
+  SlideControls(LabPane window, Runnable leave) {
     super(4);
     getStyleClass().add("notice");
     setAlignment(Pos.CENTER);
@@ -31,11 +31,7 @@ final class SlideControls extends HBox {
                 "What if a message fared otherwise? (W)",
                 window.controls::toggleWhatIf),
             Styles.button(Icon.HOME, "Gallery", "The gallery (G)", window::toggleStart),
-            Styles.button(
-                Icon.CLOSE,
-                "Leave",
-                "Leave the screen for a class (Esc)",
-                () -> window.screens().togglePresent()));
+            Styles.button(Icon.CLOSE, "Leave", "Leave the screen for a class (Esc)", leave));
     getChildren().forEach(button -> button.setFocusTraversable(false));
     time.setOnFinished(e -> setVisible(false));
     setVisible(false);

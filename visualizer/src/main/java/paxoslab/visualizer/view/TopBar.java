@@ -30,13 +30,11 @@ final class TopBar extends HBox {
     super(8);
     this.course = course;
     Controls controls = window.controls;
+    Screens screens = window.screens();
     Button open = Styles.button(Icon.OPEN, "Open", "Open a trace (Ctrl+O)", controls::chooseFile);
     present =
         Styles.button(
-            Icon.PRESENT,
-            "Present",
-            "The screen for a class (P)",
-            () -> window.screens().togglePresent());
+            Icon.PRESENT, "Present", "The screen for a class (P)", screens::togglePresent);
     whatIf =
         Styles.button(
             Icon.BRANCH,
@@ -56,7 +54,7 @@ final class TopBar extends HBox {
             whatIf,
             present,
             Styles.button(Icon.THEME, "", "Dark or light (T)", window::otherTheme),
-            more(window, controls));
+            more(window, controls, screens));
     setAlignment(Pos.CENTER_LEFT);
     getStyleClass().add("below");
     setStyle("-fx-padding: 6 16 6 16;");
@@ -75,21 +73,21 @@ final class TopBar extends HBox {
   }
 
   /** The keys' commands, for those who don't know the keys. */
-  private MenuButton more(LabPane window, Controls controls) {
+  private MenuButton more(LabPane window, Controls controls, Screens screens) {
     MenuButton menu = new MenuButton();
     menu.setGraphic(Icon.MORE.node());
     menu.setAccessibleText("More");
     menu.setTooltip(new Tooltip("More"));
     MenuItem story = Styles.item("Tell it as a page", controls.files()::tellStory);
-    MenuItem quiz = Styles.item("Quiz (Q)", () -> window.screens().toggleQuiz());
+    MenuItem quiz = Styles.item("Quiz (Q)", screens::toggleQuiz);
     List<MenuItem> ofRun =
         List.of(
             Styles.item("Compare with another run (C)", controls::toggleCompare),
-            Styles.item("Note on this event (M)", () -> window.notes.write()),
+            Styles.item("Note on this event (M)", window.notes::write),
             new SeparatorMenuItem(),
             Styles.item("Next broken rule (V)", () -> window.player.move(Playhead::nextFinding)),
-            Styles.item("Search the events (/)", () -> window.screens().search()),
-            Styles.item("By order or by virtual time (X)", () -> window.screens().toggleSpacing()),
+            Styles.item("Search the events (/)", screens::search),
+            Styles.item("By order or by virtual time (X)", screens::toggleSpacing),
             new SeparatorMenuItem(),
             quiz,
             Styles.item("Save as a picture or page (Ctrl+E)", controls.files()::export),
@@ -99,14 +97,14 @@ final class TopBar extends HBox {
           ofRun.forEach(item -> item.setDisable(!window.watches()));
           story.setDisable(
               !window.watches() || window.run().timeline().trace().findings().isEmpty());
-          quiz.setDisable(!window.watches() || window.screens().question().isEmpty());
+          quiz.setDisable(!window.watches() || screens.question().isEmpty());
         });
     menu.getItems().add(Styles.item("Gallery and latest runs (G)", window::toggleStart));
     if (Chapters.teachPaxos()) {
       menu.getItems().add(Styles.item("Play by hand (L)", controls::playByHand));
     }
     menu.getItems().addAll(ofRun);
-    menu.getItems().add(Styles.item("Keys (?)", () -> window.screens().toggleHelp()));
+    menu.getItems().add(Styles.item("Keys (?)", screens::toggleHelp));
     return menu;
   }
 
@@ -131,11 +129,9 @@ final class TopBar extends HBox {
 
   private static String nodes(Header header) {
     int clients = header.nodes().size() - header.peers();
+    String servers = header.peers() + (header.peers() == 1 ? " server, " : " servers, ");
     return clients == 0
         ? header.peers() + " peers"
-        : header.peers()
-            + (header.peers() == 1 ? " server, " : " servers, ")
-            + clients
-            + (clients == 1 ? " client" : " clients");
+        : servers + clients + (clients == 1 ? " client" : " clients");
   }
 }
