@@ -2,7 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
@@ -219,26 +219,23 @@ final class LaneHeads extends Marks {
       String role = stopped ? "stopped" : "client";
       sketch.fitted(left, next, room, role, sketch.font(14, false), theme.second());
     }
-    Optional<RowWords> words = RowWords.of(plan, instance, lane).filter(any -> instance >= 0);
-    if (cells) {
-      words.ifPresentOrElse(
-          told ->
-              sketch.fitted(
-                  promised(),
-                  baseline,
-                  width - promised(),
-                  told.text(),
-                  sketch.font(15, true),
-                  told.ink()),
-          () -> row(lane, baseline));
+    if (!cells) {
+      return;
     }
-    if (cells && instance >= 0) {
+    RowWords words = instance < 0 ? null : RowWords.of(plan, instance, lane).orElse(null);
+    if (words == null) {
+      row(lane, baseline);
+    } else {
+      Font font = sketch.font(15, true);
+      sketch.fitted(promised(), baseline, width - promised(), words.text(), font, words.ink());
+    }
+    if (instance >= 0) {
       AcceptorState state = plan.acceptors().at(plan.present(), instance, lane);
       if (second && (state.chosen() != null || state.fate() == Fate.FORGOTTEN || stopped)) {
         String fate =
             state.chosen() != null
                 ? "learned " + timeline.words(state.chosen(), VALUE)
-                : state.fate() == Fate.FORGOTTEN && words.isEmpty() ? "forgotten" : "";
+                : state.fate() == Fate.FORGOTTEN && words == null ? "forgotten" : "";
         line("", fate, true, plan.chosenInk(instance));
       }
       line("", plan.acceptors().forgetting().at(plan.present(), lane), false, theme.text());
@@ -247,16 +244,13 @@ final class LaneHeads extends Marks {
         line("", others, false, theme.muted());
       }
     }
-    if (cells && !timeline.table().log().isEmpty()) {
+    if (!timeline.table().log().isEmpty()) {
       log(lane, stopped, baseline);
     }
     // Until a crash, the disk of a lab's server says the same as its columns.
-    if (cells
-        && second
-        && (timeline.isPaxos()
-            || timeline
-                .last(plan.present(), lane, TraceEvent.Restart.class::isInstance)
-                .isPresent())) {
+    Predicate<TraceEvent> restart = TraceEvent.Restart.class::isInstance;
+    if (second
+        && (timeline.isPaxos() || timeline.last(plan.present(), lane, restart).isPresent())) {
       // What the disk holds has a word below the name, too.
       next += stopped && next == below ? sketch.px(LINE) : 0;
       held(lane);
