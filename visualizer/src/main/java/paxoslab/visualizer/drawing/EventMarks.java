@@ -217,8 +217,6 @@ final class EventMarks extends Marks {
       boolean named = timeline.hasClients() || plan.manyInstances();
       String prefix = named ? "#" + r.seq() + " learned " : "learns ";
       return prefix + timeline.words(r.value(), Wording.LABEL_VALUE);
-    } else if (e instanceof TraceEvent.Result r && Selection.isRise(r)) {
-      return aside(e);
     } else if (timeline.table().beginsElection(i)) {
       return "election timeout";
     } else if (e instanceof TraceEvent.Kill) {
@@ -238,7 +236,7 @@ final class EventMarks extends Marks {
       // A lecture has words of its own.
       return look.isForClass() ? "" : n.text();
     }
-    return fully ? aside(e) : "";
+    return fully || (e instanceof TraceEvent.Result r && Selection.isRise(r)) ? aside(e) : "";
   }
 
   /** The word for a peer's stop. */
@@ -254,9 +252,8 @@ final class EventMarks extends Marks {
             .filter(i -> timeline.lane(i) == timeline.lane(index))
             .mapToObj(timeline::event)
             .filter(TraceEvent.Timeout.class::isInstance)
-            .flatMap(waited -> timeline.message(waited.send()).stream())
-            .filter(TraceEvent.Send.class::isInstance)
-            .map(asked -> ((TraceEvent.Send) asked).to())
+            .flatMap(waited -> timeline.run().request(waited).stream())
+            .map(TraceEvent.Send::to)
             .sorted()
             .distinct()
             .map(timeline::laneName)
