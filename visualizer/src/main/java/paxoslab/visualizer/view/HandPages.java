@@ -34,15 +34,12 @@ final class HandPages {
     Map<String, String> solutions = Branches.solutions();
     ChoiceBox<String> solution = choice("Whose peers", solutions.keySet());
     solution.setId("live-solution");
-    Button start =
-        Styles.button(
-            null,
-            "Start ▸",
-            "Start with new peers, and deliver each message yourself",
-            () ->
-                live.begin(
-                    solutions.getOrDefault(solution.getValue(), Branches.USUAL), peers.getValue()),
-            "primary");
+    Runnable begin =
+        () ->
+            live.begin(
+                solutions.getOrDefault(solution.getValue(), Branches.USUAL), peers.getValue());
+    String does = "Start with new peers, and deliver each message yourself";
+    Button start = Styles.button(null, "Start ▸", does, begin, "primary");
     start.setId("start-live");
     HBox row = new HBox(10, new Label("Play with"), peers, new Label("peers that run"), solution);
     row.getChildren().add(start);
