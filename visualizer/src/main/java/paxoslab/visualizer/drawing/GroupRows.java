@@ -64,10 +64,6 @@ final class GroupRows {
     this.unit = even - above * more / whole;
   }
 
-  PartHistory parts() {
-    return parts;
-  }
-
   boolean isShown(int group) {
     return !held.get(group).isEmpty();
   }

@@ -22,7 +22,7 @@ final class PartProof extends Marks {
 
   PartProof(Plan plan, GroupRows rows) {
     super(plan);
-    this.parts = rows.parts();
+    this.parts = timeline.parts().orElseThrow();
     this.words = new PartWords(timeline, parts);
     this.rows = rows;
   }

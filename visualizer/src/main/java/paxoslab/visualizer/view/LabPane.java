@@ -94,7 +94,7 @@ final class LabPane extends BorderPane implements Opener.Window {
     lecture.open(path);
     // A lecture begins at its beginning, a search for a mistake where it shows.
     if (anywhere && !lecture.isEmpty()) {
-      player.goTo(lecture.stops().get(0));
+      player.goTo(lecture.all().notes().firstKey());
     }
     switched();
     if (!lecture.isEmpty() && Chapters.holds(path, gallery)) {

@@ -3,7 +3,6 @@ package paxoslab.visualizer.view;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -120,11 +119,6 @@ final class Lecture {
 
   Stops all() {
     return stops;
-  }
-
-  /** The places of the stops, in order. */
-  List<Integer> stops() {
-    return List.copyOf(stops.notes().keySet());
   }
 
   /** Goes on: first to the answer that is waited for, then to the next stop or run; or back. */

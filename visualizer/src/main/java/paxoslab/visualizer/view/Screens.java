@@ -98,7 +98,7 @@ final class Screens extends StackPane {
 
   /** Goes to where something can be asked, hides what comes next, and asks for it; or ends that. */
   void toggleQuiz() {
-    boolean asks = !(presents && slide.quiz());
+    boolean asks = !(presents && slide.question() != null);
     OptionalInt next = question();
     if (asks && next.isEmpty()) {
       window.say("There is nothing to guess in this run.");

@@ -179,7 +179,7 @@ class LectureTest {
         Toolkit.GALLERY.resolve(run + ".jsonl"),
         pane -> {
           Map<String, Point> before = Map.of();
-          for (int stop : pane.lecture().stops()) {
+          for (int stop : pane.lecture().all().notes().keySet()) {
             pane.player.goTo(stop);
             Map<String, Point> now = words(pane);
             assertThat(now).as("stop %d", stop).containsAllEntriesOf(before);
@@ -266,7 +266,7 @@ class LectureTest {
         () -> {
           assertThat(pane.screens().wantsAll()).as("large, for a class").isTrue();
           press(pane, KeyCode.W, "w");
-          assertThat(pane.lecture().stops()).as("it goes on").isNotEmpty();
+          assertThat(pane.lecture().all().notes()).as("it goes on").isNotEmpty();
           assertThat(pane.getScene().getFocusOwner()).isSameAs(pane.screens().slide);
         });
   }

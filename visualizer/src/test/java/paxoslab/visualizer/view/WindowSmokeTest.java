@@ -110,7 +110,7 @@ class WindowSmokeTest {
     robot.type(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
     assertThat(index()).isEqualTo(2);
     robot.type(KeyCode.Q);
-    assertThat(onScreen(() -> pane.screens().slide.quiz())).isTrue();
+    assertThat(onScreen(() -> pane.screens().slide.question() != null)).isTrue();
     robot.type(KeyCode.PERIOD);
     assertThat(onScreen(() -> pane.screens().wantsAll())).isFalse();
   }
