@@ -2,7 +2,6 @@ package paxoslab.visualizer.branch;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -104,9 +103,7 @@ public final class TwoClusters {
         .filter(i -> !LastStep.adopts(kept, i).isEmpty())
         .findFirst()
         .ifPresent(i -> steps.put(i, LastStep.adopts(kept, i).strip()));
-    proof(run).stream()
-        .filter(step -> step.index() < at)
-        .forEach(step -> steps.put(step.index(), step.words()));
+    steps.putAll(proof(run).headMap(at));
     String verdict =
         run.trace().failure().isEmpty()
             ? "No rule breaks"
@@ -118,8 +115,7 @@ public final class TwoClusters {
   /** The same for the cluster without the rule. */
   public Tale without(Branch run) {
     FirstDifference parting = compared(run).parting();
-    Map<Integer, String> steps = new TreeMap<>();
-    proof(run).forEach(step -> steps.put(step.index(), step.words()));
+    Map<Integer, String> steps = proof(run);
     if (steps.isEmpty()) {
       steps.put(parting.index(), parting.left());
     }
@@ -129,12 +125,14 @@ public final class TwoClusters {
     return Tale.of("Without the rule", verdict, broken.isPresent(), steps);
   }
 
-  /** The steps in which the rule breaks. */
-  private List<ProofPoint> proof(Branch run) {
-    return broken(run).stream()
+  /** The words of the steps in which the rule breaks, by the indexes of their events. */
+  private TreeMap<Integer, String> proof(Branch run) {
+    TreeMap<Integer, String> steps = new TreeMap<>();
+    broken(run).stream()
         .flatMap(finding -> ProofPoint.of(finding, run.timeline()).stream())
         .filter(step -> step.number() > 0)
-        .toList();
+        .forEach(step -> steps.put(step.index(), step.words()));
+    return steps;
   }
 
   private Optional<Finding> broken(Branch run) {
