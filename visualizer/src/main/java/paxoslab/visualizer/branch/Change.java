@@ -52,7 +52,7 @@ public record Change(Kind kind, String words, int message, int after, Map<String
     return switch (kind) {
       case DELIVER -> "arrives";
       case DROP -> "is lost";
-      case DELAY -> "is delayed by 1 s";
+      case DELAY -> "is 1 s late";
       case TWICE -> "comes twice";
       case HOLD, STEP, WAIT -> "";
     };
@@ -68,7 +68,7 @@ public record Change(Kind kind, String words, int message, int after, Map<String
   String title() {
     return message == TraceEvent.NONE
         ? "As you played it"
-        : "What if it " + fate().replace(" by 1 s", "");
+        : "What if it " + fate().replace(" 1 s", "");
   }
 
   /** True if it is no change at all: so the run went. */

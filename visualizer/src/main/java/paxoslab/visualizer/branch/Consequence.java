@@ -44,7 +44,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     Change change = Objects.requireNonNull(branch.change());
     Timeline is = branch.timeline();
     // The same mistake is told in the same words in both runs, and a branch has no notes.
-    Timeline was = rule(is).equals(rule(noted)) ? branch.before().timeline() : noted;
+    boolean common = rule(is).equals(rule(noted)) || Milestone.choosesTwice(is);
+    Timeline was = common ? branch.before().timeline() : noted;
     FirstDifference first = FirstDifference.of(was, is);
     int parting = first.index();
     int sent = is.indexOf(change.message());

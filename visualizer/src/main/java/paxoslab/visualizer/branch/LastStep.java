@@ -24,11 +24,15 @@ public final class LastStep {
             .mapToObj(i -> adopts(timeline, i))
             .distinct()
             .collect(Collectors.joining());
-    return IntStream.range(first, timeline.size())
+    // The first of many messages doesn't tell what came of all.
+    Change change = run.change();
+    boolean all = change != null && change.words().startsWith("all ");
+    return IntStream.range(all ? timeline.size() : first, timeline.size())
         .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))
         .mapToObj(i -> told(new Captions(timeline).at(i)) + count(timeline, i) + adopted)
         .findFirst()
-        .orElseGet(() -> withoutMessage(run.change()));
+        .orElseGet(
+            () -> all ? "All that was under way has arrived." + adopted : withoutMessage(change));
   }
 
   /** A caption without the first of several receivers, and without the verb "choose". */

@@ -292,6 +292,7 @@ public final class Diagram {
     double width = lanes.width() + aside + sketch.px(EDGE / 3);
     Box room = new Box(lanes.x() - aside, lanes.y() - strip, width, lanes.height() + strip + foot);
     Labels labels = new Labels(sketch, room);
+    labels.leads = look.strip() == null;
     labels.edge(new Point(lanes.x(), lanes.y() - strip), new Point(lanes.x(), lanes.bottom()));
     return new Plan(sketch, view, labels, present, near, framing.shown(present, near));
   }

@@ -62,7 +62,8 @@ final class EventMarks extends Marks {
 
   private void drawPoint(int i, TraceEvent e, Point at) {
     boolean past =
-        i <= plan.present() && (plan.isLit(i) || (look.parts() && e instanceof TraceEvent.Kill));
+        i <= plan.present()
+            && (plan.isLit(i) || (look.parts() && (e instanceof TraceEvent.Kill || chosen(e))));
     int text = past ? theme.text() : theme.faint(theme.text(), 0.3);
     boolean completes = e instanceof TraceEvent.Result r && r.isStores();
     boolean barred = isOperation(e) && plan.hasBars(); // Its bar begins or ends here.

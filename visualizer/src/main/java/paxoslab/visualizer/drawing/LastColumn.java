@@ -32,7 +32,7 @@ final class LastColumn extends Marks {
         servers.stream().anyMatch(lane -> !timeline.table().log().at(now, lane).isEmpty());
     String head = logs ? timeline.table().log().head() : holdings.heads().get(column);
     double left = view.area().right() + sketch.px(APART);
-    List<String> heads = logs ? List.of("filled = committed", head) : List.of(head);
+    List<String> heads = logs ? List.of("filled: committed", head) : List.of(head);
     for (int row = 0; row < heads.size(); row++) {
       double above = view.y(servers.get(0)) - sketch.px(18 + 16 * row);
       sketch.fitted(
@@ -44,7 +44,7 @@ final class LastColumn extends Marks {
       if (logs) {
         new LogBoxes(plan).draw(now, lane, left, right - sketch.px(APART / 2), baseline);
       } else {
-        String held = holdings.at(now, lane, column);
+        String held = holdings.at(plan.present(), lane, column);
         sketch.fitted(left, baseline, right - left, held, font, theme.text());
       }
     }

@@ -224,6 +224,8 @@ record Plan(
           timeline.arrows().stream()
               .anyMatch(a -> a.rejected() && timeline.cause(a.start()) == index);
       return (extra.copy() ? "the copy" : "1 s late") + (refused ? ", refused" : "");
+    } else if (event instanceof TraceEvent.Result learned && learned.isChosen()) {
+      return "learns " + timeline.words(learned.value(), Wording.LABEL_VALUE);
     } else if (event instanceof TraceEvent.Call
         || (focus().isEmpty() && event instanceof TraceEvent.Result)) {
       return ""; // These have words of their own.

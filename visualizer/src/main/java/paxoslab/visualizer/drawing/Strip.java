@@ -13,7 +13,7 @@ import java.util.List;
  * @param ends those of the message from which somebody chooses
  * @param parting where words beside it tell how it parts from another run, the index of the first
  *     event that differs, or 0 if none does; else -1
- * @param held there, the index of the event after which it shows what each server holds
+ * @param held there, the index of the event after which it shows the logs
  */
 public record Strip(
     Axis axis, double middle, int message, boolean open, List<End> ends, int parting, int held) {
@@ -21,7 +21,7 @@ public record Strip(
   public enum End {
     ARRIVES("arrives", 0.17),
     LOST("lost", 0.41),
-    LATER("delayed", 0.63),
+    LATER("late", 0.63),
     TWICE("twice", 0.87);
 
     final String word;

@@ -153,7 +153,9 @@ final class Asking {
       String which = two.part(shown) ? WITHOUT : shown.number() == 0 ? TOGETHER : "";
       return new Words(message == null ? told : question, two.rule() + which);
     } else if (now.isByHand()) {
-      String chosen = Milestone.chosen(run.timeline()).orElse("");
+      Optional<Milestone> decision =
+          Milestone.decisions(run.timeline(), 0).stream().reduce((earlier, later) -> later);
+      String chosen = decision.map(Milestone::words).orElse("");
       String idle =
           shown.number() == 0
               ? "Propose a value: then you decide what becomes of each message"
@@ -164,7 +166,9 @@ final class Asking {
       String asks = news ? chosen + "! " + question : question;
       String heading =
           broken != null ? verdict : !end ? run.caption() : message == null ? idle : asks;
-      String detail = (LastStep.of(shown) + " " + String.join(" ", moment.fixed())).strip();
+      String last =
+          decision.filter(any -> news).map(one -> one.step() + ".").orElse(LastStep.of(shown));
+      String detail = (last + " " + String.join(" ", moment.fixed())).strip();
       return new Words(
           heading, ((heading + detail).contains(chosen) ? "" : chosen + ". ") + detail);
     }

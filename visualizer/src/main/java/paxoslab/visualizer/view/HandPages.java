@@ -21,7 +21,7 @@ final class HandPages {
   private static final List<String> STEPS =
       List.of(
           "Let a peer propose a value.",
-          "Decide about each message: whether it arrives, is lost or is delayed.",
+          "Decide about each message: whether it arrives, is lost or is late.",
           "Try to get two different values chosen. With correct peers, nobody can.");
 
   private HandPages() {}

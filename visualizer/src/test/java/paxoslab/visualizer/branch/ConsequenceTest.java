@@ -75,7 +75,7 @@ class ConsequenceTest {
     assertThat(steps(paxos.after()))
         .endsWith("The late message comes: p1 refuses it, as it has promised 5");
     Consequence raft = of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
-    assertThat(raft.heading()).endsWith("is delayed by 1 s, a new try overtakes it");
+    assertThat(raft.heading()).endsWith("is 1 s late, a new try overtakes it");
     assertThat(steps(raft.after()))
         .endsWith("The late message comes: s2 refuses it, as it is in term 2 by now");
   }
