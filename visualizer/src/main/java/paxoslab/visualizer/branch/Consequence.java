@@ -18,6 +18,7 @@ import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -71,14 +72,12 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       String another = broke == null ? "a rule breaks: " : "the mistake shows in another way: ";
       boolean again = same || rule(was).equals(rule(is));
       result = again ? "the mistake still shows" : another + verdict;
-      if (before.choosesTwice() && !after.choosesTwice()) {
-        detail =
-            "A rule still breaks, but so far "
-                + Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen")
-                + ".";
+      if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
+        String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
+        detail = "A rule still breaks, but so far " + chosen + ".";
       } else {
         String now = again && !same ? " This time " + verdict + "." : "";
-        detail = first.same() ? EARLY : told.despite() + now;
+        detail = first.same() ? EARLY : cause(noted, parting).orElse(told.despite()) + now;
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
@@ -89,9 +88,9 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       detail = told.reason() + " So " + result(before, after) + ".";
     } else {
       result = first.same() ? "nothing changes" : result(before, after);
-      boolean harmless = change.kind() == Change.Kind.TWICE && after.endsLike(before);
-      String reason = harmless ? "The copy does no harm." : told.reason();
       boolean alike = after.endsLike(before);
+      boolean harmless = change.kind() == Change.Kind.TWICE && alike;
+      String reason = harmless ? "The copy does no harm." : told.reason();
       detail = reason + (alike || reason.isEmpty() ? ballots(before, after) : "");
       detail += alike ? "" : unharmed(before, after, question);
     }
@@ -104,6 +103,15 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         detail.strip(),
         upper.showing(answers(before, seen)),
         lower.showing(answers(after, seen)));
+  }
+
+  /** The mistake that a lecture points to, if it is made before two runs part. */
+  private static Optional<String> cause(Timeline noted, int parting) {
+    Optional<Finding> broken = noted.trace().failure();
+    List<ProofPoint> steps = broken.map(one -> ProofPoint.of(one, noted)).orElse(List.of());
+    String all = steps.stream().map(ProofPoint::words).collect(Collectors.joining("; "));
+    boolean early = !steps.isEmpty() && steps.stream().allMatch(one -> one.index() < parting);
+    return early ? Optional.of("It is made before your choice: " + all + ".") : Optional.empty();
   }
 
   /** The index of the last event that is told; a proposal is followed until it has an effect. */

@@ -190,10 +190,10 @@ record Way(
 
   /** The first one of a peer after the runs have parted. */
   Optional<Proposal> proposalOf(int peer) {
-    return IntStream.range(parting, run.size())
-        .filter(i -> run.lane(i) == peer && run.acceptors().instance(i) == instance)
-        .boxed()
-        .flatMap(i -> Proposal.at(i, run).stream())
+    return run.arrows().stream()
+        .filter(one -> one.start() >= parting && one.from() == peer)
+        .flatMap(one -> Proposal.at(one.start(), run).stream())
+        .filter(one -> one.accept().seq() == instance)
         .findFirst();
   }
 
@@ -203,9 +203,5 @@ record Way(
         .filter(reply -> reply.phase() != Phase.DECIDE && reply.refuses(request.start(), run))
         .filter(reply -> !request.copy() || run.cause(reply.start()) == request.end())
         .findFirst();
-  }
-
-  boolean choosesTwice() {
-    return Milestone.choosesTwice(run);
   }
 }

@@ -16,6 +16,8 @@ import paxoslab.visualizer.playback.Timeline;
 
 /** Tells a way by what sets it apart from the way of the other run. */
 final class WayWords {
+  private static final String STILL = "was made while it still had";
+
   private final Way way;
   private final Way other;
   private final Timeline run;
@@ -51,19 +53,15 @@ final class WayWords {
     Arrow retry = way.retry(other).orElse(null);
     Arrow sibling = way.sibling(other).orElse(null);
     String asker = run.laneName(Way.asker(chosen));
+    int next = way.successor().map(one -> run.lane(one.index())).orElse(-1);
     if (retry != null && (retry.from() == Way.asker(chosen) || run.isClient(retry.from()))) {
       return run.laneName(retry.from()) + " waits, and tries again." + follows(retry, goal);
     } else if (way.askerStops() && other.needsChosen()) {
-      String next =
-          way.successor()
-              .map(one -> "; " + run.laneName(run.lane(one.index())) + " takes over.")
-              .orElse(".");
-      return asker + " stops before it can try again" + next;
+      String then = next < 0 ? "." : "; " + run.laneName(next) + " takes over.";
+      return asker + " stops before it can try again" + then;
     } else if (retry != null) {
-      boolean leads =
-          way.successor().filter(one -> run.lane(one.index()) == retry.from()).isPresent();
-      return run.laneName(retry.from())
-          + (leads ? " has to take over first." : " acts after a timeout.");
+      String does = next == retry.from() ? " has to take over first." : " acts after a timeout.";
+      return run.laneName(retry.from()) + does;
     } else if (sibling != null) {
       String peer = run.laneName(sibling.from() + sibling.to() - Way.asker(sibling));
       return "The answer of " + peer + " is enough for " + asker + ".";
@@ -71,13 +69,13 @@ final class WayWords {
       return "";
     }
     if (other.refusal(chosen).isEmpty()) {
-      return "That doesn't depend on this message.";
+      return chosen.rejected()
+          ? "It is a refusal, so " + asker + " needn't hear it."
+          : "That doesn't depend on this message.";
     }
+    Proposal last = other.proposal().orElse(null);
     boolean retried =
-        other
-            .proposal()
-            .filter(one -> one.proposer() == chosen.from() && one.index() > other.parting())
-            .isPresent();
+        last != null && last.proposer() == chosen.from() && last.index() > way.parting();
     String to = run.laneName(chosen.to());
     return retried
         ? "As it ran, %s refused it, and %s tried again.".formatted(to, asker)
@@ -105,39 +103,34 @@ final class WayWords {
         : "";
   }
 
-  /**
-   * In Paxos, the proposal after the parting that makes another value win than in the other run.
-   */
+  /** In Paxos, the proposal after the parting by which another value wins here. */
   private Optional<Proposal> winner() {
     return goal == null || other.goal() == null || goal.isSameAs(other.goal())
         ? Optional.empty()
         : way.proposal().filter(one -> one.index() >= way.parting());
   }
 
-  /**
-   * Tells the proof of a broken rule, or else the way to the milestone; and what the choice adds.
-   */
+  /** Tells a broken rule's proof, or else the way to the milestone; and what the choice adds. */
   Tale tale(String title) {
     Finding broken = run.trace().failure().orElse(null);
     Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
     String verdict = broken == null ? "No rule breaks" : Evidence.of(broken, run).verdict();
-    if (way.choosesTwice() && run.notes() == null) {
+    boolean twice = Milestone.choosesTwice(run);
+    if (twice && run.notes() == null) {
       verdict = "Two values were chosen"; // Two rules tell this, each in its own steps.
     } else if (broken != null) {
       for (ProofPoint step : ProofPoint.of(broken, run)) {
         steps.merge(step.index(), step.words(), (first, second) -> first + ". " + second);
       }
     }
-    if (broken != null && (way.choosesTwice() || other.choosesTwice())) {
+    if (broken != null && (twice || Milestone.choosesTwice(other.run()))) {
       Tale.addDecisions(steps, run, 0);
     }
     (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
     run.arrows().stream()
         .filter(one -> chosen != null && one.start() == chosen.start() && one.end() >= 0)
         .filter(one -> way.choice() == (one.copy() ? Kind.TWICE : Kind.DELAY))
-        .forEach(
-            one ->
-                add(steps, one.end(), (one.copy() ? "The copy " : "The late message ") + end(one)));
+        .forEach(one -> add(steps, one.end(), end(one)));
     return Tale.of(title + (way.choice() == null ? fate() : ""), verdict, broken != null, steps);
   }
 
@@ -155,14 +148,12 @@ final class WayWords {
       steps.put(goal.index(), (way.delay(other) == 0 ? "" : after(goal.index())) + goal.step());
     }
     // Where a mistake has lost a value, an adoption is how that value lives on.
-    Optional<Proposal> adoption =
-        way.proposal()
-            .filter(one -> one.index() >= way.parting() && one.adopts() && other.goal() == null);
+    way.proposal()
+        .filter(one -> one.index() >= way.parting() && one.adopts() && other.goal() == null)
+        .ifPresent(one -> add(steps, one.index(), one.words().replace("has reported", STILL)));
     winner()
         .or(() -> new WayWords(other, way).winner().flatMap(its -> way.proposalOf(its.proposer())))
         .ifPresent(one -> add(steps, one.index(), one.words()));
-    adoption.ifPresent(
-        one -> add(steps, one.index(), one.words().replace("has reported", "still had")));
     way.sibling(other).ifPresent(sibling -> addSibling(steps, sibling));
     // An election that only the other run needs may happen here, too.
     other
@@ -184,11 +175,8 @@ final class WayWords {
 
   /** A new leader says more than the election that a timeout begins. */
   private void addRetry(Map<Integer, String> steps, Arrow retry) {
-    Milestone next =
-        way.successor()
-            .filter(any -> !run.isClient(retry.from()) && way.repeat().isEmpty())
-            .orElse(null);
-    if (next != null) {
+    Milestone next = way.successor().orElse(null);
+    if (next != null && !run.isClient(retry.from()) && way.repeat().isEmpty()) {
       add(steps, next.index(), after(next.index()) + next.step());
     } else {
       String to = run.isClient(retry.from()) ? " to " + run.laneName(retry.to()) : "";
@@ -207,22 +195,24 @@ final class WayWords {
     String to = run.laneName(message.to());
     boolean stopped = run.killedAt(message.to()) < message.end();
     boolean refused = way.refusal(message).isPresent();
-    return switch (message.outcome()) {
-      case DELIVERED ->
-          refused
-              ? "comes: " + to + " refuses it" + since(message)
-              : "reaches " + to + (changes(message) ? "" : ", and changes nothing");
-      case LOST -> "can't reach " + to + " any more";
-      case UNHEARD, IN_FLIGHT ->
-          "comes when " + to + (stopped ? " has stopped" : " no longer waits for it");
-    };
+    String end =
+        switch (message.outcome()) {
+          case DELIVERED ->
+              refused
+                  ? "comes: " + to + " refuses it" + since(message)
+                  : "reaches " + to + (changes(message) ? "" : ", and changes nothing");
+          case LOST -> "can't reach " + to + " any more";
+          case UNHEARD, IN_FLIGHT ->
+              "comes when " + to + (stopped ? " has stopped" : " no longer waits for it");
+        };
+    return (message.copy() ? "The copy " : "The late message ") + end;
   }
 
   /** That the receiver of a message has gone on to a later ballot or term; or "". */
   private String since(Arrow late) {
     if (run.isPaxosAlone()) {
-      return ", as it has promised "
-          + run.acceptors().at(late.end(), way.instance(), late.to()).np();
+      int ballot = run.acceptors().at(late.end(), way.instance(), late.to()).np();
+      return ", as it has promised " + ballot;
     }
     Roles.Role now = run.roles().at(late.end(), late.to());
     boolean newer = now.number() > run.roles().at(late.start(), late.from()).number();

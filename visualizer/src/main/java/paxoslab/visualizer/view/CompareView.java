@@ -47,6 +47,9 @@ final class CompareView extends BorderPane {
   /** A lower lane has no room for words between itself and the next one. */
   private static final double LOWEST = 60;
 
+  /** Events of two runs that are fewer virtual microseconds apart stand above each other. */
+  private static final long AT_ONCE = 10_000;
+
   final HeadlinePane headline = new HeadlinePane();
   private final TaleView above = new TaleView("↑", () -> prefer(true));
   private final TaleView below = new TaleView("↓", () -> prefer(false));
@@ -282,7 +285,8 @@ final class CompareView extends BorderPane {
     Axis axis = new Axis(own, kept, marked(said.lower(), said.upper(), ours), wide);
     Axis theirs = new Axis(their, others, marked(said.upper(), said.lower(), same), wide);
     for (int i = 0; i < Math.min(ours.size(), same.size()); i++) {
-      if (own.lane(ours.get(i)) == their.lane(same.get(i))) {
+      long apart = Math.abs(own.time(ours.get(i)) - their.time(same.get(i)));
+      if (own.lane(ours.get(i)) == their.lane(same.get(i)) && apart < AT_ONCE) {
         axis = axis.from(ours.get(i), theirs.at(same.get(i)));
         theirs = theirs.from(same.get(i), axis.at(ours.get(i)));
       }
@@ -291,13 +295,14 @@ final class CompareView extends BorderPane {
     return new Both(kept, axis.until(length), others, theirs.until(length));
   }
 
-  /** The crashes and proposals after the parting: the lesson has them in both runs alike. */
+  /** The crashes, elections and proposals after the parting: both runs may have them alike. */
   private List<Integer> scripted(Timeline timeline, BitSet kept) {
     return kept.stream()
         .filter(i -> i >= parting.index())
         .filter(
             i ->
                 timeline.event(i) instanceof TraceEvent.Kill
+                    || timeline.table().beginsElection(i)
                     || (timeline.isPaxosAlone() && timeline.event(i) instanceof TraceEvent.Call))
         .boxed()
         .toList();

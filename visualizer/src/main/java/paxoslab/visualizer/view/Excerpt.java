@@ -2,6 +2,7 @@ package paxoslab.visualizer.view;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.Stream;
 import paxoslab.explore.LiveRun;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Tale;
@@ -37,21 +38,17 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return run.table().log().isEmpty()
         || message < 0
         || told().stream().anyMatch(index -> run.isClient(run.lane(index)))
-        || run.arrows().stream()
-            .anyMatch(
-                a ->
-                    isOfClient(a)
-                        && (isChosen(a)
-                            || (run.trace().failure().isPresent() && told().contains(a.start()))));
+        || run.arrows().stream().filter(this::isOfClient).anyMatch(a -> isChosen(a) || proves(a));
+  }
+
+  private boolean proves(Arrow arrow) {
+    return tale.broken() && told().contains(arrow.start());
   }
 
   /** The index of the event at which the chosen message ends, if it was delayed; else -1. */
   int late() {
-    return run.arrows().stream()
-        .filter(arrow -> arrow.start() == message && arrow.isDelayed(run))
-        .mapToInt(Arrow::end)
-        .max()
-        .orElse(-1);
+    Stream<Arrow> chosen = message < 0 ? Stream.empty() : run.arrows().leaving(message);
+    return chosen.filter(arrow -> arrow.isDelayed(run)).map(Arrow::end).findFirst().orElse(-1);
   }
 
   private boolean isOfClient(Arrow arrow) {
@@ -114,7 +111,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
    */
   BitSet around(boolean withClients, boolean waits) {
     int first = first(until(parting - 1).get(0, parting), SHARED);
-    BitSet kept = way();
+    BitSet kept = origins(told());
     kept.or(origins(waits && !run.isPaxos() ? List.of() : tale.also()));
     // A mistake in Paxos needs its rounds; the logs beside the picture tell a lab's past.
     kept.clear(0, run.trace().failure().isEmpty() || !run.isPaxos() ? first : 0);
@@ -145,9 +142,20 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     addReplies(kept, withClients ? first : run.size());
     run.arrows().stream().filter(this::isChosen).forEach(arrow -> arrow.addTo(kept));
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
-    run.arrows().stream()
-        .filter(a -> a.end() >= 0 && (a.loopback() ? !isTold(a.end()) : a.isLost() && !isBeside(a)))
-        .forEach(a -> kept.clear(a.end()));
+    for (Arrow a : run.arrows()) {
+      if (a.end() >= 0 && (a.loopback() ? !isTold(a.end()) : !a.isHeard() && !isBeside(a))) {
+        kept.clear(a.end());
+      }
+    }
+    // No reply shall come from nowhere.
+    for (Arrow reply : run.arrows()) {
+      boolean drawn = reply.end() >= 0 && kept.get(reply.start()) && kept.get(reply.end());
+      int got = Origins.trigger(run, reply.start());
+      if (drawn && reply.kind() == Arrow.Kind.REPLY && !reply.loopback() && got >= 0) {
+        kept.set(got);
+        kept.set(run.sent(got) < 0 ? got : run.sent(got));
+      }
+    }
     return withClients ? kept : withoutClients(kept);
   }
 
@@ -191,11 +199,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return all.length > steps && !isByHand() ? all[all.length - steps] : 0;
   }
 
-  /** The events that lead to those that are told. */
-  private BitSet way() {
-    return origins(told());
-  }
-
+  /** The events that lead to some that are told. */
   private BitSet origins(List<Integer> events) {
     BitSet few = events.isEmpty() ? new BitSet() : run.selection().only(events);
     BitSet way =
@@ -210,7 +214,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     BitSet lit = new BitSet();
     if (parting < run.size()) {
       lit.set(run.firstOfStep(parting), run.size());
-      lit.and(isByHand() ? lit : way());
+      lit.and(isByHand() ? lit : origins(told()));
     }
     told().forEach(index -> lit.set(run.firstOfStep(index), index + 1));
     run.arrows().stream()
