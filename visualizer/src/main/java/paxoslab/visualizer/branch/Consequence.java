@@ -218,10 +218,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         .filter(one -> isAnswer(one, run))
         .findFirst()
         .filter(one -> is.to(one.question()).endsLike(was.to(one.question())))
-        .map(
-            one ->
-                " The client %s gets its answer without delay."
-                    .formatted(run.laneName(run.lane(one.index()))))
+        .map(any -> " The client gets its answer without delay.")
         .orElse("");
   }
 }

@@ -46,11 +46,11 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
     return run.words(accept.v(), Wording.LABEL_VALUE);
   }
 
-  /** The name of the peer whose promise has reported the value. */
+  /** The name of the last peer whose promise has reported the value. */
   private Optional<String> reporter() {
     return reports.stream()
         .filter(a -> run.carries(a.start()) instanceof PrepareReply p && accept.v().equals(p.va()))
-        .findFirst()
+        .reduce((earlier, later) -> later)
         .map(promise -> run.laneName(promise.from()));
   }
 

@@ -201,7 +201,7 @@ record Way(
   Optional<Arrow> refusal(Arrow request) {
     return run.arrows().stream()
         .filter(reply -> reply.phase() != Phase.DECIDE && reply.refuses(request.start(), run))
-        .filter(reply -> !request.copy() || run.cause(reply.start()) == request.end())
+        .filter(reply -> !request.copy() || Origins.trigger(run, reply.start()) == request.end())
         .findFirst();
   }
 }

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.branch;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,8 @@ import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Roles;
+import paxoslab.visualizer.playback.ServerLog;
+import paxoslab.visualizer.playback.ServerTable;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Tells a way by what sets it apart from the way of the other run. */
@@ -61,7 +64,9 @@ final class WayWords {
       return asker + " stops before it can try again" + then;
     } else if (retry != null) {
       String does = next == retry.from() ? " has to take over first." : " acts after a timeout.";
-      return run.laneName(retry.from()) + does;
+      boolean wins = run.roles().begins(run).anyMatch(i -> i == goal.index());
+      return run.laneName(retry.from())
+          + (wins ? " times out, and is the first to get a majority." : does);
     } else if (sibling != null) {
       String peer = run.laneName(sibling.from() + sibling.to() - Way.asker(sibling));
       return "The answer of " + peer + " is enough for " + asker + ".";
@@ -82,13 +87,12 @@ final class WayWords {
         : to + " would have refused it anyway.";
   }
 
-  /** Why a mistake shows although the message is lost or late; or "". */
+  /** Why a mistake shows whatever becomes of the message. */
   String despite() {
-    String lacks = way.choice() == Kind.DROP ? "without this message" : "with the delay";
-    boolean missed = way.choice() == Kind.DROP || way.choice() == Kind.DELAY;
+    String how = way.choice() == Kind.DROP ? "without this message" : "this way";
     return way.repeat()
         .map(again -> run.laneName(again.from()) + " waits, and tries again.")
-        .orElse(missed ? "A rule breaks " + lacks + ", too." : "");
+        .orElse("A rule breaks " + how + ", too.");
   }
 
   /** Why a server that doesn't lead can answer a client's second try; or "". */
@@ -127,10 +131,14 @@ final class WayWords {
       Tale.addDecisions(steps, run, 0);
     }
     (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
-    run.arrows().stream()
-        .filter(one -> chosen != null && one.start() == chosen.start() && one.end() >= 0)
-        .filter(one -> way.choice() == (one.copy() ? Kind.TWICE : Kind.DELAY))
-        .forEach(one -> add(steps, one.end(), end(one)));
+    for (Arrow one :
+        chosen == null ? List.<Arrow>of() : run.arrows().leaving(chosen.start()).toList()) {
+      if (one.end() >= 0 && way.choice() == (one.copy() ? Kind.TWICE : Kind.DELAY)) {
+        add(steps, one.end(), end(one));
+      } else if (broken == null && !one.copy() && way.refusal(one).isPresent()) {
+        add(steps, one.end(), run.laneName(one.to()) + " refuses it" + since(one));
+      }
+    }
     return Tale.of(title + (way.choice() == null ? fate() : ""), verdict, broken != null, steps);
   }
 
@@ -149,7 +157,8 @@ final class WayWords {
     }
     // Where a mistake has lost a value, an adoption is how that value lives on.
     way.proposal()
-        .filter(one -> one.index() >= way.parting() && one.adopts() && other.goal() == null)
+        .filter(
+            one -> one.index() >= way.parting() && !one.reports().isEmpty() && other.goal() == null)
         .ifPresent(one -> add(steps, one.index(), one.words().replace("has reported", STILL)));
     winner()
         .or(() -> new WayWords(other, way).winner().flatMap(its -> way.proposalOf(its.proposer())))
@@ -165,12 +174,10 @@ final class WayWords {
   }
 
   private void addSibling(Map<Integer, String> steps, Arrow sibling) {
-    String label = Offers.label(sibling, run);
-    if (sibling.kind() == Arrow.Kind.REPLY) {
-      add(steps, sibling.start(), run.laneName(sibling.from()) + " sends " + label);
-    } else {
-      add(steps, sibling.end(), run.laneName(sibling.to()) + " gets " + label);
-    }
+    boolean answers = sibling.kind() == Arrow.Kind.REPLY;
+    String who =
+        answers ? run.laneName(sibling.from()) + " sends " : run.laneName(sibling.to()) + " gets ";
+    add(steps, answers ? sibling.start() : sibling.end(), who + Offers.label(sibling, run));
   }
 
   /** A new leader says more than the election that a timeout begins. */
@@ -208,17 +215,31 @@ final class WayWords {
     return (message.copy() ? "The copy " : "The late message ") + end;
   }
 
-  /** That the receiver of a message has gone on to a later ballot or term; or "". */
-  private String since(Arrow late) {
+  /** Why a request is refused, as far as the table tells; or "". */
+  private String since(Arrow asks) {
+    int at = asks.end();
+    Roles.Role now = run.roles().at(at, asks.to());
     if (run.isPaxosAlone()) {
-      int ballot = run.acceptors().at(late.end(), way.instance(), late.to()).np();
-      return ", as it has promised " + ballot;
+      return ", as it has promised " + run.acceptors().at(at, way.instance(), asks.to()).np();
+    } else if (run.isClient(asks.from())) {
+      return "";
+    } else if (now.number() > run.roles().at(asks.start(), asks.from()).number()) {
+      return ", as it is in %s %d by now".formatted(now.time(), now.number());
     }
-    Roles.Role now = run.roles().at(late.end(), late.to());
-    boolean newer = now.number() > run.roles().at(late.start(), late.from()).number();
-    return newer && !run.isClient(late.from())
-        ? ", as it is in %s %d by now".formatted(now.time(), now.number())
-        : "";
+    ServerTable table = run.table();
+    String vote =
+        table.asksForVote(asks.start()) ? table.at(at, asks.to(), table.heads().size() - 1) : "";
+    if (run.laneNames().contains(vote)) {
+      return ", as it has voted for " + vote.replace(run.laneName(asks.to()), "itself");
+    }
+    List<ServerLog.Entry> own = table.log().at(asks.start(), asks.from());
+    return table.log().at(at, asks.to()).stream()
+        .filter(entry -> !vote.isEmpty() && !own.contains(entry))
+        .findFirst()
+        .map(
+            entry ->
+                ", as %s's log lacks \"%s\"".formatted(run.laneName(asks.from()), entry.text()))
+        .orElse("");
   }
 
   /** True if its receiver holds or says something new after it. */

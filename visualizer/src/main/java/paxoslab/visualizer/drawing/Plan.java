@@ -218,12 +218,14 @@ record Plan(
   private String inTale(int index) {
     TraceEvent event = timeline.event(index);
     Record sent = timeline.carries(index);
-    Arrow extra = ending(index).filter(a -> a.copy() || a.isDelayed(timeline)).orElse(null);
-    if (extra != null) {
-      boolean refused =
-          timeline.arrows().stream()
-              .anyMatch(a -> a.rejected() && timeline.cause(a.start()) == index);
-      return (extra.copy() ? "the copy" : "1 s late") + (refused ? ", refused" : "");
+    Arrow own = ending(index).orElse(null);
+    boolean refused =
+        timeline.arrows().stream()
+            .anyMatch(a -> a.rejected() && Origins.trigger(timeline, a.start()) == index);
+    if (own != null && (own.copy() || own.isDelayed(timeline))) {
+      return (own.copy() ? "the copy" : "late") + (refused ? ", refused" : "");
+    } else if (own != null && refused) {
+      return "refuses";
     } else if (event instanceof TraceEvent.Result learned && learned.isChosen()) {
       return "learns " + timeline.words(learned.value(), Wording.LABEL_VALUE);
     } else if (event instanceof TraceEvent.Call

@@ -59,10 +59,8 @@ public record Arrow(
 
   /** True for a refusal of the request that leaves at an event. */
   public boolean refuses(int request, Timeline run) {
-    return rejected
-        && request >= 0
-        && run.cause(start) >= 0
-        && run.sent(run.cause(start)) == request;
+    int got = rejected && request >= 0 ? Origins.trigger(run, start) : -1;
+    return got >= 0 && run.sent(got) == request;
   }
 
   /** True if its sender handled one of some events when it left. */

@@ -321,7 +321,7 @@ public final class ServerTable {
   }
 
   /** True for a message with which a server asks for a vote. */
-  boolean asksForVote(int sent) {
+  public boolean asksForVote(int sent) {
     Column column = column(timeline.carries(sent));
     return column != null && column.place() >= 0 && !column.with().isEmpty();
   }

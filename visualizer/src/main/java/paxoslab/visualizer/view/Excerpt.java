@@ -143,7 +143,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     run.arrows().stream().filter(this::isChosen).forEach(arrow -> arrow.addTo(kept));
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     for (Arrow a : run.arrows()) {
-      if (a.end() >= 0 && (a.loopback() ? !isTold(a.end()) : !a.isHeard() && !isBeside(a))) {
+      boolean tells = a.start() == message || (isBeside(a) && run.killedAt(a.to()) > a.start());
+      if (a.end() >= 0 && (a.loopback() ? !isTold(a.end()) : !a.isHeard() && !tells)) {
         kept.clear(a.end());
       }
     }

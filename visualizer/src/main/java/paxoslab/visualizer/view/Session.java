@@ -111,17 +111,9 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     int breaks = run.trace().failure().map(run::indexOf).map(run::firstOfStep).orElse(run.size());
     int last = Math.max(0, Math.min(arrives ? index - 1 : index, breaks - 1));
     // At a stop, what servers say to each other teaches more than what a client is told.
-    int any =
-        nearest(
-                last,
-                -1,
-                one ->
-                    stop
-                        && !run.isClient(one.from())
-                        && !run.isClient(one.to())
-                        && !run.table().log().isEmpty())
-            .or(() -> nearest(last, -1, message -> true))
-            .orElse(index);
+    boolean logs = stop && !run.table().log().isEmpty();
+    Predicate<InFlight> inner = one -> logs && !run.isClient(one.from()) && !run.isClient(one.to());
+    int any = nearest(last, -1, inner).or(() -> nearest(last, -1, one -> true)).orElse(index);
     long recent = run.time(Math.min(any, last)) - RECENT;
     IntPredicate seen = sent -> index >= breaks || (stop && run.time(sent) > recent);
     return nearest(last, -1, one -> seen.test(run.indexOf(one.message())) && shown.needs(one))

@@ -104,6 +104,15 @@ class ConsequenceTest {
   }
 
   @Test
+  void aRefusedVoteHasItsReason() throws Exception {
+    String request = "drop \"vote in term 2?\" from s1 to s2";
+    assertThat(steps(of("labs/raft/gallery/05-who-may-lead", request).before()))
+        .startsWith("s2 refuses it, as s1's log lacks \"a\"");
+    assertThat(steps(of("labs/raft/gallery/04-split-vote", request).before()))
+        .startsWith("s2 refuses it, as it has voted for itself");
+  }
+
+  @Test
   void anotherVoterMakesTheMajority() throws Exception {
     Consequence came =
         of("labs/raft/gallery/01-election", "drop the reply \"yes in term 1\" from s0 to s1");
@@ -115,7 +124,7 @@ class ConsequenceTest {
   void aFollowerGetsALostEntryLaterAndTheClientDoesNotWait() throws Exception {
     Consequence came = of("labs/raft/gallery/02-one-word", "drop entry \"a\" from s0 to s2");
     assertThat(came.heading()).matches(".*s2 gets \"a\" into its log, but \\d+ ms later");
-    assertThat(came.detail()).contains("c0 gets its answer without delay");
+    assertThat(came.detail()).contains("The client gets its answer without delay");
   }
 
   /** The copy moves later timeouts, so that the next election takes one term more. */
