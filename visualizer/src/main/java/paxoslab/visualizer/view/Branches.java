@@ -91,7 +91,7 @@ final class Branches {
 
   /** True once a run has left what was recorded. */
   boolean hasChosen() {
-    return session != null && isOn() && (session.isByHand() || session.shown().number() > 0);
+    return session != null && (session.isByHand() || session.shown().number() > 0);
   }
 
   /** For what is done on the screen of somebody who chooses. */

@@ -159,7 +159,7 @@ final class LabPane extends BorderPane implements Opener.Window {
     boolean toClass = screens.wantsAll();
     Styles.shown(top, !toClass);
     top.show(watches() ? run.timeline().trace().header() : null);
-    Styles.shown(bar, !toClass && watches() && !branches.hasChosen());
+    Styles.shown(bar, !toClass && watches() && !(branches.isOn() && branches.hasChosen()));
     Styles.toggle(this, "present", toClass);
     moved();
     focus();
@@ -203,6 +203,8 @@ final class LabPane extends BorderPane implements Opener.Window {
       player.pause();
       Background background = new Background("gallery");
       screens.put(new StartView(gallery, settings, this::open, branches, background));
+    } else if (branches.hasChosen()) {
+      screens.put(screens.compare); // Elsewhere a branch would pass for the recorded run.
     } else if (run != RunScreen.NONE) {
       screens.back();
     }

@@ -146,6 +146,15 @@ class BranchesTest {
   }
 
   @Test
+  void afterALookAtTheStartPageABranchStillStandsBelowTheRecordedRun() throws Exception {
+    LabPane pane = opened(17);
+    press(pane, KeyCode.DIGIT2);
+    press(pane, KeyCode.G);
+    press(pane, KeyCode.G);
+    assertThat(pane.screens().compares()).isTrue();
+  }
+
+  @Test
   void escapeLeadsBackToWhereTheRecordedRunWasLeft() throws Exception {
     LabPane pane = opened(17);
     press(pane, KeyCode.DIGIT2);
