@@ -138,16 +138,13 @@ record Way(
     return chosen == null || needsChosen() || (!other.needsChosen() && choice == null)
         ? Optional.empty()
         : messages().stream()
-            .filter(one -> one.kind() == chosen.kind() && asked(one) == asked(chosen))
+            .filter(one -> one.kind() == chosen.kind())
+            .filter(one -> run.column(request(one)) == run.column(request(chosen)))
             .filter(one -> one.from() != chosen.from() || one.to() != chosen.to())
             .findFirst();
   }
 
-  /** The step in which a request leaves, or the one that a reply answers. */
-  private int asked(Arrow message) {
-    return run.column(request(message));
-  }
-
+  /** The index of the event at which a request leaves, or the one that a reply answers. */
   private int request(Arrow message) {
     boolean asks = message.kind() == Arrow.Kind.REQUEST;
     return asks ? message.start() : Math.max(0, run.sent(Math.max(0, run.cause(message.start()))));

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.branch.Change.Kind;
@@ -11,6 +12,7 @@ import paxoslab.visualizer.drawing.Times;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Roles;
 import paxoslab.visualizer.playback.ServerLog;
@@ -201,11 +203,10 @@ final class WayWords {
   private String end(Arrow message) {
     String to = run.laneName(message.to());
     boolean stopped = run.killedAt(message.to()) < message.end();
-    boolean refused = way.refusal(message).isPresent();
     String end =
         switch (message.outcome()) {
           case DELIVERED ->
-              refused
+              way.refusal(message).isPresent()
                   ? "comes: " + to + " refuses it" + since(message)
                   : "reaches " + to + (changes(message) ? "" : ", and changes nothing");
           case LOST -> "can't reach " + to + " any more";
@@ -242,9 +243,12 @@ final class WayWords {
         .orElse("");
   }
 
-  /** True if its receiver holds or says something new after it. */
+  /** True if its receiver holds or says something new after it, or after a wait for the disk. */
   private boolean changes(Arrow message) {
-    return run.selection().all().get(message.end()) || !run.table().told(message.end()).isEmpty();
+    return run.selection().all().get(message.end())
+        || IntStream.range(message.end(), run.size())
+            .filter(i -> i == message.end() || Origins.trigger(run, i) == message.end())
+            .anyMatch(i -> !run.table().told(i).isEmpty());
   }
 
   /** The fate of the message in the run without the choice, to follow its title. */

@@ -93,7 +93,7 @@ final class CompareView extends BorderPane {
     setBottom(tools);
     tales.prefWidthProperty().bind(widthProperty().multiply(WORDS));
     for (Region half : List.of(above, below, upper, lower)) {
-      half.setMinHeight(0);
+      half.setMinSize(0, 0);
       half.setPrefHeight(0);
       VBox.setVgrow(half, Priority.ALWAYS);
     }

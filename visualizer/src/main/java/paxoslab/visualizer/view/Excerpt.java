@@ -2,6 +2,7 @@ package paxoslab.visualizer.view;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.explore.LiveRun;
 import paxoslab.trace.TraceEvent;
@@ -35,14 +36,11 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
 
   /** Where logs show what clients have written, these need lanes only for what is told. */
   boolean needsClients() {
+    Predicate<Arrow> tells = a -> isChosen(a) || (tale.broken() && told().contains(a.start()));
     return run.table().log().isEmpty()
         || message < 0
         || told().stream().anyMatch(index -> run.isClient(run.lane(index)))
-        || run.arrows().stream().filter(this::isOfClient).anyMatch(a -> isChosen(a) || proves(a));
-  }
-
-  private boolean proves(Arrow arrow) {
-    return tale.broken() && told().contains(arrow.start());
+        || run.arrows().stream().filter(this::isOfClient).anyMatch(tells);
   }
 
   /** The index of the event at which the chosen message ends, if it was delayed; else -1. */

@@ -18,7 +18,6 @@ final class TaleView extends VBox {
   TaleView(String key, Runnable show) {
     hint = Styles.text("Show this run (" + key + ")", "hint");
     setOnMouseClicked(e -> show.run());
-    setMinSize(0, 0);
   }
 
   /** The height of its words, if it has so much width. */

@@ -113,6 +113,13 @@ class ConsequenceTest {
   }
 
   @Test
+  void aLateRequestThatStillGetsItsVoteIsNotSaidToChangeNothing() throws Exception {
+    String late = "delay \"vote in term 1?\" from s1 to s0 by 1 s";
+    assertThat(steps(of("labs/raft/gallery/01-election", late).after()))
+        .endsWith("The late message reaches s0");
+  }
+
+  @Test
   void anotherVoterMakesTheMajority() throws Exception {
     Consequence came =
         of("labs/raft/gallery/01-election", "drop the reply \"yes in term 1\" from s0 to s1");
