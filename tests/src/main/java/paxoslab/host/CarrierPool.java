@@ -1,6 +1,8 @@
 package paxoslab.host;
 
 import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,10 @@ public final class CarrierPool implements AutoCloseable {
   private int unused;
 
   private int live;
+
+  /** Of the live carriers, those that are told to end: their threads do so when they next run. */
+  private final Set<Worker> leaving = new HashSet<>();
+
   private int abandoned;
   private int named;
   private boolean closed;
@@ -56,7 +62,7 @@ public final class CarrierPool implements AutoCloseable {
           open = carryNext();
         }
       } finally {
-        pool.ended();
+        pool.ended(this);
       }
     }
 
@@ -126,7 +132,9 @@ public final class CarrierPool implements AutoCloseable {
    */
   synchronized void endUnused() {
     for (; unused > SPARE; unused--) {
-      idle.removeFirst().hand(CLOSE);
+      Worker worker = idle.removeFirst();
+      leaving.add(worker);
+      worker.hand(CLOSE);
     }
     unused = idle.size();
   }
@@ -162,14 +170,15 @@ public final class CarrierPool implements AutoCloseable {
     abandoned += carriers;
   }
 
-  private synchronized void ended() {
+  private synchronized void ended(Worker worker) {
+    leaving.remove(worker);
     live--;
     notifyAll();
   }
 
   /** The number of carriers, idle, busy and abandoned. */
   public synchronized int live() {
-    return live;
+    return live - leaving.size();
   }
 
   public synchronized int idle() {
