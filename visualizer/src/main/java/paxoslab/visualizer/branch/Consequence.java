@@ -35,6 +35,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   private static final int NEAR = 8;
 
   private static final String EARLY = "The rule breaks before your choice makes a difference.";
+  private static final String ANYWAY = "The mistake doesn't depend on this message.";
+  private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
   /**
    * That of the change that leads to a branch.
@@ -78,6 +80,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       } else {
         String now = again && !same ? " This time " + verdict + "." : "";
         detail = first.same() ? EARLY : cause(noted, parting).orElse(told.despite()) + now;
+        detail = !detail.isEmpty() ? detail : again ? ANYWAY : LIGHT;
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";

@@ -17,6 +17,7 @@ import paxoslab.visualizer.playback.Arrow.Outcome;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 
 /** Finds the messages under way at each step of a run, and what else could happen to them. */
 final class Offers {
@@ -58,12 +59,28 @@ final class Offers {
   /** A message without its way, such as {@code accept 4 "a"}. */
   static String label(Arrow arrow, Timeline run) {
     String label = run.label(Objects.requireNonNull(run.carries(arrow.start())));
+    if (run.isClient(arrow.from()) && label.startsWith("operation(")) {
+      return run.operations()
+          .at(arrow.start())
+          .map(one -> one.text(Wording.LABEL_VALUE))
+          .orElse(label);
+    }
     boolean plain = arrow.kind() == Arrow.Kind.REQUEST || label.startsWith("promise");
     String quoted = label.contains("\"") ? label : '"' + label + '"';
     // In a sentence, "vote in term 1?" would read as its end, and "chosen" as its verb.
     boolean odd = label.matches("[^(]*[?:].*");
     String request = odd ? quoted : label.replaceFirst("^chosen ", "the decision ");
-    return plain ? request : "the reply " + quoted;
+    return plain ? request : "the reply " + quoted + answered(arrow, label, run);
+  }
+
+  /** A reply about logs that is the same each time doesn't say which entries it means. */
+  private static String answered(Arrow reply, String label, Timeline run) {
+    boolean vague = !run.table().log().isEmpty() && label.matches("[a-z ]+");
+    return run.event(reply.start()) instanceof TraceEvent.Reply sent && vague
+        ? run.requestOf(sent)
+            .map(asked -> " (to " + run.label((Record) asked).split(" \\(")[0] + ")")
+            .orElse("")
+        : "";
   }
 
   private String words(Arrow arrow) {

@@ -1,8 +1,10 @@
 package paxoslab.visualizer.branch;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Evidence;
@@ -18,6 +20,7 @@ import paxoslab.visualizer.playback.Timeline;
  * @param broken true if it breaks a rule, which its steps prove
  * @param also the indexes of the events that are drawn without a number, so that both pictures go
  *     equally far
+ * @param harmless the indexes of the steps that have no part in the mistake
  */
 public record Tale(
     String title,
@@ -25,12 +28,13 @@ public record Tale(
     String verdict,
     boolean broken,
     List<ProofPoint> steps,
-    List<Integer> also) {
+    List<Integer> also,
+    Set<Integer> harmless) {
   public static final Tale NONE = of("", "");
 
   /** That of a recorded run, which has no steps. */
   public static Tale of(String title, String given) {
-    return new Tale(title, given, "", false, List.of(), List.of());
+    return new Tale(title, given, "", false, List.of(), List.of(), Set.of());
   }
 
   /** With the words for some events by their indexes. */
@@ -40,7 +44,7 @@ public record Tale(
       String words = Evidence.asHeadline(event.getValue());
       steps.add(new ProofPoint(steps.size() + 1, event.getKey(), words, false));
     }
-    return new Tale(title, "", verdict, broken, steps, List.of());
+    return new Tale(title, "", verdict, broken, steps, List.of(), Set.of());
   }
 
   /** Adds what is chosen: to the step that brings it about, or as one of its own. */
@@ -60,7 +64,14 @@ public record Tale(
   }
 
   Tale showing(List<Integer> events) {
-    return new Tale(title, given, verdict, broken, steps, events);
+    return new Tale(title, given, verdict, broken, steps, events, harmless);
+  }
+
+  /** The same, where only some of its steps prove the mistake. */
+  Tale provedBy(Set<Integer> proof) {
+    Set<Integer> others = new HashSet<>(events());
+    others.removeAll(proof);
+    return new Tale(title, given, verdict, broken, steps, also, others);
   }
 
   /** The indexes of the events that have a number. */

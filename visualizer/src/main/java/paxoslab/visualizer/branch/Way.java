@@ -135,7 +135,10 @@ record Way(
 
   /** The same request to another server, or that server's answer, if it does the job here. */
   Optional<Arrow> sibling(Way other) {
-    return chosen == null || needsChosen() || (!other.needsChosen() && choice == null)
+    return chosen == null
+            || needsChosen()
+            || choice == Kind.TWICE
+            || (!other.needsChosen() && choice == null)
         ? Optional.empty()
         : messages().stream()
             .filter(one -> one.kind() == chosen.kind())

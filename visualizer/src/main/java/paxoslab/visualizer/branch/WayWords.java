@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
@@ -70,8 +71,7 @@ final class WayWords {
       return run.laneName(retry.from())
           + (wins ? " times out, and is the first to get a majority." : does);
     } else if (sibling != null) {
-      String peer = run.laneName(sibling.from() + sibling.to() - Way.asker(sibling));
-      return "The answer of " + peer + " is enough for " + asker + ".";
+      return enough(sibling);
     } else if (!way.endsLike(other) || other.needsChosen() || way.choice() == Kind.DELIVER) {
       return "";
     }
@@ -89,12 +89,21 @@ final class WayWords {
         : to + " would have refused it anyway.";
   }
 
-  /** Why a mistake shows whatever becomes of the message. */
+  /** What takes the place of the message on the way to a mistake; or "". */
   String despite() {
-    String how = way.choice() == Kind.DROP ? "without this message" : "this way";
-    return way.repeat()
-        .map(again -> run.laneName(again.from()) + " waits, and tries again.")
-        .orElse("A rule breaks " + how + ", too.");
+    boolean late = way.choice() == Kind.DELAY && chosen != null && chosen.end() < 0;
+    String instead =
+        way.repeat()
+            .map(again -> run.laneName(again.from()) + " waits, and tries again.")
+            .or(() -> way.sibling(other).map(this::enough))
+            .orElse("");
+    return instead + (late ? " The rule breaks before the late message arrives." : "");
+  }
+
+  private String enough(Arrow sibling) {
+    int asker = Way.asker(sibling);
+    return "The answer of %s is enough for %s."
+        .formatted(run.laneName(sibling.from() + sibling.to() - asker), run.laneName(asker));
   }
 
   /** Why a server that doesn't lead can answer a client's second try; or "". */
@@ -120,7 +129,9 @@ final class WayWords {
   Tale tale(String title) {
     Finding broken = run.trace().failure().orElse(null);
     Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
-    String verdict = broken == null ? "No rule breaks" : Evidence.of(broken, run).verdict();
+    String kept = "No rule breaks" + (other.run().trace().failure().isEmpty() ? "" : " this time");
+    String verdict = broken == null ? kept : Evidence.of(broken, run).verdict();
+    verdict = verdict.replaceFirst("\\. [A-Z].*", ""); // A lecture goes on to say what the rule is.
     boolean twice = Milestone.choosesTwice(run);
     if (twice && run.notes() == null) {
       verdict = "Two values were chosen"; // Two rules tell this, each in its own steps.
@@ -132,6 +143,7 @@ final class WayWords {
     if (broken != null && (twice || Milestone.choosesTwice(other.run()))) {
       Tale.addDecisions(steps, run, 0);
     }
+    Set<Integer> proof = Set.copyOf(steps.keySet());
     (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
     for (Arrow one :
         chosen == null ? List.<Arrow>of() : run.arrows().leaving(chosen.start()).toList()) {
@@ -141,7 +153,8 @@ final class WayWords {
         add(steps, one.end(), run.laneName(one.to()) + " refuses it" + since(one));
       }
     }
-    return Tale.of(title + (way.choice() == null ? fate() : ""), verdict, broken != null, steps);
+    return Tale.of(title + (way.choice() == null ? fate() : ""), verdict, broken != null, steps)
+        .provedBy(proof);
   }
 
   /** Each number needs a step of its own in the picture. */
@@ -234,8 +247,11 @@ final class WayWords {
       return ", as it has voted for " + vote.replace(run.laneName(asks.to()), "itself");
     }
     List<ServerLog.Entry> own = table.log().at(asks.start(), asks.from());
+    if (vote.isEmpty() && !own.equals(table.log().at(at, asks.to()))) {
+      return ", as its log differs from " + run.laneName(asks.from()) + "'s";
+    }
     return table.log().at(at, asks.to()).stream()
-        .filter(entry -> !vote.isEmpty() && !own.contains(entry))
+        .filter(entry -> !own.contains(entry))
         .findFirst()
         .map(
             entry ->

@@ -119,6 +119,14 @@ public final class Diagram {
     return sketch.finish();
   }
 
+  /** The legend alone, of lanes that have no room for it. */
+  public Drawing drawLegend(DrawingOptions frame, int present, Look look) {
+    Sketch sketch = new Sketch(frame, measure);
+    Box all = new Box(0, 0, frame.width(), frame.height());
+    new Legend(plan(sketch, all, present, look)).draw(all);
+    return sketch.finish();
+  }
+
   /**
    * For a class, which has the sentence elsewhere: the lanes, as large as they can be.
    *
@@ -288,7 +296,7 @@ public final class Diagram {
     double above = look.isForClass() || look.strip() != null ? STRIP - 16 : strip();
     double foot = look.strip() == null ? 0 : sketch.px(FOOT_OF_STRIP);
     double strip = Math.min(sketch.px(above), lanes.y());
-    double aside = sketch.px(BEFORE);
+    double aside = sketch.px(look.parts() ? 2 * BEFORE : BEFORE);
     double width = lanes.width() + aside + sketch.px(EDGE / 3);
     Box room = new Box(lanes.x() - aside, lanes.y() - strip, width, lanes.height() + strip + foot);
     Labels labels = new Labels(sketch, room);
@@ -300,7 +308,10 @@ public final class Diagram {
   private void drawRun(Plan plan) {
     drawMarks(plan, false);
     new LaneHeads(plan, plan.view().area().x()).draw();
-    if (plan.look().strip() == null && hasObject(timeline)) {
+    Strip strip = plan.look().strip();
+    if (strip != null) {
+      new EndMarks(plan, strip).drawParting();
+    } else if (hasObject(timeline)) {
       new OperationMarks(plan).drawObject(plan.view().area().bottom() + plan.sketch().px(14));
     }
     plan.labels().write();
@@ -316,15 +327,14 @@ public final class Diagram {
     if (!whole) {
       events.drawPlayhead();
     }
-    Strip strip = plan.look().strip();
-    if (strip != null) {
-      new EndMarks(plan, strip).drawParting();
-    }
     LaneMarks lanes = new LaneMarks(plan);
     lanes.drawCuts();
     lanes.drawLanes();
     new PauseMarks(plan).draw();
-    if (!plan.view().dense() && !plan.look().parts()) {
+    // Where somebody chooses, a lab's waits for its disks only take room.
+    boolean disks =
+        plan.look().strip() == null || (plan.timeline().isPaxos() && !plan.look().parts());
+    if (!plan.view().dense() && disks) {
       new DiskMarks(plan).draw();
     }
     GroupRows rows = plan.view().rows();
@@ -348,6 +358,7 @@ public final class Diagram {
       }
       new OperationMarks(plan).draw();
     }
+    Strip strip = plan.look().strip();
     if (strip != null) {
       new EndMarks(plan, strip).draw(routes);
     }

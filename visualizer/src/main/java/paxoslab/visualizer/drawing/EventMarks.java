@@ -109,7 +109,7 @@ final class EventMarks extends Marks {
     return IntStream.range(timeline.firstOfStep(i), i).noneMatch(plan::isKept);
   }
 
-  private static boolean chosen(TraceEvent e) {
+  static boolean chosen(TraceEvent e) {
     return e instanceof TraceEvent.Result r && r.isChosen();
   }
 

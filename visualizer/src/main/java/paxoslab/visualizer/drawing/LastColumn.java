@@ -1,14 +1,18 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Holdings;
+import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.ServerLog;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Right of lanes that have no room for a table: each server's log, or else its last column. */
 final class LastColumn extends Marks {
   private static final double APART = 16;
   private static final double WIDE = 112;
+  private static final long MILLI = 1_000;
 
   LastColumn(Plan plan) {
     super(plan);
@@ -32,7 +36,7 @@ final class LastColumn extends Marks {
         servers.stream().anyMatch(lane -> !timeline.table().log().at(now, lane).isEmpty());
     String head = logs ? timeline.table().log().head() : holdings.heads().get(column);
     double left = view.area().right() + sketch.px(APART);
-    List<String> heads = logs ? List.of("filled: committed", head) : List.of(head);
+    List<String> heads = logs ? heads(head, now, servers) : List.of(head);
     for (int row = 0; row < heads.size(); row++) {
       double above = view.y(servers.get(0)) - sketch.px(18 + 16 * row);
       sketch.fitted(
@@ -44,9 +48,24 @@ final class LastColumn extends Marks {
       if (logs) {
         new LogBoxes(plan).draw(now, lane, left, right - sketch.px(APART / 2), baseline);
       } else {
-        String held = holdings.at(plan.present(), lane, column);
+        boolean stopped =
+            timeline.last(plan.present(), lane, Origins::isCrash).orElse(null)
+                instanceof TraceEvent.Kill;
+        String held = stopped ? "" : holdings.at(plan.present(), lane, column);
         sketch.fitted(left, baseline, right - left, held, font, theme.text());
       }
     }
+  }
+
+  /** The rows above the logs, from below; of two runs, the shorter one has them from later on. */
+  private List<String> heads(String head, int now, List<Integer> servers) {
+    ServerLog log = timeline.table().log();
+    if (look.strip() == null) {
+      return List.of("filled: committed", head);
+    }
+    boolean same =
+        servers.stream().allMatch(one -> log.at(now, one).equals(log.at(plan.present(), one)));
+    long later = timeline.time(now) - timeline.time(plan.present());
+    return same || later < MILLI ? List.of(head) : List.of(Times.about(later) + " later", head);
   }
 }

@@ -57,11 +57,20 @@ final class Legend extends Marks {
     }
     String time = timeline.roles().time();
     if (!time.isEmpty()) {
-      line("a colour for each " + time, theme.faint(theme.term(1), LaneMarks.SHADE), 0, BAND);
+      line(
+          (look.strip() == null ? "a colour for each " : "") + time,
+          theme.faint(theme.term(1), LaneMarks.SHADE),
+          0,
+          BAND);
       line("in charge", theme.term(1), 0, BAND / 2);
     }
-    if (drawn.stream().anyMatch(Arrow::rejected)) {
+    // The legend of two runs doesn't know what the other one shows.
+    if ((look.parts() ? timeline.arrows() : drawn).stream().anyMatch(Arrow::rejected)) {
       line("refused", theme.reject(), 0);
+    }
+    if (look.strip() != null) {
+      addSigns();
+      return;
     }
     if (drawn.stream().anyMatch(a -> a.isLost() || a.outcome() == Arrow.Outcome.UNHEARD)) {
       entries.add(new Entry("lost", SWATCH, this::cross));
@@ -76,6 +85,31 @@ final class Legend extends Marks {
     } else if (Holdings.areVotes(timeline) && plan.acceptors().manyInstances()) {
       entries.add(new Entry("#%d: instance %<d".formatted(plan.lastInstance()), 0, at -> {}));
     }
+  }
+
+  /** Where somebody chooses, lost and late messages have words, and these signs have none. */
+  private void addSigns() {
+    if (!view.axis().pauses().isEmpty()) {
+      entries.add(new Entry("time passes", SWATCH, at -> PauseMarks.sign(sketch, middle(at))));
+    }
+    if (!timeline.table().log().isEmpty()) {
+      entries.add(
+          new Entry(
+              "committed entry",
+              SWATCH,
+              at -> sketch.box(Box.around(middle(at), 16 * unit, 16 * unit), 2, theme.term(1))));
+    } else if (timeline.isPaxos()
+        && timeline.where(EventMarks::chosen).stream().anyMatch(plan::isKept)) {
+      entries.add(
+          new Entry(
+              "a peer learns",
+              SWATCH,
+              at -> sketch.diamond(middle(at), 8 * unit, theme.decided())));
+    }
+  }
+
+  private Point middle(Point symbol) {
+    return new Point(symbol.x() + 8 * unit, symbol.y());
   }
 
   private record Entry(String text, double symbolWidth, Consumer<Point> symbol) {}
@@ -99,7 +133,12 @@ final class Legend extends Marks {
     for (Entry entry : some) {
       entry.symbol().accept(new Point(x, y));
       x += entry.symbolWidth() * unit;
-      sketch.words(x, y + font().size() * 0.36, entry.text(), font(), theme.muted());
+      sketch.words(
+          x,
+          y + font().size() * 0.36,
+          entry.text(),
+          font(),
+          look.strip() == null ? theme.muted() : theme.second());
       x += sketch.width(entry.text(), font()) + GAP * unit;
     }
   }
@@ -128,7 +167,6 @@ final class Legend extends Marks {
   }
 
   private void cross(Point at) {
-    Point centre = new Point(at.x() + 8 * unit, at.y());
-    sketch.add(new Mark.Cross(centre, 5 * unit, 2 * unit, theme.second()));
+    sketch.add(new Mark.Cross(middle(at), 5 * unit, 2 * unit, theme.second()));
   }
 }

@@ -49,12 +49,11 @@ final class PauseMarks extends Marks {
     int waits = last ? -1 : timeline.lane(pause.after());
     for (int lane : view.lanes()) {
       double y = view.y(lane);
-      sketch.box(cut(pause, lane, 8), 0, theme.ground());
-      for (double side : new double[] {-4, 4}) {
-        double x = middle + sketch.px(side);
-        Point low = new Point(x - sketch.px(3), y + sketch.px(7));
-        sketch.line(low, new Point(x + sketch.px(3), y - sketch.px(7)), 1.5, theme.muted());
+      if (look.strip() != null && timeline.killedAt(lane) <= pause.before()) {
+        continue; // No time passes for a server that has stopped.
       }
+      sketch.box(cut(pause, lane, 8), 0, theme.ground());
+      sign(sketch, new Point(middle, y));
       // On another lane words with a name would tell of the wrong peer.
       if (lane == waits || last || words.endsWith(Pause.PASS)) {
         places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
@@ -63,6 +62,15 @@ final class PauseMarks extends Marks {
     if (look.strip() == null || look.lit() == null) {
       labels.near(
           places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
+    }
+  }
+
+  static void sign(Sketch sketch, Point at) {
+    for (double side : new double[] {-4, 4}) {
+      double x = at.x() + sketch.px(side);
+      Point low = new Point(x - sketch.px(3), at.y() + sketch.px(7));
+      sketch.line(
+          low, new Point(x + sketch.px(3), at.y() - sketch.px(7)), 1.5, sketch.theme().muted());
     }
   }
 

@@ -331,6 +331,12 @@ record Plan(
     return numbers;
   }
 
+  /** True if the step of an event has a number. */
+  boolean isNumbered(int index) {
+    return index >= 0
+        && evidence().keySet().stream().anyMatch(i -> timeline.column(i) == timeline.column(index));
+  }
+
   /** Red is what breaks a rule, from the event on at which it breaks. */
   int markInk() {
     return focus().isPresent() ? sketch.theme().violation() : sketch.theme().text();

@@ -172,6 +172,11 @@ record Route(Arrow arrow, List<Point> points) {
     return meets ? new Route(arrow, List.of(start(), along(1 - edge / way))) : this;
   }
 
+  /** The same to the edge of a disc. */
+  Route shortOf(double radius) {
+    return endingAt(radius * Math.abs(end().y() - start().y()) / end().distance(start()));
+  }
+
   /** The same in a bow if it would run through another's sign, as if that one handed it on. */
   Route clear(Plan plan) {
     if (points.size() > 2 || plan.view().dense() || !meetsOthers(plan, NEAR)) {

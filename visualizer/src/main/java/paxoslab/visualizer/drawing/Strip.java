@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * How a run is drawn where somebody chooses how it goes on: alone, or as one of two that have the
@@ -14,9 +15,22 @@ import java.util.List;
  * @param parting where words beside it tell how it parts from another run, the index of the first
  *     event that differs, or 0 if none does; else -1
  * @param held there, the index of the event after which it shows the logs
+ * @param harmless there, the indexes of the numbered events that have no part in a mistake
  */
 public record Strip(
-    Axis axis, double middle, int message, boolean open, List<End> ends, int parting, int held) {
+    Axis axis,
+    double middle,
+    int message,
+    boolean open,
+    List<End> ends,
+    int parting,
+    int held,
+    Set<Integer> harmless) {
+  /** One without words beside it. */
+  public Strip(Axis axis, double middle, int message, boolean open, List<End> ends) {
+    this(axis, middle, message, open, ends, -1, -1, Set.of());
+  }
+
   /** How a message's way can end, and where in the free room that is drawn. */
   public enum End {
     ARRIVES("arrives", 0.17),

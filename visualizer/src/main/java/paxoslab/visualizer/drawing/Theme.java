@@ -12,6 +12,7 @@ import paxoslab.visualizer.playback.Timeline;
  * @param now the ground of what happens now, in every pane
  * @param second for what is read after the rest
  * @param muted for what is said in passing
+ * @param fourth for every fourth term; the other terms have the colours of the phases
  * @param reject for a reply that is not ok
  * @param violation for a broken rule
  */
@@ -28,6 +29,7 @@ public record Theme(
     int prepare,
     int accept,
     int decided,
+    int fourth,
     int reject,
     int violation) {
   public static final Theme DARK =
@@ -44,6 +46,7 @@ public record Theme(
           0xff168cfc,
           0xfffeb408,
           0xff31f1c2,
+          0xffc49bff,
           0xff977189,
           0xffe24047);
   public static final Theme LIGHT =
@@ -60,6 +63,7 @@ public record Theme(
           0xff0156c1,
           0xffc28912,
           0xff28a593,
+          0xff9a4fe8,
           0xff661f4c,
           0xffad0204);
 
@@ -73,9 +77,9 @@ public record Theme(
     };
   }
 
-  /** The colour of a view or term: three that follow each other differ. */
+  /** The colour of a view or term: four that follow each other differ. */
   int term(int number) {
-    return number < 0 ? muted : new int[] {decided, prepare, accept}[number % 3];
+    return number < 0 ? muted : new int[] {fourth, prepare, accept, decided}[number % 4];
   }
 
   /**

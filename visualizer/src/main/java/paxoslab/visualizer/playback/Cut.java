@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -92,10 +93,20 @@ public record Cut(int start, int end, String text) {
 
   /** Who is cut off: {@code s1 and c1 are cut off}, or {@code s2 can't reach s0}. */
   public String words(Timeline timeline) {
+    return words(timeline, lane -> true);
+  }
+
+  /** The same without the lanes that a picture lacks, unless they alone are cut off. */
+  public String words(Timeline timeline, Predicate<Integer> drawn) {
     if (isOneWay()) {
       return timeline.run().groups(text).replace(" > ", " can't reach ");
     }
-    List<String> names = cutOff(timeline).stream().map(timeline::laneName).toList();
+    List<Integer> all = cutOff(timeline);
+    List<String> names =
+        all.stream()
+            .filter(all.stream().anyMatch(drawn) ? drawn : any -> true)
+            .map(timeline::laneName)
+            .toList();
     return names.isEmpty()
         ? "network is cut: " + timeline.run().groups(text)
         : Names.listed(names) + (names.size() == 1 ? " is" : " are") + " cut off";

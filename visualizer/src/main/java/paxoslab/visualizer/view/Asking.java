@@ -112,6 +112,7 @@ final class Asking {
     } else {
       view.draw(sent, ends, !now.isByHand());
     }
+    view.lower.explainIn(branches.tools.legend);
   }
 
   private Node offer(int digit, String words, Runnable action) {

@@ -33,7 +33,7 @@ final class CompareView extends BorderPane {
   /** So many columns are free for the ends of a message; after a long run more. */
   private static final double FREE = 9;
 
-  /** With fewer columns a run would move with each step. */
+  /** With fewer columns a run by hand would move with each step. */
   private static final double LEAST = 14;
 
   /** Beside the pictures, letters are at most this share of the width, and at least so large. */
@@ -46,6 +46,9 @@ final class CompareView extends BorderPane {
 
   /** A lower lane has no room for words between itself and the next one. */
   private static final double LOWEST = 60;
+
+  /** In a wider window, lanes are higher by as much: a class sits no nearer to it. */
+  private static final double USUAL = 1280;
 
   /** Events of two runs that are fewer virtual microseconds apart stand above each other. */
   private static final long AT_ONCE = 10_000;
@@ -103,7 +106,7 @@ final class CompareView extends BorderPane {
   /** Shows the pictures that have room, and their words in the largest letters that have. */
   private void fit() {
     double high = runs.getHeight() / (above.isVisible() ? 2 : 1);
-    boolean alone = above.isVisible() && high < lanes * LOWEST;
+    boolean alone = above.isVisible() && high < lanes * LOWEST * Math.max(1, getWidth() / USUAL);
     Styles.shown(upper, above.isVisible() && (!alone || wantsUpper));
     Styles.shown(lower, !alone || !wantsUpper);
     Styles.shown(shown, alone);
@@ -113,11 +116,13 @@ final class CompareView extends BorderPane {
     below.stand(alone, lower.isVisible());
     double wide = WORDS * getWidth();
     int size = Math.max(SMALLEST, (int) (getWidth() * LARGEST));
+    double needs;
     do {
       tales.setStyle("-fx-font-size: " + size + "px;");
       tales.applyCss();
-      size--;
-    } while (size >= SMALLEST && Math.max(above.needs(wide), below.needs(wide)) > high);
+      double first = above.needs(wide);
+      needs = alone ? (first + below.needs(wide)) / 2 : Math.max(first, below.needs(wide));
+    } while (--size >= SMALLEST && needs > high);
   }
 
   /** Where only one run has room, shows the upper or the lower one. */
@@ -193,7 +198,7 @@ final class CompareView extends BorderPane {
     double place = run.timeline().size() == 0 ? 0 : both.axis.at(run.index());
     int shown =
         run.playhead().atEnd() ? both.others.length() : both.theirs.firstFrom(Math.nextUp(place));
-    Function<Axis, Strip> strip = axis -> new Strip(axis, place, -1, false, List.of(), -1, -1);
+    Function<Axis, Strip> strip = axis -> new Strip(axis, place, -1, false, List.of());
     lower.strip(run, run.index(), Look.ALL.keeping(both.kept).in(strip.apply(both.axis)));
     Look theirs = Look.ALL.keeping(both.others).in(strip.apply(both.theirs));
     upper.strip(compared(), Math.max(0, shown - 1), theirs);
@@ -212,8 +217,8 @@ final class CompareView extends BorderPane {
     BitSet kept = excerpt.before(run.index());
     Axis axis = new Axis(timeline, kept, Set.copyOf(Evidence.of(timeline).steps().values()));
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
-    double free = ends.isEmpty() ? 0 : place + Math.max(FREE, 0.8 * place);
-    double length = Math.max(Math.max(axis.length(), LEAST), free);
+    double free = ends.isEmpty() ? 0 : place + Math.max(dims ? FREE / 2 : FREE, 0.8 * place);
+    double length = Math.max(Math.max(axis.length(), dims ? 0 : LEAST), free);
 
     // Numbers in the picture need words that speak of them.
     Look look =
@@ -225,7 +230,7 @@ final class CompareView extends BorderPane {
         run.index(),
         look.keeping(kept)
             .dimming(dims && message >= 0 ? excerpt.lit() : null)
-            .in(new Strip(axis.until(length), place, message, true, ends, -1, -1)));
+            .in(new Strip(axis.until(length), place, message, true, ends)));
   }
 
   /**
@@ -258,7 +263,9 @@ final class CompareView extends BorderPane {
     Timeline timeline = excerpt.run();
     int held = (int) timeline.trace().events().stream().filter(e -> e.t() <= until).count() - 1;
     int fork = other == null ? 0 : Math.min(shared(run), shared(other));
-    Strip strip = new Strip(axis, 0, excerpt.message(), false, List.of(), fork, held);
+    Strip strip =
+        new Strip(
+            axis, 0, excerpt.message(), false, List.of(), fork, held, excerpt.tale().harmless());
     return Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit()).in(strip);
   }
 

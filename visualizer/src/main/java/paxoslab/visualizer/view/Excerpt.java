@@ -108,7 +108,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
    * @param waits true if a message is delayed: of all that servers do meanwhile, milestones suffice
    */
   BitSet around(boolean withClients, boolean waits) {
-    int first = first(until(parting - 1).get(0, parting), SHARED);
+    int first = first(until(parting - 1).get(0, parting), shared());
     BitSet kept = origins(told());
     kept.or(origins(waits && !run.isPaxos() ? List.of() : tale.also()));
     // A mistake in Paxos needs its rounds; the logs beside the picture tell a lab's past.
@@ -131,11 +131,12 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         all.get(parting, last).stream().map(run::column).distinct().count() * run.laneNames().size()
             <= ROOM;
     boolean whole = few && (isByHand() || !run.isPaxos());
+    int busy = last > end && isAnswer(last - 1) ? last : end; // Nothing leads to a crash.
     tale.also().forEach(kept::set);
     int length = Math.max(last, kept.length());
     all.stream()
         .filter(i -> i >= first && i < length)
-        .filter(i -> i < parting || (whole && i < last) || run.event(i) instanceof TraceEvent.Kill)
+        .filter(i -> i < parting || (whole && i < busy) || run.event(i) instanceof TraceEvent.Kill)
         .forEach(kept::set);
     addReplies(kept, withClients ? first : run.size());
     run.arrows().stream().filter(this::isChosen).forEach(arrow -> arrow.addTo(kept));
@@ -146,16 +147,20 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         kept.clear(a.end());
       }
     }
-    // No reply shall come from nowhere.
-    for (Arrow reply : run.arrows()) {
-      boolean drawn = reply.end() >= 0 && kept.get(reply.start()) && kept.get(reply.end());
-      int got = Origins.trigger(run, reply.start());
-      if (drawn && reply.kind() == Arrow.Kind.REPLY && !reply.loopback() && got >= 0) {
-        kept.set(got);
-        kept.set(run.sent(got) < 0 ? got : run.sent(got));
-      }
-    }
+    run.arrows().stream()
+        .filter(a -> a.end() >= 0 && kept.get(a.start()) && kept.get(a.end()) && !a.loopback())
+        .forEach(arrow -> addRequest(kept, arrow.start()));
     return withClients ? kept : withoutClients(kept);
+  }
+
+  /** No reply shall come from nowhere. */
+  private void addRequest(BitSet kept, int sent) {
+    boolean replies = sent >= 0 && run.event(sent) instanceof TraceEvent.Reply;
+    int got = replies ? Origins.trigger(run, sent) : -1;
+    if (got >= 0) {
+      kept.set(got);
+      kept.set(run.sent(got) < 0 ? got : run.sent(got));
+    }
   }
 
   /** A message that is under way at the parting, and is drawn of another run, is drawn here too. */
@@ -188,8 +193,17 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   BitSet before(int now) {
     boolean clients = run.peerLanes().size() <= FEW || needsClients();
     BitSet kept = clients ? until(now) : withoutClients(until(now));
-    kept.clear(0, message < 0 ? 0 : Math.min(first(kept, 2 * SHARED), run.firstOfStep(message)));
+    kept.clear(0, message < 0 ? 0 : Math.min(first(kept, 2 * shared()), run.firstOfStep(message)));
+    run.arrows().stream()
+        .filter(a -> a.loopback() && a.end() >= 0 && !run.isPaxos())
+        .forEach(a -> kept.clear(a.end()));
+    addRequest(kept, message);
     return kept;
+  }
+
+  /** Terms and logs tell a lab's past, so among many lanes it needs few messages. */
+  private int shared() {
+    return run.isPaxos() ? SHARED : run.peerLanes().size() > FEW ? SHARED / 4 : SHARED / 2;
   }
 
   /** The index of the event with which the last steps among some begin. */

@@ -42,6 +42,9 @@ final class HandTools extends VBox {
   private final MenuButton propose = Styles.styled(new MenuButton("Propose…"), "framed");
   private final Button pass;
 
+  /** Of the picture; by hand the buttons take its room. */
+  final CanvasView legend = Styles.growing(new CanvasView("Legend"));
+
   private final ChoiceBox<String> peer = new ChoiceBox<>();
   private final ChoiceBox<String> call = new ChoiceBox<>();
   private final TextField instance = new TextField("0");
@@ -89,7 +92,7 @@ final class HandTools extends VBox {
             button("Do it", "Enter", this::step));
     Keys.on(row, KeyCode.ESCAPE, this::close);
     Styles.shown(row, false);
-    getChildren().addAll(row, new HBox(back, undo, another, all, propose, pass, more));
+    getChildren().addAll(row, new HBox(back, undo, another, all, propose, pass, more, legend));
     getStyleClass().addAll("tools", "above");
   }
 
@@ -118,6 +121,7 @@ final class HandTools extends VBox {
     int waiting = moment.waiting().size();
     boolean goesOn = run.isByHand() && run.trace().failure().isEmpty();
     Styles.shown(back, !run.isByHand());
+    Styles.shown(legend, !run.isByHand());
     undo.setText(run.isByHand() ? "Undo" : "Choose again");
     Styles.shown(undo, run.parent().isPresent());
     // Only by hand the picture shows all that is under way.

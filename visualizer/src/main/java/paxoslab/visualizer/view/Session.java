@@ -89,11 +89,20 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     return 0;
   }
 
-  /** True for what was heard, and was more than a polite answer. */
+  /**
+   * True for what was heard, and was more than a polite answer; of a lab, a reply with an effect.
+   */
   private static boolean matters(Timeline run, InFlight message) {
-    int start = run.indexOf(message.message());
+    Predicate<Arrow> tells =
+        a ->
+            run.isPaxos()
+                || a.kind() == Arrow.Kind.REQUEST
+                || (!a.rejected() && run.selection().all().get(a.start()));
     return !message.text().startsWith("the reply \"ok\"")
-        && run.arrows().leaving(start).anyMatch(Arrow::isHeard);
+        && run.arrows()
+            .leaving(run.indexOf(message.message()))
+            .filter(Arrow::isHeard)
+            .anyMatch(tells);
   }
 
   /**

@@ -1,9 +1,11 @@
 package paxoslab.visualizer.view;
 
 import java.util.List;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import paxoslab.visualizer.branch.Tale;
+import paxoslab.visualizer.playback.ProofPoint;
 
 /** Beside the picture of one of two runs: how it goes, and how it ends. */
 final class TaleView extends VBox {
@@ -35,7 +37,11 @@ final class TaleView extends VBox {
       verdict.setGraphic((tale.broken() ? Icon.WRONG : Icon.RIGHT).node());
       getChildren().add(verdict);
     }
-    tale.steps().forEach(step -> getChildren().add(Styles.step(step.number(), step.words())));
+    for (ProofPoint step : tale.steps()) {
+      boolean proves = tale.broken() && !tale.harmless().contains(step.index());
+      Node line = Styles.step(step.number(), step.words());
+      getChildren().add(proves ? Styles.styled(line, "proves") : line);
+    }
     getChildren().add(hint);
   }
 
@@ -47,6 +53,10 @@ final class TaleView extends VBox {
    */
   void stand(boolean alone, boolean drawn) {
     Styles.shown(hint, !drawn);
+    // Without its picture, the proof of a mistake only repeats the verdict.
+    lookupAll(".step")
+        .forEach(step -> Styles.shown(step, drawn || !getStyleClass().contains("wrong")));
+    setPrefHeight(alone ? USE_COMPUTED_SIZE : 0);
     getStyleClass().removeAll("drawn", "aside");
     getStyleClass().addAll(alone ? List.of(drawn ? "drawn" : "aside") : List.of());
   }

@@ -159,6 +159,6 @@ class ConsequenceTest {
     assertThat(came.detail()).as("no line is to blame").endsWith("The code is still wrong.");
     assertThat(came.before().verdict()).isEqualTo("Two values were chosen");
     assertThat(came.before().steps()).hasSize(2);
-    assertThat(came.after().verdict()).isEqualTo("No rule breaks");
+    assertThat(came.after().verdict()).isEqualTo("No rule breaks this time");
   }
 }

@@ -169,7 +169,7 @@ class DiagramTest {
     Header header = Samples.healthy().header();
     Timeline run = new Timeline(new Trace(header, List.of(), List.of(), List.of(finding)));
     DrawingOptions frame = new DrawingOptions(800, 400, Theme.DARK, 1);
-    Strip strip = new Strip(new Axis(run, new BitSet(), Set.of()), 0, -1, true, List.of(), -1, -1);
+    Strip strip = new Strip(new Axis(run, new BitSet(), Set.of()), 0, -1, true, List.of());
     Drawing drawing = new Diagram(run, MEASURE).drawLanes(frame, 0, Look.ALL.in(strip));
     assertThat(texts(drawing)).contains("p0", "p1", "p2");
     assertThat(new Diagram(run, MEASURE).drawSmall(frame).marks(Mark.Line.class)).hasSize(3);
