@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
@@ -93,15 +94,11 @@ public final class ServerLog {
       log.addAll(same.subList(log.size(), Math.min(before, same.size())));
     }
     // A student's servers may count entries from 0, or leave some out.
-    int place = Math.max(0, Math.min(before, log.size()));
-    for (Value value : entries) {
-      if (place < log.size() && !log.get(place).value().equals(value)) {
-        log.subList(place, log.size()).clear();
-      }
-      if (place >= log.size()) {
-        log.add(entry(value));
-      }
-      place++;
+    List<Entry> rest = log.subList(Math.max(0, Math.min(before, log.size())), log.size());
+    List<Entry> sent = entries.stream().map(this::entry).toList();
+    if (shared(rest, sent) < sent.size()) {
+      rest.clear();
+      log.addAll(sent);
     }
     logs.set(index, lane, List.copyOf(log));
   }
@@ -143,9 +140,13 @@ public final class ServerLog {
 
   /** How many of a server's first entries are the same before and after an event. */
   int unchanged(int index, int lane) {
-    List<Entry> before = at(index - 1, lane);
-    int differs = Arrays.mismatch(before.toArray(), at(index, lane).toArray());
-    return differs < 0 ? before.size() : differs;
+    return shared(at(index - 1, lane), at(index, lane));
+  }
+
+  /** How many entries two logs have in common before they differ, or one ends. */
+  static int shared(List<Entry> one, List<Entry> other) {
+    int differs = Arrays.mismatch(one.toArray(), other.toArray());
+    return differs < 0 ? one.size() : differs;
   }
 
   /** A server deletes all entries but so many. */
@@ -177,19 +178,9 @@ public final class ServerLog {
 
   /** A server answers a client, which shows that it knows what a majority has to be committed. */
   void answer(int index, int lane, List<Integer> servers) {
-    List<Entry> own = at(index, lane);
-    for (int count = own.size(); count > committed(index, lane); count--) {
-      List<Entry> first = own.subList(0, count);
-      long have =
-          servers.stream()
-              .map(server -> at(index, server))
-              .filter(log -> log.size() >= first.size())
-              .filter(log -> log.subList(0, first.size()).equals(first))
-              .count();
-      if (2 * have > servers.size()) {
-        commits.set(index, lane, count);
-      }
-    }
+    IntStream have = servers.stream().mapToInt(other -> shared(at(index, lane), at(index, other)));
+    int median = have.sorted().skip((servers.size() - 1) / 2).findFirst().orElse(0);
+    commit(index, lane, median, false);
   }
 
   /** So many of its first entries a server knows to be committed right after an event. */

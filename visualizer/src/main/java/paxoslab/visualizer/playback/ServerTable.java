@@ -198,9 +198,7 @@ public final class ServerTable {
         if (!roles.at(i, got.to()).equals(roles.at(index, got.to()))) {
           return false;
         } else if (before > count && next.from() == got.from()) {
-          return before <= Math.min(own.size(), leaders.size())
-              && own.subList(0, before).equals(leaders.subList(0, before))
-              && isRefused(i);
+          return before <= ServerLog.shared(own, leaders) && isRefused(i);
         }
       }
     }
