@@ -5,6 +5,7 @@ import java.awt.Color;
 import java.awt.FontFormatException;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
+import java.awt.font.FontRenderContext;
 import java.awt.geom.Ellipse2D;
 import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
@@ -24,6 +25,12 @@ import paxoslab.visualizer.drawing.Typeface;
 /** Paints a drawing into an image. */
 public record ImagePainter(Graphics2D graphics) {
   private static final Map<Typeface, java.awt.Font> FACES = new ConcurrentHashMap<>();
+  private static final Map<RenderingHints.Key, Object> SMOOTH =
+      Map.of(
+          RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON,
+          RenderingHints.KEY_TEXT_ANTIALIASING, RenderingHints.VALUE_TEXT_ANTIALIAS_ON,
+          RenderingHints.KEY_FRACTIONALMETRICS, RenderingHints.VALUE_FRACTIONALMETRICS_ON,
+          RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
 
   public static BufferedImage paint(Drawing drawing) {
     BufferedImage image =
@@ -31,7 +38,8 @@ public record ImagePainter(Graphics2D graphics) {
             (int) Math.round(drawing.width()),
             (int) Math.round(drawing.height()),
             BufferedImage.TYPE_INT_RGB);
-    Graphics2D graphics = graphics(image);
+    Graphics2D graphics = image.createGraphics();
+    graphics.addRenderingHints(SMOOTH);
     graphics.setColor(new Color(drawing.ground()));
     graphics.fillRect(0, 0, image.getWidth(), image.getHeight());
     drawing.marks().forEach(new ImagePainter(graphics)::paint);
@@ -41,20 +49,8 @@ public record ImagePainter(Graphics2D graphics) {
 
   /** Measures texts as this painter writes them. */
   public static TextMeasure measure() {
-    Graphics2D graphics = graphics(new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB));
-    return (text, font) ->
-        font(font, text).getStringBounds(text, graphics.getFontRenderContext()).getWidth();
-  }
-
-  private static Graphics2D graphics(BufferedImage image) {
-    Graphics2D graphics = image.createGraphics();
-    graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
-    graphics.setRenderingHint(
-        RenderingHints.KEY_TEXT_ANTIALIASING, RenderingHints.VALUE_TEXT_ANTIALIAS_ON);
-    graphics.setRenderingHint(
-        RenderingHints.KEY_FRACTIONALMETRICS, RenderingHints.VALUE_FRACTIONALMETRICS_ON);
-    graphics.setRenderingHint(RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
-    return graphics;
+    FontRenderContext smooth = new FontRenderContext(null, true, true);
+    return (text, font) -> font(font, text).getStringBounds(text, smooth).getWidth();
   }
 
   /** The lab's own face; another for characters that it lacks. */

@@ -2,7 +2,6 @@ package paxoslab.visualizer.image;
 
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -51,14 +50,10 @@ final class PageInks {
     return themes.formatted(colours(Map.Entry::getKey), colours(Map.Entry::getValue)) + classes;
   }
 
+  /** CSS writes a colour's opacity last, and an ink has it first. */
   private String colours(Function<Map.Entry<Integer, Integer>, Integer> ink) {
     return inks.entrySet().stream()
-        .map(pair -> "--i%x:%s".formatted(pair.getKey(), hex(ink.apply(pair))))
+        .map(pair -> "--i%x:#%08x".formatted(pair.getKey(), Integer.rotateLeft(ink.apply(pair), 8)))
         .collect(Collectors.joining(";"));
-  }
-
-  /** As CSS writes a colour with its opacity. */
-  private static String hex(int argb) {
-    return String.format(Locale.ROOT, "#%06x%02x", argb & 0xffffff, argb >>> 24);
   }
 }

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.playback;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -267,15 +266,9 @@ public final class Notes {
    */
   public static void write(Path file, Map<Integer, Note> notes, boolean lecture)
       throws IOException {
-    JsonArray list = new JsonArray();
-    notes.forEach((event, note) -> list.add(note.json(event)));
-    JsonObject all = new JsonObject();
-    all.addProperty("format", FORMAT);
-    all.addProperty("version", VERSION);
-    if (lecture) {
-      all.addProperty("lecture", true);
-    }
-    all.add("notes", list);
+    record Saved(String format, int version, @Nullable Boolean lecture, List<JsonObject> notes) {}
+    Saved all = new Saved(FORMAT, VERSION, lecture ? true : null, new ArrayList<>());
+    notes.forEach((event, note) -> all.notes.add(note.json(event)));
     WholeFile.write(file, ResultsFile.GSON.toJson(all) + "\n");
   }
 }
