@@ -79,7 +79,8 @@ final class Chapters {
     return in(gallery).values().stream().flatMap(List::stream).map(Chapters::normal).toList();
   }
 
-  private static Path normal(Path run) {
+  /** The path that the list of the latest runs has. */
+  static Path normal(Path run) {
     return run.toAbsolutePath().normalize();
   }
 
@@ -90,13 +91,9 @@ final class Chapters {
 
   private static List<Path> own(Path folder) {
     try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(file -> name(file).endsWith(".jsonl")).sorted().toList();
+      return files.filter(file -> file.toString().endsWith(".jsonl")).sorted().toList();
     } catch (IOException e) {
       return List.of(); // Most courses have recorded none.
     }
-  }
-
-  static String name(Path trace) {
-    return trace.getFileName().toString();
   }
 }

@@ -44,9 +44,4 @@ record Mistake(String lesson, String text, Path trace) {
       return List.of();
     }
   }
-
-  /** True for its trace, by the path that the list of the latest runs has. */
-  boolean isAt(Path run) {
-    return trace.toAbsolutePath().normalize().equals(run);
-  }
 }

@@ -119,7 +119,7 @@ record RunCards(Consumer<Path> open, Executor background) {
     try {
       return plain(TopBar.title(TraceFile.header(trace)));
     } catch (IOException e) {
-      return Chapters.name(trace);
+      return trace.getFileName().toString();
     }
   }
 }

@@ -86,7 +86,7 @@ final class Settings {
   }
 
   void addRecent(Path trace) throws IOException {
-    Path opened = trace.toAbsolutePath().normalize();
+    Path opened = Chapters.normal(trace);
     Stream<Path> all = Stream.concat(Stream.of(opened), recent().stream()).distinct();
     String lines = all.limit(MOST_RUNS).map(run -> run + "\n").collect(Collectors.joining());
     WholeFile.write(file("recent.txt"), lines);
