@@ -6,8 +6,6 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Drop;
-import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Send;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Captions;
@@ -52,7 +50,7 @@ final class MermaidExporter {
       timeline.arrows().crossing(index, index).stream()
           .filter(arrow -> arrow.end() == index)
           .forEach(this::message);
-    } else if (!(event instanceof Send || event instanceof Reply || saysLittle(event))) {
+    } else if (timeline.carries(index) == null && !saysLittle(event)) {
       note(timeline.lane(index), new Captions(timeline).at(index));
     }
   }

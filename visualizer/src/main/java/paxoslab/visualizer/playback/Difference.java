@@ -89,12 +89,7 @@ public record Difference(
     String words =
         "%s hands over an older copy: \"%s\", not \"%s\""
             .formatted(run.laneName(send.from()), old, value);
-    int since =
-        parts.moves(parts.part(object)).stream()
-            .mapToInt(Move::arrives)
-            .filter(arrived -> arrived < index)
-            .max()
-            .orElse(index);
+    int since = parts.arrived(object, index - 1).map(Move::arrives).orElse(index);
     return Optional.of(
         parts.copies().contains(move)
             ? new Difference(index, move.to(), -1, object, value, index, Optional.of(move), words)

@@ -169,15 +169,9 @@ public record EventQuery(Timeline timeline, BitSet found) {
 
   private IntPredicate number(Matcher term) {
     double wanted = Double.parseDouble(term.group(3));
-    DoublePredicate holds =
-        switch (term.group(2)) {
-          case ">=" -> value -> value >= wanted;
-          case "<=" -> value -> value <= wanted;
-          case "!=" -> value -> value != wanted;
-          case "=" -> value -> value == wanted;
-          case ">" -> value -> value > wanted;
-          default -> value -> value < wanted;
-        };
+    // An operator lists the relations that it allows.
+    String allowed = term.group(2).replace("!=", "<>");
+    DoublePredicate holds = is -> allowed.contains(is < wanted ? "<" : is > wanted ? ">" : "=");
     IntToDoubleFunction number =
         switch (term.group(1)) {
           case "n" -> timeline.matter()::ballot;

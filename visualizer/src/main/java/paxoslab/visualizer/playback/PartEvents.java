@@ -51,10 +51,6 @@ public record PartEvents(Timeline timeline, PartHistory parts) {
     return finding.evidence().stream()
         .mapToInt(timeline::indexOf)
         .filter(i -> waits && i >= 0)
-        .filter(
-            i ->
-                timeline.event(i) instanceof TraceEvent.Reply reply
-                    && timeline.isClient(reply.to())
-                    && parts.groupOf(reply.from()) >= 0);
+        .filter(i -> timeline.answersClient(i) && parts.groupOf(timeline.lane(i)) >= 0);
   }
 }

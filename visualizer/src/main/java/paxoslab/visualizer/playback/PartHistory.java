@@ -318,6 +318,11 @@ public final class PartHistory {
     return moves.stream().filter(move -> move.parts().contains(part)).toList();
   }
 
+  /** The move with which an object's part has last changed its owner, up to an event. */
+  Optional<Move> arrived(String object, int index) {
+    return moves(part(object)).stream().filter(move -> move.arrives() <= index).reduce((a, b) -> b);
+  }
+
   /** Messages that handed over parts once more, to a group which had them already. */
   List<Move> copies() {
     return copies;

@@ -106,10 +106,7 @@ public record PartWords(Timeline timeline, PartHistory parts) {
 
   /** An object's value in a server's group right after an event; empty for all other groups. */
   public Optional<String> held(String object, int index, int lane) {
-    int owner = parts.first();
-    for (Move move : parts.moves(parts.part(object))) {
-      owner = move.arrives() <= index ? move.to() : owner;
-    }
+    int owner = parts.arrived(object, index).map(Move::to).orElse(parts.first());
     if (owner != parts.groupOf(lane) || refuses(lane)) {
       return Optional.empty();
     }

@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
-import paxoslab.trace.TraceEvent;
 
 /**
  * What a picture needs to show of servers that copy a log: who wrote the entries that it speaks of,
@@ -144,9 +143,7 @@ record Replicated(Timeline timeline) {
 
   /** True if what a server hears at an event leads to an answer to a client in the same step. */
   private boolean answersClient(int heard, BitSet shown) {
-    return IntStream.rangeClosed(heard, timeline.lastOfStep(heard))
-        .filter(shown::get)
-        .mapToObj(timeline::event)
-        .anyMatch(event -> event instanceof TraceEvent.Reply r && timeline.isClient(r.to()));
+    IntStream step = IntStream.rangeClosed(heard, timeline.lastOfStep(heard));
+    return step.filter(shown::get).anyMatch(timeline::answersClient);
   }
 }

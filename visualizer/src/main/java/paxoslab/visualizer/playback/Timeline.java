@@ -228,6 +228,11 @@ public final class Timeline {
     return lane >= 0 && trace.header().nodes().get(lane).role().equals(Header.Node.CLIENT);
   }
 
+  /** True where a server's answer to a client leaves. */
+  public boolean answersClient(int index) {
+    return event(index) instanceof TraceEvent.Reply reply && isClient(reply.to());
+  }
+
   public boolean hasClients() {
     return trace.header().peers() < laneNames.size();
   }
