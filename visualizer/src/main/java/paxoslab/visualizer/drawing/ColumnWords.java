@@ -27,11 +27,8 @@ final class ColumnWords extends Marks {
     Holdings holdings = new Holdings(timeline, plan.lastInstance());
     for (int column = 0; column < Math.min(ROWS, holdings.heads().size()); column++) {
       double baseline = foot + page.px(15 + 38 * column);
-      page.centred(
-          new Point(frame.width() / 2, baseline),
-          holdings.heads().get(column),
-          page.font(14, false),
-          theme.muted());
+      Point middle = new Point(frame.width() / 2, baseline);
+      page.centred(middle, holdings.heads().get(column), page.font(14, false), theme.muted());
       row(holdings, column, baseline + page.px(19));
     }
   }

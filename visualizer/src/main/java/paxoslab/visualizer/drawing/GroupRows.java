@@ -140,12 +140,9 @@ final class GroupRows {
 
   /** The lanes that have a place, from the top; of a group its first server. */
   List<Integer> lanes() {
-    return Stream.concat(
-            clients.stream(),
-            IntStream.range(0, held.size())
-                .filter(this::isShown)
-                .mapToObj(group -> parts.groups().get(group).nodes().get(0)))
-        .toList();
+    IntStream shown = IntStream.range(0, held.size()).filter(this::isShown);
+    Stream<Integer> servers = shown.mapToObj(group -> parts.groups().get(group).nodes().get(0));
+    return Stream.concat(clients.stream(), servers).toList();
   }
 
   boolean hasPlace(int lane) {

@@ -77,12 +77,9 @@ final class OperationMarks extends Marks {
 
   /** True once a client was told what no order of the operations allows. */
   private boolean isWrong(ClientOperation one) {
-    return isAnswered(one)
-        && plan.findings().stream()
-            .anyMatch(
-                f ->
-                    (f.law() != null || Evidence.isOfAnswer(f))
-                        && timeline.indexOf(f) == one.result());
+    return plan.findings().stream()
+        .filter(f -> f.law() != null || Evidence.isOfAnswer(f))
+        .anyMatch(f -> isAnswered(one) && timeline.indexOf(f) == one.result());
   }
 
   private Box box(ClientOperation one) {

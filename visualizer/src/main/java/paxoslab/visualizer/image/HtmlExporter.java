@@ -17,7 +17,6 @@ import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Diagram;
@@ -188,13 +187,9 @@ final class HtmlExporter {
 
   /** The id of the event at which it opens: where a lecture begins, or else where a rule breaks. */
   private int first() {
-    int usual =
-        Stream.concat(
-                stops.notes().keySet().stream(),
-                Evidence.main(timeline.trace()).map(timeline::indexOf).stream())
-            .filter(indexes::contains)
-            .findFirst()
-            .orElse(shown.focus());
+    List<Integer> wanted = new ArrayList<>(stops.notes().keySet());
+    Evidence.main(timeline.trace()).map(timeline::indexOf).ifPresent(wanted::add);
+    int usual = wanted.stream().filter(indexes::contains).findFirst().orElse(shown.focus());
     return options.at() == TraceEvent.NONE ? timeline.event(usual).id() : options.at();
   }
 

@@ -33,15 +33,13 @@ public record ImagePainter(Graphics2D graphics) {
           RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
 
   public static BufferedImage paint(Drawing drawing) {
-    BufferedImage image =
-        new BufferedImage(
-            (int) Math.round(drawing.width()),
-            (int) Math.round(drawing.height()),
-            BufferedImage.TYPE_INT_RGB);
+    int width = (int) Math.round(drawing.width());
+    int height = (int) Math.round(drawing.height());
+    BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
     Graphics2D graphics = image.createGraphics();
     graphics.addRenderingHints(SMOOTH);
     graphics.setColor(new Color(drawing.ground()));
-    graphics.fillRect(0, 0, image.getWidth(), image.getHeight());
+    graphics.fillRect(0, 0, width, height);
     drawing.marks().forEach(new ImagePainter(graphics)::paint);
     graphics.dispose();
     return image;

@@ -2,6 +2,7 @@ package paxoslab.visualizer.playback;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,18 +44,12 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
             .map(ClientOperation::key)
             .or(() -> operations.all().stream().findFirst().map(ClientOperation::key))
             .orElse("");
-    List<String> all =
-        Stream.concat(
-                Stream.of(main),
-                operations.all().stream()
-                    .map(ClientOperation::objects)
-                    .filter(touched -> touched.contains(main))
-                    .flatMap(List::stream))
-            .distinct()
-            .limit(MOST)
-            .sorted()
-            .toList();
-    return new AccusedObjects(main, all, accused);
+    Set<String> all = new LinkedHashSet<>(List.of(main));
+    operations.all().stream()
+        .map(ClientOperation::objects)
+        .filter(touched -> touched.contains(main))
+        .forEach(all::addAll);
+    return new AccusedObjects(main, all.stream().limit(MOST).sorted().toList(), accused);
   }
 
   /** The operation with a wrong answer, or the first one in the cause of something else. */

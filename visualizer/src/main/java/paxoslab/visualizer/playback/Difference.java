@@ -76,10 +76,8 @@ public record Difference(
     String value = parts.value(object, index - 1);
     Move move =
         Stream.concat(parts.copies().stream(), parts.moves().stream())
-            .filter(
-                its ->
-                    its.leaves() == index
-                        && !its.values().getOrDefault(object, value).equals(value))
+            .filter(its -> its.leaves() == index)
+            .filter(its -> !its.values().getOrDefault(object, value).equals(value))
             .findFirst()
             .orElse(null);
     if (move == null) {

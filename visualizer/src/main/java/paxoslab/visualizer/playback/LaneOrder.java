@@ -62,14 +62,12 @@ public record LaneOrder(List<Integer> ranks) {
 
   /** How many lines it takes to draw the cuts, and whether the broken rule is far from the end. */
   private static long cost(List<Integer> order, List<int[]> cuts, int broken) {
-    long borders =
-        cuts.stream()
-            .mapToLong(
-                sides ->
-                    IntStream.range(1, order.size())
-                        .filter(i -> sides[order.get(i - 1)] != sides[order.get(i)])
-                        .count())
-            .sum();
+    long borders = 0;
+    for (int place = 1; place < order.size(); place++) {
+      int upper = order.get(place - 1);
+      int lower = order.get(place);
+      borders += cuts.stream().filter(cut -> cut[upper] != cut[lower]).count();
+    }
     int[] sides = cuts.get(0);
     boolean ends = broken < 0 || sides[broken] == sides[order.get(order.size() - 1)];
     return 2 * borders + (ends ? 0 : 1);

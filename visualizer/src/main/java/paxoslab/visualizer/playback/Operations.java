@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.StoreText;
 import paxoslab.history.ClientLog;
+import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
@@ -207,11 +208,8 @@ public final class Operations {
    * @param last the index of the last event that counts, unless a finding says that it never ends
    */
   public String asked(ClientOperation operation, int last) {
-    boolean waits =
-        operation.isPending()
-            && Evidence.main(timeline.trace())
-                .filter(finding -> finding.rule().endsWith("progress"))
-                .isPresent();
+    String broken = Evidence.main(timeline.trace()).map(Finding::rule).orElse("");
+    boolean waits = operation.isPending() && broken.endsWith("progress");
     int present = waits ? timeline.size() : last;
     List<String> asked =
         bySend.entrySet().stream()

@@ -215,12 +215,9 @@ public final class PartHistory {
     String its = texts.get(0);
     String last = texts.get(texts.size() - 1);
     boolean half = groupOf(reply.to()) >= 0 && isRead(its, last, index);
-    ClientOperation operation =
-        timeline
-            .operations()
-            .at(index)
-            .or(() -> timeline.operations().named(id).filter(one -> half && one.isPending()))
-            .orElse(null);
+    Optional<ClientOperation> open =
+        timeline.operations().named(id).filter(one -> half && one.isPending());
+    ClientOperation operation = timeline.operations().at(index).or(() -> open).orElse(null);
     int group = groupOf(reply.from());
     boolean again = effects.stream().anyMatch(e -> e.id().equals(id));
     boolean known = effects.stream().anyMatch(e -> e.id().equals(id) && e.group() == group);

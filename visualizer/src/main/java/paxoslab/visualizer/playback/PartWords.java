@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import paxoslab.diagnose.StoreText;
 import paxoslab.visualizer.playback.PartHistory.Effect;
 import paxoslab.visualizer.playback.PartHistory.Move;
@@ -47,13 +48,9 @@ public record PartWords(Timeline timeline, PartHistory parts) {
   private String hands(Move move) {
     String object = parts.object();
     String value = move.values().get(object);
-    return "%s hands %s %d to %s%s"
-        .formatted(
-            name(move.from()),
-            parts.declared().word(),
-            parts.part(object),
-            name(move.to()),
-            value == null ? "" : ", with %s = \"%s\"".formatted(object, value));
+    String part = parts.declared().word() + " " + parts.part(object);
+    String with = value == null ? "" : ", with %s = \"%s\"".formatted(object, value);
+    return "%s hands %s to %s%s".formatted(name(move.from()), part, name(move.to()), with);
   }
 
   /** The message that brings a part: its owner asked for it, or was asked to take it. */
@@ -91,17 +88,11 @@ public record PartWords(Timeline timeline, PartHistory parts) {
 
   /** An operation has one object, and asks another group for the other one in vain. */
   public String await(Wait wait) {
-    String has =
-        wait.operation().objects().stream()
-            .filter(its -> !its.equals(wait.object()))
-            .findFirst()
-            .orElse("nothing");
-    return "%s's %s has %s, and needs %s"
-        .formatted(
-            timeline.laneName(wait.operation().client()),
-            wait.operation().op(),
-            has,
-            wait.object());
+    ClientOperation one = wait.operation();
+    Stream<String> others = one.objects().stream().filter(its -> !its.equals(wait.object()));
+    String has = others.findFirst().orElse("nothing");
+    String client = timeline.laneName(one.client());
+    return "%s's %s has %s, and needs %s".formatted(client, one.op(), has, wait.object());
   }
 
   /** An object's value in a server's group right after an event; empty for all other groups. */

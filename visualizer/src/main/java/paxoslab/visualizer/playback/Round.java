@@ -18,12 +18,9 @@ import paxoslab.wire.Messages;
 public record Round(TraceEvent.Send asked, List<Arrow> yes) {
   /** The one whose answer arrives at an event; empty if none does. */
   public static Optional<Round> heard(int index, Timeline timeline, List<Integer> marks) {
-    return index < 0 || !(timeline.event(index) instanceof TraceEvent.DeliverReply)
-        ? Optional.empty()
-        : timeline
-            .matter()
-            .request(index)
-            .map(its -> new Round(its, yes(its, index, timeline, marks)));
+    boolean arrives = index >= 0 && timeline.event(index) instanceof TraceEvent.DeliverReply;
+    Optional<TraceEvent.Send> asked = arrives ? timeline.matter().request(index) : Optional.empty();
+    return asked.map(its -> new Round(its, yes(its, index, timeline, marks)));
   }
 
   /** The peers of Paxos that have said yes to a request, by the step in which one answers it. */

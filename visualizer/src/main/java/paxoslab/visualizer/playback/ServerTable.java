@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -152,10 +153,8 @@ public final class ServerTable {
   /** How many entries the snapshot in a value stands for; empty if it holds none. */
   private Optional<Integer> inSnapshot(@Nullable Value written) {
     return Records.within(written, Value.Struct.class)
-        .flatMap(
-            its ->
-                Records.number(its, snapshots.getOrDefault(Value.shortType(its.type()), ""))
-                    .stream())
+        .map(its -> Records.number(its, snapshots.getOrDefault(Value.shortType(its.type()), "")))
+        .flatMap(Optional::stream)
         .max(Integer::compare);
   }
 
@@ -283,15 +282,11 @@ public final class ServerTable {
    */
   public String votes(int index, int lane) {
     Set<Integer> voters = new HashSet<>(Set.of(lane));
-    timeline
-        .last(
-            index,
-            lane,
-            event -> event instanceof TraceEvent.Send && asksForVote(timeline.indexOf(event.id())))
-        .ifPresent(
-            asked ->
-                Round.yes((TraceEvent.Send) asked, index, timeline, List.of())
-                    .forEach(vote -> voters.add(vote.from())));
+    Predicate<TraceEvent> asks =
+        event -> event instanceof TraceEvent.Send && asksForVote(timeline.indexOf(event.id()));
+    if (timeline.last(index, lane, asks).orElse(null) instanceof TraceEvent.Send asked) {
+      Round.yes(asked, index, timeline, List.of()).forEach(vote -> voters.add(vote.from()));
+    }
     return hasVotes() ? "%d of %d votes".formatted(voters.size(), timeline.peerLanes().size()) : "";
   }
 

@@ -42,12 +42,9 @@ public final class LabWindow extends Application {
     boolean present = Boolean.parseBoolean(parameters.get("present"));
     Path root = ProjectRoot.ofProcess();
     CourseName course = CourseName.in(root);
-    LabPane pane =
-        new LabPane(
-            course.title(),
-            root.resolve("docs/gallery"),
-            new Settings(OutputFolder.of(root)),
-            trace -> GalleryRuns.whatIf(trace, parameters.get("solution"), root));
+    Settings settings = new Settings(OutputFolder.of(root));
+    Branches.Opener whatIf = trace -> GalleryRuns.whatIf(trace, parameters.get("solution"), root);
+    LabPane pane = new LabPane(course.title(), root.resolve("docs/gallery"), settings, whatIf);
     if (present) {
       pane.screens().togglePresent();
     }
