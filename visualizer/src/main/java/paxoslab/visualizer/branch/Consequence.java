@@ -63,7 +63,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     String title = branch.before().number() == 0 ? "As it ran" : "Before this choice";
     WayWords told = new WayWords(after, before);
     Tale upper = new WayWords(before, after).tale(title);
-    Tale lower = told.tale(change.title());
+    Tale lower = told.tale(change.title()).after(upper, parting);
 
     String result;
     String detail;
@@ -217,11 +217,13 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     if (chosen.isPresent() && chosen.equals(Milestone.chosen(is.run()))) {
       return question.startsWith(Milestone.CHOSEN) ? "" : " In both runs, " + chosen.get() + ".";
     }
+    Milestone goal = was.goal();
+    boolean hidden = !run.table().log().isEmpty() && goal != null && !isAnswer(goal, run);
     return was.ahead().stream()
         .filter(one -> isAnswer(one, run))
         .findFirst()
         .filter(one -> is.to(one.question()).endsLike(was.to(one.question())))
-        .map(any -> " The client gets its answer without delay.")
+        .map(any -> " The client gets its answer without delay" + (hidden ? " (not drawn)." : "."))
         .orElse("");
   }
 }

@@ -69,6 +69,14 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
     return own() != null && !accept.v().equals(own()) && reporter().isPresent();
   }
 
+  /** Its words where a mistake makes the peer that reports the value lose it. */
+  String inTime() {
+    String words = "%s's promise was made while it still had %s, so %s proposes that";
+    return reporter()
+        .map(peer -> words.formatted(peer, value(), run.laneName(proposer())))
+        .orElse(words());
+  }
+
   String words() {
     String who = run.laneName(proposer());
     String own = run.words(own(), Wording.LABEL_VALUE);

@@ -1,7 +1,7 @@
 package paxoslab.visualizer.branch;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +20,8 @@ import paxoslab.visualizer.playback.Timeline;
  * @param broken true if it breaks a rule, which its steps prove
  * @param also the indexes of the events that are drawn without a number, so that both pictures go
  *     equally far
- * @param harmless the indexes of the steps that have no part in the mistake
+ * @param wrong the indexes of the steps that have a part in a mistake
+ * @param shared so many of its first steps are told of the other run already
  */
 public record Tale(
     String title,
@@ -29,12 +30,13 @@ public record Tale(
     boolean broken,
     List<ProofPoint> steps,
     List<Integer> also,
-    Set<Integer> harmless) {
+    Set<Integer> wrong,
+    int shared) {
   public static final Tale NONE = of("", "");
 
   /** That of a recorded run, which has no steps. */
   public static Tale of(String title, String given) {
-    return new Tale(title, given, "", false, List.of(), List.of(), Set.of());
+    return new Tale(title, given, "", false, List.of(), List.of(), Set.of(), 0);
   }
 
   /** With the words for some events by their indexes. */
@@ -44,7 +46,7 @@ public record Tale(
       String words = Evidence.asHeadline(event.getValue());
       steps.add(new ProofPoint(steps.size() + 1, event.getKey(), words, false));
     }
-    return new Tale(title, "", verdict, broken, steps, List.of(), Set.of());
+    return new Tale(title, "", verdict, broken, steps, List.of(), Set.of(), 0);
   }
 
   /** Adds what is chosen: to the step that brings it about, or as one of its own. */
@@ -64,14 +66,32 @@ public record Tale(
   }
 
   Tale showing(List<Integer> events) {
-    return new Tale(title, given, verdict, broken, steps, events, harmless);
+    return new Tale(title, given, verdict, broken, steps, events, wrong, shared);
   }
 
-  /** The same, where only some of its steps prove the mistake. */
   Tale provedBy(Set<Integer> proof) {
-    Set<Integer> others = new HashSet<>(events());
-    others.removeAll(proof);
-    return new Tale(title, given, verdict, broken, steps, also, others);
+    return new Tale(title, given, verdict, broken, steps, also, proof, shared);
+  }
+
+  /** The same, behind the steps of another run's mistake that are made before the two part. */
+  Tale after(Tale other, int parting) {
+    Map<Integer, String> all = new HashMap<>();
+    other.steps.stream()
+        .filter(one -> one.index() < parting)
+        .forEach(one -> all.put(one.index(), one.words()));
+    Set<Integer> made = Set.copyOf(all.keySet());
+    steps.forEach(one -> all.put(one.index(), one.words()));
+    Tale whole =
+        new Tale(
+            title,
+            given,
+            verdict,
+            broken,
+            of(title, verdict, broken, all).steps,
+            also,
+            made,
+            made.size());
+    return other.broken && !broken && events().stream().allMatch(i -> i >= parting) ? whole : this;
   }
 
   /** The indexes of the events that have a number. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
@@ -115,14 +116,16 @@ public final class TwoClusters {
   /** The same for the cluster without the rule. */
   public Tale without(Branch run) {
     FirstDifference parting = compared(run).parting();
-    Map<Integer, String> steps = proof(run);
+    TreeMap<Integer, String> steps = proof(run);
     if (steps.isEmpty()) {
       steps.put(parting.index(), parting.left());
     }
     Optional<Finding> broken = run.trace().failure().or(() -> broken(run));
     String verdict = broken.map(one -> Evidence.of(one, run.timeline()).verdict()).orElse("");
     Tale.addDecisions(steps, run.timeline(), parting.index());
-    return Tale.of("Without the rule", verdict, broken.isPresent(), steps);
+    // What both clusters do is right.
+    Set<Integer> wrong = broken.isEmpty() ? Set.of() : steps.tailMap(parting.index()).keySet();
+    return Tale.of("Without the rule", verdict, broken.isPresent(), steps).provedBy(wrong);
   }
 
   /** The words of the steps in which the rule breaks, by the indexes of their events. */

@@ -22,8 +22,6 @@ import paxoslab.visualizer.playback.Timeline;
 
 /** Tells a way by what sets it apart from the way of the other run. */
 final class WayWords {
-  private static final String STILL = "was made while it still had";
-
   private final Way way;
   private final Way other;
   private final Timeline run;
@@ -143,7 +141,7 @@ final class WayWords {
     if (broken != null && (twice || Milestone.choosesTwice(other.run()))) {
       Tale.addDecisions(steps, run, 0);
     }
-    Set<Integer> proof = Set.copyOf(steps.keySet());
+    Set<Integer> proof = broken == null ? Set.of() : Set.copyOf(steps.keySet());
     (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
     for (Arrow one :
         chosen == null ? List.<Arrow>of() : run.arrows().leaving(chosen.start()).toList()) {
@@ -174,7 +172,7 @@ final class WayWords {
     way.proposal()
         .filter(
             one -> one.index() >= way.parting() && !one.reports().isEmpty() && other.goal() == null)
-        .ifPresent(one -> add(steps, one.index(), one.words().replace("has reported", STILL)));
+        .ifPresent(one -> add(steps, one.index(), one.inTime()));
     winner()
         .or(() -> new WayWords(other, way).winner().flatMap(its -> way.proposalOf(its.proposer())))
         .ifPresent(one -> add(steps, one.index(), one.words()));

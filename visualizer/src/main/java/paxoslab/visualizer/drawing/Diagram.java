@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Notes.Note;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
@@ -119,11 +120,12 @@ public final class Diagram {
     return sketch.finish();
   }
 
-  /** The legend alone, of lanes that have no room for it. */
-  public Drawing drawLegend(DrawingOptions frame, int present, Look look) {
+  /** The legend alone, of its lanes and those of another run, which have no room for it. */
+  public Drawing drawLegend(DrawingOptions frame, Look look, Diagram other, Look others) {
     Sketch sketch = new Sketch(frame, measure);
     Box all = new Box(0, 0, frame.width(), frame.height());
-    new Legend(plan(sketch, all, present, look)).draw(all);
+    Plan second = other.plan(sketch, all, Math.max(0, other.timeline.size() - 1), others);
+    new Legend(plan(sketch, all, Math.max(0, timeline.size() - 1), look), second).draw(all);
     return sketch.finish();
   }
 
@@ -331,10 +333,11 @@ public final class Diagram {
     lanes.drawCuts();
     lanes.drawLanes();
     new PauseMarks(plan).draw();
-    // Where somebody chooses, a lab's waits for its disks only take room.
-    boolean disks =
-        plan.look().strip() == null || (plan.timeline().isPaxos() && !plan.look().parts());
-    if (!plan.view().dense() && disks) {
+    // Outside a lecture, a lab's waits for its disks matter only where a server crashes.
+    boolean crashes =
+        !plan.timeline().where(Origins::isCrash).isEmpty() && plan.look().strip() == null;
+    boolean disks = plan.timeline().isPaxos() || plan.look().isForClass() || crashes;
+    if (!plan.view().dense() && !plan.look().parts() && disks) {
       new DiskMarks(plan).draw();
     }
     GroupRows rows = plan.view().rows();

@@ -184,7 +184,7 @@ final class LaneHeads extends Marks {
             new Box(left(i) - pad, baseline - sketch.px(20), wide, sketch.px(28)), 4, theme.now());
       }
       sketch.words(
-          left(i), baseline, text, font, counts ? theme.term(role.number()) : theme.text());
+          left(i), baseline, text, font, counts ? theme.termWords(role.number()) : theme.text());
     }
   }
 

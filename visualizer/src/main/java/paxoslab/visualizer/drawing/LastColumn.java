@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
+import java.util.function.IntFunction;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Holdings;
@@ -63,8 +64,10 @@ final class LastColumn extends Marks {
     if (look.strip() == null) {
       return List.of("filled: committed", head);
     }
-    boolean same =
-        servers.stream().allMatch(one -> log.at(now, one).equals(log.at(plan.present(), one)));
+    IntFunction<Object> held =
+        at ->
+            servers.stream().map(one -> List.of(log.at(at, one), log.committed(at, one))).toList();
+    boolean same = held.apply(now).equals(held.apply(plan.present()));
     long later = timeline.time(now) - timeline.time(plan.present());
     return same || later < MILLI ? List.of(head) : List.of(Times.about(later) + " later", head);
   }

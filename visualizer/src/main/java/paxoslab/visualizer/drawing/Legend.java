@@ -3,10 +3,13 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Holdings;
 import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
 final class Legend extends Marks {
@@ -23,22 +26,18 @@ final class Legend extends Marks {
   private final List<Entry> entries = new ArrayList<>();
   private double unit;
 
-  /** Chooses the entries for the messages that are drawn. */
-  Legend(Plan plan) {
+  /**
+   * Chooses the entries for the messages that are drawn, also in a second picture if there is one.
+   */
+  Legend(Plan plan, Plan... second) {
     super(plan);
     if (timeline.parts().isPresent()) {
       String part = timeline.parts().get().declared().word();
       line("another " + part, theme.faint(theme.muted(), 0.3), 0);
       return;
     }
-    List<Arrow> drawn =
-        timeline.arrows().stream()
-            .limit(FIRST)
-            .filter(
-                arrow ->
-                    plan.isDrawn(arrow)
-                        && !plan.isHidden(arrow.end() < 0 ? timeline.size() : arrow.end()))
-            .toList();
+    List<Plan> all = Stream.concat(Stream.of(plan), Stream.of(second)).toList();
+    List<Arrow> drawn = all.stream().flatMap(Legend::drawn).toList();
     boolean phases =
         Holdings.areVotes(timeline)
             || drawn.stream().anyMatch(arrow -> arrow.phase() == Phase.ACCEPT);
@@ -49,8 +48,8 @@ final class Legend extends Marks {
       line(phases || decided ? "client's" : "message", theme.phase(Phase.STORE), 0);
     }
     if (phases) {
-      line("phase 1, prepare", theme.phase(Phase.PREPARE), 0);
-      line("phase 2, accept", theme.phase(Phase.ACCEPT), 0);
+      line(look.strip() == null ? "phase 1, prepare" : "prepare", theme.phase(Phase.PREPARE), 0);
+      line(look.strip() == null ? "phase 2, accept" : "accept", theme.phase(Phase.ACCEPT), 0);
     }
     if (decided) {
       line("decided", theme.decided(), 0);
@@ -64,12 +63,11 @@ final class Legend extends Marks {
           BAND);
       line("in charge", theme.term(1), 0, BAND / 2);
     }
-    // The legend of two runs doesn't know what the other one shows.
-    if ((look.parts() ? timeline.arrows() : drawn).stream().anyMatch(Arrow::rejected)) {
+    if (drawn.stream().anyMatch(Arrow::rejected)) {
       line("refused", theme.reject(), 0);
     }
     if (look.strip() != null) {
-      addSigns();
+      addSigns(all);
       return;
     }
     if (drawn.stream().anyMatch(a -> a.isLost() || a.outcome() == Arrow.Outcome.UNHEARD)) {
@@ -87,9 +85,21 @@ final class Legend extends Marks {
     }
   }
 
+  private static Stream<Arrow> drawn(Plan plan) {
+    Timeline run = plan.timeline();
+    Stream<Arrow> drawn = run.arrows().stream().limit(FIRST).filter(plan::isDrawn);
+    return drawn.filter(arrow -> !plan.isHidden(arrow.end() < 0 ? run.size() : arrow.end()));
+  }
+
+  /** True if a picture has the sign of a peer that learns a value, without a number on it. */
+  private static boolean learns(Plan plan) {
+    IntStream all = plan.timeline().where(EventMarks::chosen).stream();
+    return all.anyMatch(index -> plan.isKept(index) && !plan.isNumbered(index));
+  }
+
   /** Where somebody chooses, lost and late messages have words, and these signs have none. */
-  private void addSigns() {
-    if (!view.axis().pauses().isEmpty()) {
+  private void addSigns(List<Plan> all) {
+    if (all.stream().anyMatch(one -> !one.view().axis().pauses().isEmpty())) {
       entries.add(new Entry("time passes", SWATCH, at -> PauseMarks.sign(sketch, middle(at))));
     }
     if (!timeline.table().log().isEmpty()) {
@@ -98,8 +108,7 @@ final class Legend extends Marks {
               "committed entry",
               SWATCH,
               at -> sketch.box(Box.around(middle(at), 16 * unit, 16 * unit), 2, theme.term(1))));
-    } else if (timeline.isPaxos()
-        && timeline.where(EventMarks::chosen).stream().anyMatch(plan::isKept)) {
+    } else if (all.stream().anyMatch(Legend::learns)) {
       entries.add(
           new Entry(
               "a peer learns",

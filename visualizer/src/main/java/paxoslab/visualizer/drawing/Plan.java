@@ -184,9 +184,14 @@ record Plan(
 
   /** An event's effect in two words, if its sign says so; empty for all others. */
   String inShort(int index) {
-    String words = told.containsKey(index) ? told.get(index) : ownWords(index);
+    Map<Integer, String> shared = look.strip() == null ? Map.of() : look.strip().shared();
+    String words =
+        shared.containsKey(index)
+            ? shared.get(index)
+            : told.containsKey(index) ? told.get(index) : ownWords(index);
     // Of two pictures each has room for the point alone.
-    return look.parts() && timeline.isPaxosAlone() && proof.numbers().containsKey(index)
+    boolean proves = proof.numbers().containsKey(index) || shared.containsKey(index);
+    return look.parts() && timeline.isPaxosAlone() && proves
         ? words.replaceFirst("^promises \\d+, ", "")
         : words;
   }
@@ -210,7 +215,7 @@ record Plan(
             : stops.contains(index) && !call && !(event instanceof TraceEvent.Result);
     String words = says ? EventWords.inShort(event, timeline) : "";
     // A number at an answer stands for the step that it confirms.
-    int asked = says && words.isEmpty() && look.parts() ? Origins.trigger(timeline, index) : -1;
+    int asked = says && words.isEmpty() && stops == null ? Origins.trigger(timeline, index) : -1;
     return asked < 0 ? words : timeline.table().told(asked);
   }
 

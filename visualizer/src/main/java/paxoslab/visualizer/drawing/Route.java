@@ -155,8 +155,8 @@ record Route(Arrow arrow, List<Point> points) {
   }
 
   /**
-   * The same for a message that somebody has lost, up to the last gap between lanes and to where
-   * they did: it is plain where it went.
+   * The same for a message that doesn't arrive, up to the last gap between lanes and to where it is
+   * lost: it is plain where it went.
    */
   Route nearReceiver(Viewport view) {
     double to = view.y(arrow.to());

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -15,7 +16,8 @@ import java.util.Set;
  * @param parting where words beside it tell how it parts from another run, the index of the first
  *     event that differs, or 0 if none does; else -1
  * @param held there, the index of the event after which it shows the logs
- * @param harmless there, the indexes of the numbered events that have no part in a mistake
+ * @param wrong there, the indexes of the numbered events that have a part in a mistake
+ * @param shared there, the words of those that only the other run knows to be wrong
  */
 public record Strip(
     Axis axis,
@@ -25,10 +27,11 @@ public record Strip(
     List<End> ends,
     int parting,
     int held,
-    Set<Integer> harmless) {
+    Set<Integer> wrong,
+    Map<Integer, String> shared) {
   /** One without words beside it. */
   public Strip(Axis axis, double middle, int message, boolean open, List<End> ends) {
-    this(axis, middle, message, open, ends, -1, -1, Set.of());
+    this(axis, middle, message, open, ends, -1, -1, Set.of(), Map.of());
   }
 
   /** How a message's way can end, and where in the free room that is drawn. */

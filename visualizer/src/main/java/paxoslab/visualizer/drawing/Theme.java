@@ -82,6 +82,11 @@ public record Theme(
     return number < 0 ? muted : new int[] {fourth, prepare, accept, decided}[number % 4];
   }
 
+  /** The same for small letters, which need more contrast. */
+  int termWords(int number) {
+    return mixed(term(number), text, 0.68);
+  }
+
   /**
    * The colour of a message: that of rejects, of its sender's term if it has one, or of its phase.
    */
@@ -92,6 +97,10 @@ public record Theme(
 
   /** The same ink, only {@code share} (0 to 1) as strong over the ground. */
   int faint(int ink, double share) {
+    return mixed(ink, ground, share);
+  }
+
+  private static int mixed(int ink, int ground, double share) {
     int mixed = 0xff;
     for (int shift = 16; shift >= 0; shift -= 8) {
       double over = (ink >> shift & 0xff) * share + (ground >> shift & 0xff) * (1 - share);

@@ -94,8 +94,11 @@ public record Snippet(List<Row> rows) {
    * it is the method with its lines.
    */
   public static Optional<String> inOneRow(Code code, Line line) {
+    String type = line.file().replaceFirst("\\.java$", "");
     return method(code, line)
-        .map(head -> "in %s, lines %d to %d".formatted(head.name(), head.first(), line.number()))
+        .map(
+            head ->
+                "%s.%s, lines %d to %d".formatted(type, head.name(), head.first(), line.number()))
         .or(() -> code.text(line).map(own -> "line " + line.number() + ": " + own.strip()));
   }
 

@@ -55,6 +55,9 @@ final class Asking {
   /** True if somebody wants to choose, although a next step is prepared. */
   private boolean decides;
 
+  /** True while the run goes on as it was recorded, because somebody has chosen that. */
+  private boolean followed;
+
   Asking(Branches branches, CompareView view) {
     this.branches = branches;
     this.view = view;
@@ -90,7 +93,7 @@ final class Asking {
         boolean sooner = change.kind() == Kind.DELIVER && !now.isByHand();
         String fate = change.fate() + (change.asItRan() ? ", as it ran" : sooner ? " at once" : "");
         ends.add(End.values()[kind]);
-        boxes.add(offer(kind + 1, "It " + fate, () -> branches.play(change)));
+        boxes.add(offer(kind + 1, "It " + fate, () -> choose(change)));
       }
     } else if (!next.isEmpty()) {
       String step = Objects.requireNonNull(now.two()).progress(shown) + ": " + LastStep.plain(next);
@@ -112,7 +115,13 @@ final class Asking {
     } else {
       view.draw(sent, ends, !now.isByHand());
     }
-    view.lower.explainIn(branches.tools.legend);
+    branches.tools.legend.paint(frame -> view.lower.legend(frame, both ? view.upper : view.lower));
+  }
+
+  private void choose(Change change) {
+    followed = change.asItRan();
+    branches.play(change);
+    followed = false;
   }
 
   private Node offer(int digit, String words, Runnable action) {
@@ -151,7 +160,7 @@ final class Asking {
       return new Words(heading, two.rule(), two.with(shown), without);
     } else if (two != null) {
       String told = shown.number() == 0 ? OPENING : LastStep.plain(LastStep.of(shown));
-      String which = two.part(shown) ? WITHOUT : shown.number() == 0 ? TOGETHER : "";
+      String which = two.part(shown) ? WITHOUT : TOGETHER;
       return new Words(message == null ? told : question, two.rule() + which);
     } else if (now.isByHand()) {
       Optional<Milestone> decision =
@@ -177,7 +186,11 @@ final class Asking {
       Consequence came = Consequence.of(shown, view.compared().timeline());
       return new Words(came.heading(), came.detail(), came.before(), came.after());
     }
-    return new Words(message == null ? run.caption() : question, message == null ? OTHERS : CHOOSE);
+    // "As it ran" leads on to the next question.
+    String last = run.caption().replaceFirst("[^.]$", "$0.") + " " + OTHERS;
+    return message == null
+        ? new Words(run.caption(), OTHERS)
+        : new Words(question, followed ? last : CHOOSE);
   }
 
   // ---- keys ----

@@ -112,8 +112,9 @@ final class CompareView extends BorderPane {
     Styles.shown(shown, alone);
     shown.setText("Shown here: " + (wantsUpper ? said.upper() : said.lower()).title());
     shown.setStyle("-fx-font-size: " + (int) (getWidth() * LARGEST) + "px;");
-    above.stand(alone, upper.isVisible());
-    below.stand(alone, lower.isVisible());
+    boolean repeats = said.upper().broken() && said.lower().broken();
+    above.stand(alone, upper.isVisible(), repeats);
+    below.stand(alone, lower.isVisible(), repeats);
     double wide = WORDS * getWidth();
     int size = Math.max(SMALLEST, (int) (getWidth() * LARGEST));
     double needs;
@@ -265,7 +266,15 @@ final class CompareView extends BorderPane {
     int fork = other == null ? 0 : Math.min(shared(run), shared(other));
     Strip strip =
         new Strip(
-            axis, 0, excerpt.message(), false, List.of(), fork, held, excerpt.tale().harmless());
+            axis,
+            0,
+            excerpt.message(),
+            false,
+            List.of(),
+            fork,
+            held,
+            excerpt.tale().wrong(),
+            excerpt.shared(compared().timeline()));
     return Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit()).in(strip);
   }
 

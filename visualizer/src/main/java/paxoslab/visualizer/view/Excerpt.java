@@ -2,6 +2,7 @@ package paxoslab.visualizer.view;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.explore.LiveRun;
@@ -9,6 +10,8 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.EventWords;
+import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -32,6 +35,15 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** The indexes of the events that have a number. */
   List<Integer> told() {
     return tale.events().stream().filter(index -> index < run.size()).toList();
+  }
+
+  /** By their events, the words that the picture of another run has for the steps told there. */
+  Map<Integer, String> shared(Timeline other) {
+    Map<Integer, String> words = Evidence.told(other, other.size());
+    List<Integer> steps = tale.events().subList(0, tale.shared());
+    steps.forEach(step -> words.putIfAbsent(step, EventWords.inShort(other.event(step), other)));
+    words.keySet().retainAll(steps);
+    return words;
   }
 
   /** Where logs show what clients have written, these need lanes only for what is told. */
@@ -108,7 +120,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
    * @param waits true if a message is delayed: of all that servers do meanwhile, milestones suffice
    */
   BitSet around(boolean withClients, boolean waits) {
-    int first = first(until(parting - 1).get(0, parting), shared());
+    int first = first(until(parting - 1).get(0, parting), past());
     BitSet kept = origins(told());
     kept.or(origins(waits && !run.isPaxos() ? List.of() : tale.also()));
     // A mistake in Paxos needs its rounds; the logs beside the picture tell a lab's past.
@@ -193,16 +205,18 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   BitSet before(int now) {
     boolean clients = run.peerLanes().size() <= FEW || needsClients();
     BitSet kept = clients ? until(now) : withoutClients(until(now));
-    kept.clear(0, message < 0 ? 0 : Math.min(first(kept, 2 * shared()), run.firstOfStep(message)));
+    kept.clear(0, message < 0 ? 0 : Math.min(first(kept, 2 * past()), run.firstOfStep(message)));
+    // Earlier losses, and what a lab's server sends itself, would compete with the question.
     run.arrows().stream()
-        .filter(a -> a.loopback() && a.end() >= 0 && !run.isPaxos())
+        .filter(a -> a.loopback() ? !run.isPaxos() : a.isLost() && !isBeside(a) && !isByHand())
+        .filter(a -> a.end() >= 0)
         .forEach(a -> kept.clear(a.end()));
     addRequest(kept, message);
     return kept;
   }
 
   /** Terms and logs tell a lab's past, so among many lanes it needs few messages. */
-  private int shared() {
+  private int past() {
     return run.isPaxos() ? SHARED : run.peerLanes().size() > FEW ? SHARED / 4 : SHARED / 2;
   }
 

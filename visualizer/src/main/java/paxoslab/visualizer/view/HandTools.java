@@ -3,6 +3,7 @@ package paxoslab.visualizer.view;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.geometry.Side;
@@ -18,10 +19,13 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveStep;
+import paxoslab.junit.ProjectRoot;
+import paxoslab.rules.Rules;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.LastStep;
 import paxoslab.visualizer.branch.Moment;
+import paxoslab.visualizer.branch.WithoutRule;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -41,8 +45,8 @@ final class HandTools extends VBox {
   private final Button all;
   private final MenuButton propose = Styles.styled(new MenuButton("Propose…"), "framed");
   private final Button pass;
+  private final MenuButton rules = Styles.styled(new MenuButton("Another rule…"), "framed");
 
-  /** Of the picture; by hand the buttons take its room. */
   final CanvasView legend = Styles.growing(new CanvasView("Legend"));
 
   private final ChoiceBox<String> peer = new ChoiceBox<>();
@@ -62,11 +66,10 @@ final class HandTools extends VBox {
     all = button("Deliver all", "Enter", branches::deliverAll);
     openUpwards(propose);
     pass = button("Let time pass", "J", branches::passToNextTimeout);
+    fillWhenOpened(rules, this::otherRules);
     MenuButton more = new MenuButton("More");
     more.setId("more-by-hand");
-    openUpwards(more);
-    more.setOnShowing(e -> more.getItems().setAll(branches.offered()));
-    more.getItems().add(new MenuItem());
+    fillWhenOpened(more, branches::offered);
 
     peer.setAccessibleText("Peer");
     peer.setStyle("-fx-pref-width: 5em;");
@@ -92,8 +95,22 @@ final class HandTools extends VBox {
             button("Do it", "Enter", this::step));
     Keys.on(row, KeyCode.ESCAPE, this::close);
     Styles.shown(row, false);
-    getChildren().addAll(row, new HBox(back, undo, another, all, propose, pass, more, legend));
+    getChildren()
+        .addAll(row, new HBox(back, undo, another, all, propose, pass, rules, more, legend));
     getStyleClass().addAll("tools", "above");
+  }
+
+  private static void fillWhenOpened(MenuButton button, Supplier<List<MenuItem>> items) {
+    openUpwards(button);
+    button.setOnShowing(e -> button.getItems().setAll(items.get()));
+    button.getItems().add(new MenuItem());
+  }
+
+  private List<MenuItem> otherRules() {
+    return WithoutRule.all(ProjectRoot.ofProcess()).stream()
+        .map(one -> Rules.find(one.rule()).orElseThrow())
+        .map(rule -> Styles.item(rule.title(), () -> branches.without(rule.id())))
+        .toList();
   }
 
   /** JavaFX places a menu before it knows its height, and so over its button. */
@@ -121,7 +138,7 @@ final class HandTools extends VBox {
     int waiting = moment.waiting().size();
     boolean goesOn = run.isByHand() && run.trace().failure().isEmpty();
     Styles.shown(back, !run.isByHand());
-    Styles.shown(legend, !run.isByHand());
+    Styles.shown(rules, run.isByHand() && branches.now().two() != null && !goesOn);
     undo.setText(run.isByHand() ? "Undo" : "Choose again");
     Styles.shown(undo, run.parent().isPresent());
     // Only by hand the picture shows all that is under way.

@@ -1,8 +1,8 @@
 package paxoslab.visualizer.view;
 
 import java.util.List;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.playback.ProofPoint;
@@ -37,10 +37,13 @@ final class TaleView extends VBox {
       verdict.setGraphic((tale.broken() ? Icon.WRONG : Icon.RIGHT).node());
       getChildren().add(verdict);
     }
-    for (ProofPoint step : tale.steps()) {
-      boolean proves = tale.broken() && !tale.harmless().contains(step.index());
-      Node line = Styles.step(step.number(), step.words());
-      getChildren().add(proves ? Styles.styled(line, "proves") : line);
+    for (ProofPoint step : tale.steps().stream().skip(Math.max(0, tale.shared() - 1)).toList()) {
+      boolean told = step.number() <= tale.shared();
+      HBox line = Styles.step(step.number(), told ? "As above" : step.words());
+      for (int earlier = step.number() - 1; told && earlier > 0; earlier--) {
+        line.getChildren().add(0, Styles.disc(earlier));
+      }
+      getChildren().add(tale.wrong().contains(step.index()) ? Styles.styled(line, "proves") : line);
     }
     getChildren().add(hint);
   }
@@ -50,12 +53,11 @@ final class TaleView extends VBox {
    *
    * @param alone true if only one of the two runs has room
    * @param drawn true if its own run is drawn
+   * @param repeats true if both runs prove a mistake: the proof that is drawn is enough
    */
-  void stand(boolean alone, boolean drawn) {
+  void stand(boolean alone, boolean drawn, boolean repeats) {
     Styles.shown(hint, !drawn);
-    // Without its picture, the proof of a mistake only repeats the verdict.
-    lookupAll(".step")
-        .forEach(step -> Styles.shown(step, drawn || !getStyleClass().contains("wrong")));
+    lookupAll(".step").forEach(step -> Styles.shown(step, drawn || !repeats));
     setPrefHeight(alone ? USE_COMPUTED_SIZE : 0);
     getStyleClass().removeAll("drawn", "aside");
     getStyleClass().addAll(alone ? List.of(drawn ? "drawn" : "aside") : List.of());

@@ -314,11 +314,11 @@ class LabPictureTest {
   void entriesAndMessagesHaveTheColourOfTheirTerm() throws IOException {
     List<Mark.Words> words = draw(run("raft", "figure-8")).marks(Mark.Words.class);
     for (int term = 1; term <= 3; term++) {
-      int ink = Theme.DARK.term(term);
+      int ink = Theme.DARK.termWords(term);
       String number = String.valueOf(term);
       assertThat(words).anyMatch(word -> word.text().equals(number) && word.ink() == ink);
     }
-    assertThat(List.of(1, 2, 3).stream().map(Theme.DARK::term)).doesNotHaveDuplicates();
+    assertThat(List.of(1, 2, 3, 4).stream().map(Theme.DARK::term)).doesNotHaveDuplicates();
   }
 
   /** Beside the sender, what it still sends to others would seem to pass the cut. */

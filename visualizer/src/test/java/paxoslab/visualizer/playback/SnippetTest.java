@@ -14,7 +14,7 @@ class SnippetTest {
             "Reply vote(Args args) {", "  Reply reply = new Reply(true);", "  return reply;", "}");
     Code code = new Code(Map.of("Server.java", lines), false, false);
     assertThat(Snippet.inOneRow(code, new Code.Line("Server.java", 3)))
-        .hasValue("in vote, lines 1 to 3");
+        .hasValue("Server.vote, lines 1 to 3");
     assertThat(Snippet.inOneRow(code, new Code.Line("Server.java", 2)))
         .hasValue("line 2: Reply reply = new Reply(true);");
   }
