@@ -161,4 +161,29 @@ class ConsequenceTest {
     assertThat(came.before().steps()).hasSize(2);
     assertThat(came.after().verdict()).isEqualTo("No rule breaks this time");
   }
+
+  @Test
+  void aSecondTryHasNoPartInTheMistakeThatFollowsIt() throws Exception {
+    Tale after = of("labs/raft/gallery/figure-8", "drop entry \"old\" from s1 to s2").after();
+    assertThat(after.events()).hasSize(2);
+    assertThat(after.wrong()).containsExactly(after.events().get(1));
+  }
+
+  @Test
+  void theStepsOfAMistakeThatBothRunsShareHaveTheSameNumbersInBoth() throws Exception {
+    Consequence came =
+        of("labs/raft/gallery/forgotten-vote", "drop \"vote in term 1?\" from s0 to s1");
+    assertThat(came.after().broken()).isFalse();
+    assertThat(came.before().steps()).hasSize(3);
+    assertThat(came.after().steps())
+        .startsWith(came.before().steps().get(0), came.before().steps().get(1));
+    assertThat(came.after().shared()).isEqualTo(2);
+    assertThat(came.after().wrong()).hasSameElementsAs(came.before().events().subList(0, 2));
+  }
+
+  @Test
+  void aLateMessageThatTheBrokenRuleOvertakesIsSaidNotToArrive() throws Exception {
+    Consequence came = of("labs/raft/gallery/figure-8", "delay entry \"old\" from s1 to s2 by 1 s");
+    assertThat(came.detail()).endsWith("The rule breaks before the late message arrives.");
+  }
 }

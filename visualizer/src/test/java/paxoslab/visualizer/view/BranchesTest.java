@@ -3,6 +3,7 @@ package paxoslab.visualizer.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -24,6 +25,8 @@ import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.drawing.Drawing;
+import paxoslab.visualizer.drawing.Mark;
 import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.sample.Samples;
 
@@ -202,6 +205,7 @@ class BranchesTest {
     press(pane, KeyCode.DIGIT1);
     assertThat(pane.branches().now().shown().number()).isZero();
     assertThat(pane.index()).isGreaterThan(before);
+    assertThat(said(pane).detail()).as("what came of it").startsWith(pane.run().caption());
   }
 
   @Test
@@ -271,5 +275,45 @@ class BranchesTest {
           assertThat(pane.screens().compares()).isFalse();
           assertThat(pane.notice.text()).isEmpty();
         });
+  }
+
+  /** The words of the legend, or of the picture, of a lecture's run after W and some more keys. */
+  private List<String> drawn(String lecture, boolean legend, KeyCode... keys) throws Exception {
+    LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
+    Toolkit.onScreen(() -> pane.open(ProjectRoot.ofProcess().resolve(lecture + ".jsonl"), 0));
+    press(pane, KeyCode.END);
+    press(pane, KeyCode.W);
+    for (KeyCode key : keys) {
+      press(pane, key);
+    }
+    List<Mark.Words> words = new ArrayList<>();
+    Toolkit.onScreen(
+        () -> {
+          Toolkit.layout(pane);
+          LanesView lanes = pane.screens().compare.lower;
+          Drawing drawing =
+              legend
+                  ? lanes.legend(pane.branches().tools.legend.frame(), lanes)
+                  : pane.run().diagram().drawLanes(lanes.frame(), pane.index(), lanes.look());
+          words.addAll(drawing.marks(Mark.Words.class));
+        });
+    return words.stream().map(Mark.Words::text).toList();
+  }
+
+  @Test
+  void theLegendNamesTheSignsOfTheRunsOwnProtocol() throws Exception {
+    assertThat(drawn("labs/raft/gallery/figure-8", true, KeyCode.DIGIT2))
+        .contains("term", "in charge", "time passes", "committed entry")
+        .doesNotContain("prepare");
+    assertThat(drawn("docs/gallery/02-adoption", true))
+        .contains("prepare", "accept")
+        .doesNotContain("term", "committed entry");
+  }
+
+  @Test
+  void aPartitionNamesNoClientThatHasNoLane() throws Exception {
+    assertThat(drawn("labs/raft/gallery/figure-8", false, KeyCode.DIGIT2))
+        .contains("s0 is cut off")
+        .noneMatch(words -> words.contains("c1"));
   }
 }
