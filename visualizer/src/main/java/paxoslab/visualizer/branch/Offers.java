@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import paxoslab.sim.Choices;
 import paxoslab.sim.Losses;
 import paxoslab.trace.TraceEvent;
@@ -21,8 +22,6 @@ import paxoslab.visualizer.playback.Wording;
 
 /** Finds the messages under way at each step of a run, and what else could happen to them. */
 final class Offers {
-  private static final long SECOND = 1_000_000;
-
   /** A server has so long to answer a late message, with a wait for its disk. */
   private static final long ANSWER = 20_000;
 
@@ -76,11 +75,8 @@ final class Offers {
   /** A reply about logs that is the same each time doesn't say which entries it means. */
   private static String answered(Arrow reply, String label, Timeline run) {
     boolean vague = !run.table().log().isEmpty() && label.matches("[a-z ]+");
-    return run.event(reply.start()) instanceof TraceEvent.Reply sent && vague
-        ? run.requestOf(sent)
-            .map(asked -> " (to " + run.label((Record) asked).split(" \\(")[0] + ")")
-            .orElse("")
-        : "";
+    Record asked = vague ? (Record) run.matter().asked(reply.start()) : null;
+    return asked == null ? "" : " (to " + run.label(asked).split(" \\(")[0] + ")";
   }
 
   private String words(Arrow arrow) {
@@ -106,16 +102,9 @@ final class Offers {
       this.now = now;
       this.byHand = byHand;
       this.cuts = Cut.after(last, timeline);
-      this.free =
-          (byHand ? timeline.arrows().underway(last) : timeline.arrows())
-              .stream()
-                  .filter(arrow -> isUnderWay(arrow) || (!byHand && isLostHere(arrow)))
-                  .filter(this::isOpen)
-                  .toList();
-    }
-
-    private boolean isUnderWay(Arrow arrow) {
-      return arrow.start() <= last && (arrow.end() < 0 || arrow.end() > last);
+      List<Arrow> all = byHand ? timeline.arrows().underway(last) : timeline.arrows();
+      Predicate<Arrow> present = a -> a.isUnderWay(last) || (!byHand && isLostHere(a));
+      this.free = all.stream().filter(present).filter(this::isOpen).toList();
     }
 
     /** True for what is lost where it is sent, in this step. */
@@ -196,9 +185,9 @@ final class Offers {
       }
       ends.add(change(Kind.DROP, words, arrow, arrow.isLost(), dropped(arrow, sent)));
       long due = heard && !byHand ? timeline.time(arrow.end()) : now;
-      Map<String, Long> late = timed(arrow, due + SECOND - sent);
+      Map<String, Long> late = timed(arrow, due + Arrow.DELAY - sent);
       if (!byHand) {
-        late.put(Choices.LASTS, Math.max(due + SECOND + ANSWER, lasts));
+        late.put(Choices.LASTS, Math.max(due + Arrow.DELAY + ANSWER, lasts));
       }
       ends.add(change(Kind.DELAY, words, arrow, false, late));
       if (arrow.kind() == Arrow.Kind.REQUEST && arrives && !isLostHere(arrow)) {

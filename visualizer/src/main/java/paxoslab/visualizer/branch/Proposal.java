@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
-import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
-import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
@@ -27,13 +25,8 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
     List<Arrow> reports =
         run.arrows().stream()
             .filter(a -> a.isHeard() && a.end() < index && run.bringsValue(a.start()))
-            .filter(a -> a.to() == run.lane(index))
-            .filter(
-                a ->
-                    run.requestOf((TraceEvent.Reply) run.event(a.start())).orElse(null)
-                            instanceof PrepareArgs asked
-                        && asked.seq() == accept.seq()
-                        && asked.n() == accept.n())
+            .filter(a -> a.to() == run.lane(index) && run.matter().ballot(a.start()) == accept.n())
+            .filter(a -> run.matter().instance(a.start()) == accept.seq())
             .toList();
     return Optional.of(new Proposal(run, index, accept, reports));
   }

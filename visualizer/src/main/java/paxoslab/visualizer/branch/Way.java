@@ -32,9 +32,6 @@ record Way(
     int instance,
     List<Milestone> ahead,
     @Nullable Milestone goal) {
-  /** In virtual microseconds: what comes less early or late comes at the same time. */
-  private static final long NOTICED = 10_000;
-
   private static final long MILLI = 1_000;
 
   /**
@@ -75,7 +72,7 @@ record Way(
         goal == null || other.goal == null
             ? 0
             : took(goal.index()) - other.took(other.goal.index());
-    return Math.abs(later) < NOTICED ? 0 : later;
+    return Math.abs(later) < Milestone.AT_ONCE ? 0 : later;
   }
 
   /** Both runs count from the last event that they share, and in whole milliseconds. */

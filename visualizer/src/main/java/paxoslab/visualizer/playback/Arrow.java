@@ -24,6 +24,9 @@ public record Arrow(
     Outcome outcome,
     boolean copy) {
 
+  /** In virtual microseconds: so much later comes a message that somebody delays. */
+  public static final long DELAY = 1_000_000;
+
   public enum Kind {
     REQUEST,
     REPLY
@@ -69,13 +72,18 @@ public record Arrow(
   }
 
   /** False for a message between servers. */
-  boolean isOfClient(Timeline run) {
+  public boolean isOfClient(Timeline run) {
     return run.isClient(from) || run.isClient(to);
   }
 
   /** True if it is under way for a second or more, or until the run ends. */
   public boolean isDelayed(Timeline run) {
-    return end < 0 || run.time(end) - run.time(start) >= 1_000_000;
+    return end < 0 || run.time(end) - run.time(start) >= DELAY;
+  }
+
+  /** True if it has left, and hasn't ended, right after an event. */
+  public boolean isUnderWay(int index) {
+    return start <= index && (end < 0 || end > index);
   }
 
   public boolean isHeard() {

@@ -129,7 +129,7 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
   }
 
   /** The indexes of the events at which some of them leave and end. */
-  BitSet events(Predicate<Arrow> which) {
+  public BitSet events(Predicate<Arrow> which) {
     BitSet events = new BitSet();
     all.stream().filter(which).forEach(arrow -> arrow.addTo(events));
     return events;

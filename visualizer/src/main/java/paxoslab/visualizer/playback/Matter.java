@@ -11,9 +11,9 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
 /** The subject of an event: the message that it sends, brings, loses or answers. */
-record Matter(Timeline timeline) {
+public record Matter(Timeline timeline) {
   /** The instance that is called, reported on or spoken of; or -1. */
-  int instance(int index) {
+  public int instance(int index) {
     Request<?> request = asked(index);
     if (request != null) {
       return Messages.seq(request);
@@ -26,7 +26,7 @@ record Matter(Timeline timeline) {
   }
 
   /** The ballot that is asked for; or -1. */
-  int ballot(int index) {
+  public int ballot(int index) {
     Request<?> request = asked(index);
     return request == null ? -1 : Messages.ballot(request);
   }
@@ -54,7 +54,7 @@ record Matter(Timeline timeline) {
   }
 
   /** The request that an event is about, be it sent, lost or answered; or null. */
-  @Nullable Request<?> asked(int index) {
+  public @Nullable Request<?> asked(int index) {
     return request(index).map(Send::msg).orElse(null);
   }
 

@@ -38,6 +38,9 @@ public record Milestone(String question, String words, String step, String never
   /** The question of what is chosen in an instance begins with these words. */
   public static final String CHOSEN = " is chosen";
 
+  /** Events of two runs that are fewer virtual microseconds apart happen at the same time. */
+  public static final long AT_ONCE = 10_000;
+
   /**
    * Those of a run, in the order of time.
    *

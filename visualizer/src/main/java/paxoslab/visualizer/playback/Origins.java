@@ -83,10 +83,8 @@ public final class Origins {
 
   /** The request to which a proposer hears a promise or an acceptance; empty for all else. */
   private static Optional<Request<?>> votedFor(Timeline timeline, int heard) {
-    return timeline.event(heard) instanceof TraceEvent.DeliverReply arrival
-            && timeline.message(arrival.send()).orElse(null) instanceof TraceEvent.Reply vote
-            && Messages.isYes(vote.msg())
-        ? timeline.requestOf(vote)
-        : Optional.empty();
+    boolean arrives = timeline.event(heard) instanceof TraceEvent.DeliverReply;
+    boolean vote = arrives && Messages.isYes(timeline.matter().answer(heard));
+    return Optional.ofNullable(vote ? timeline.matter().asked(heard) : null);
   }
 }

@@ -33,7 +33,7 @@ record Replicated(Timeline timeline) {
     for (Arrow arrow : timeline.arrows()) {
       boolean grants = arrow.kind() == Arrow.Kind.REPLY && !arrow.rejected() && !arrow.loopback();
       if (grants && arrow.start() <= last && timeline.table().isOfElection(arrow.start())) {
-        boolean underway = arrow.end() < 0 || arrow.end() > last;
+        boolean underway = arrow.isUnderWay(last);
         if (underway || topic.contains(arrow.start())) {
           votes.set(underway ? arrow.start() : arrow.end());
         }

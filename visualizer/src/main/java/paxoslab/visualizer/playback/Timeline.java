@@ -160,7 +160,7 @@ public final class Timeline {
   }
 
   /** The messages, instances and values that events are about. */
-  Matter matter() {
+  public Matter matter() {
     return new Matter(this);
   }
 

@@ -22,6 +22,7 @@ import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.drawing.Strip.End;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -49,9 +50,6 @@ final class CompareView extends BorderPane {
 
   /** In a wider window, lanes are higher by as much: a class sits no nearer to it. */
   private static final double USUAL = 1280;
-
-  /** Events of two runs that are fewer virtual microseconds apart stand above each other. */
-  private static final long AT_ONCE = 10_000;
 
   final HeadlinePane headline = new HeadlinePane();
   private final TaleView above = new TaleView("↑", () -> prefer(true));
@@ -302,7 +300,7 @@ final class CompareView extends BorderPane {
     Axis theirs = new Axis(their, others, marked(said.upper(), said.lower(), same), wide);
     for (int i = 0; i < Math.min(ours.size(), same.size()); i++) {
       long apart = Math.abs(own.time(ours.get(i)) - their.time(same.get(i)));
-      if (own.lane(ours.get(i)) == their.lane(same.get(i)) && apart < AT_ONCE) {
+      if (own.lane(ours.get(i)) == their.lane(same.get(i)) && apart < Milestone.AT_ONCE) {
         axis = axis.from(ours.get(i), theirs.at(same.get(i)));
         theirs = theirs.from(same.get(i), axis.at(ours.get(i)));
       }

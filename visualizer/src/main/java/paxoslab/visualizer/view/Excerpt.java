@@ -52,17 +52,13 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return run.table().log().isEmpty()
         || message < 0
         || told().stream().anyMatch(index -> run.isClient(run.lane(index)))
-        || run.arrows().stream().filter(this::isOfClient).anyMatch(tells);
+        || run.arrows().stream().filter(a -> a.isOfClient(run)).anyMatch(tells);
   }
 
   /** The index of the event at which the chosen message ends, if it was delayed; else -1. */
   int late() {
     Stream<Arrow> chosen = message < 0 ? Stream.empty() : run.arrows().leaving(message);
     return chosen.filter(arrow -> arrow.isDelayed(run)).map(Arrow::end).findFirst().orElse(-1);
-  }
-
-  private boolean isOfClient(Arrow arrow) {
-    return run.isClient(arrow.from()) || run.isClient(arrow.to());
   }
 
   private boolean isByHand() {
@@ -74,7 +70,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     BitSet kept = run.selection().all();
     kept.clear(Math.min(now + 1, run.size()), run.size());
     for (Arrow arrow : run.arrows()) {
-      boolean underway = arrow.start() <= now && (arrow.end() < 0 || arrow.end() > now);
+      boolean underway = arrow.isUnderWay(now);
       // By hand every step is somebody's choice.
       if (arrow.start() == message
           || ((isByHand() || (isBeside(arrow) && !underway)) && !arrow.loopback())) {
@@ -151,7 +147,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         .filter(i -> i < parting || (whole && i < busy) || run.event(i) instanceof TraceEvent.Kill)
         .forEach(kept::set);
     addReplies(kept, withClients ? first : run.size());
-    run.arrows().stream().filter(this::isChosen).forEach(arrow -> arrow.addTo(kept));
+    kept.or(run.arrows().events(this::isChosen));
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     for (Arrow a : run.arrows()) {
       boolean tells = a.start() == message || (isBeside(a) && run.killedAt(a.to()) > a.start());
@@ -181,9 +177,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     other.arrows().stream()
         .filter(a -> a.start() < parting && a.end() >= parting && theirs.get(a.end()))
         .forEach(arrow -> sent.set(arrow.start(), theirs.get(arrow.start())));
-    run.arrows().stream()
-        .filter(a -> sent.get(a.start()) && !a.loopback() && a.end() < kept.length())
-        .forEach(arrow -> arrow.addTo(kept));
+    int length = kept.length();
+    kept.or(run.arrows().events(a -> sent.get(a.start()) && !a.loopback() && a.end() < length));
   }
 
   /** The index of the event with which a picture of some events ends. */
@@ -193,8 +188,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   }
 
   private BitSet withoutClients(BitSet kept) {
-    BitSet theirs = new BitSet();
-    run.arrows().stream().filter(this::isOfClient).forEach(arrow -> arrow.addTo(theirs));
+    BitSet theirs = run.arrows().events(a -> a.isOfClient(run));
     kept.stream().filter(i -> run.isClient(run.lane(i))).forEach(theirs::set);
     told().forEach(theirs::clear);
     kept.andNot(theirs);
@@ -244,10 +238,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
       lit.and(isByHand() ? lit : origins(told()));
     }
     told().forEach(index -> lit.set(run.firstOfStep(index), index + 1));
-    run.arrows().stream()
-        .filter(a -> isChosen(a) || (a.isHeard() && lit.get(a.end()) && !a.loopback()))
-        .toList()
-        .forEach(arrow -> arrow.addTo(lit));
+    Predicate<Arrow> leads = a -> a.isHeard() && lit.get(a.end()) && !a.loopback();
+    lit.or(run.arrows().events(leads.or(this::isChosen)));
     return lit;
   }
 }
