@@ -145,9 +145,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     int old = was.proposal().map(one -> one.accept().n()).orElse(-1);
     int now = is.proposal().map(one -> one.accept().n()).orElse(-1);
     boolean same = is.goal() != null && is.goal().isSameAs(was.goal());
-    return !same || old == now || Math.min(old, now) < 0
-        ? ""
-        : " Here ballot %d gets through first, not %d.".formatted(now, old);
+    boolean other = same && old != now && Math.min(old, now) >= 0;
+    return other ? " Here ballot %d gets through first, not %d.".formatted(now, old) : "";
   }
 
   private static Optional<String> rule(Timeline run) {

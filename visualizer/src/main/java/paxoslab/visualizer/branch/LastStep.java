@@ -26,13 +26,14 @@ public final class LastStep {
             .collect(Collectors.joining());
     // The first of many messages doesn't tell what came of all.
     Change change = run.change();
-    boolean all = change != null && change.words().startsWith("all ");
-    return IntStream.range(all ? timeline.size() : first, timeline.size())
+    if (change != null && change.words().startsWith("all ")) {
+      return "All that was under way has arrived." + adopted;
+    }
+    return IntStream.range(first, timeline.size())
         .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))
         .mapToObj(i -> told(new Captions(timeline).at(i)) + count(timeline, i) + adopted)
         .findFirst()
-        .orElseGet(
-            () -> all ? "All that was under way has arrived." + adopted : withoutMessage(change));
+        .orElseGet(() -> withoutMessage(change));
   }
 
   /** A caption without the first of several receivers, and without the verb "choose". */
@@ -55,9 +56,8 @@ public final class LastStep {
     int all = run.peerLanes().size();
     String deed = run.carries(index) instanceof AcceptReply ? "accepted" : "promised";
     String majority = 2 * yes > all ? ": a majority" : "";
-    return yes == 0
-        ? ""
-        : " Now %d of %d %s %s%s.".formatted(yes, all, yes == 1 ? "has" : "have", deed, majority);
+    String have = yes == 1 ? "has" : "have";
+    return yes == 0 ? "" : " Now %d of %d %s %s%s.".formatted(yes, all, have, deed, majority);
   }
 
   /** That a peer gives up its own value, if it asks for another one at an event. */

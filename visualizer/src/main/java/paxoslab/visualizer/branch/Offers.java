@@ -57,12 +57,10 @@ final class Offers {
 
   /** A message without its way, such as {@code accept 4 "a"}. */
   static String label(Arrow arrow, Timeline run) {
-    String label = run.label(Objects.requireNonNull(run.carries(arrow.start())));
+    int sent = arrow.start();
+    String label = run.label(Objects.requireNonNull(run.carries(sent)));
     if (run.isClient(arrow.from()) && label.startsWith("operation(")) {
-      return run.operations()
-          .at(arrow.start())
-          .map(one -> one.text(Wording.LABEL_VALUE))
-          .orElse(label);
+      return run.operations().at(sent).map(one -> one.text(Wording.LABEL_VALUE)).orElse(label);
     }
     boolean plain = arrow.kind() == Arrow.Kind.REQUEST || label.startsWith("promise");
     String quoted = label.contains("\"") ? label : '"' + label + '"';
@@ -82,12 +80,9 @@ final class Offers {
   private String words(Arrow arrow) {
     int seq = timeline.acceptors().instance(arrow.start());
     boolean named = seq > 0 && timeline.acceptors().manyInstances(timeline.selection().all());
-    return "%s%s from %s to %s"
-        .formatted(
-            label(arrow, timeline),
-            named ? " of instance " + seq : "",
-            timeline.laneName(arrow.from()),
-            timeline.laneName(arrow.to()));
+    String what = label(arrow, timeline) + (named ? " of instance " + seq : "");
+    String from = timeline.laneName(arrow.from());
+    return what + " from " + from + " to " + timeline.laneName(arrow.to());
   }
 
   private final class Step {
@@ -145,10 +140,9 @@ final class Offers {
     }
 
     private boolean isDeaf(int peer) {
-      return timeline
-          .last(last, peer, e -> e instanceof TraceEvent.Deaf || e instanceof TraceEvent.Restart)
-          .filter(e -> e instanceof TraceEvent.Deaf d && d.deaf())
-          .isPresent();
+      Predicate<TraceEvent> tells =
+          e -> e instanceof TraceEvent.Deaf || e instanceof TraceEvent.Restart;
+      return timeline.last(last, peer, tells).orElse(null) instanceof TraceEvent.Deaf d && d.deaf();
     }
 
     Moment moment() {
@@ -202,9 +196,7 @@ final class Offers {
     private Change change(
         Kind kind, String text, Arrow arrow, boolean ranSo, Map<String, Long> edits) {
       int message = loss(arrow).event();
-      return ranSo
-          ? new Change(kind, text, message, arrow.end(), Map.of())
-          : new Change(kind, text, message, last, edits);
+      return new Change(kind, text, message, ranSo ? arrow.end() : last, ranSo ? Map.of() : edits);
     }
 
     /** Each a microsecond after the one before. */
@@ -254,10 +246,8 @@ final class Offers {
     private void makeRoom(Arrow first, Map<String, Long> edits) {
       for (Arrow other : free) {
         boolean arrives = other.isHeard() || other.outcome() == Outcome.UNHEARD;
-        if (other != first
-            && arrives
-            && other.end() > last
-            && timeline.time(other.end()) <= now + 1) {
+        boolean ahead = other != first && arrives && other.end() > last;
+        if (ahead && timeline.time(other.end()) <= now + 1) {
           edits.putAll(timed(other, timeline.time(other.end()) - timeline.time(other.start()) + 2));
         }
       }

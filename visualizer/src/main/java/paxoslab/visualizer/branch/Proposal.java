@@ -2,9 +2,11 @@ package paxoslab.visualizer.branch;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareReply;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
@@ -49,12 +51,9 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
 
   /** The value that its application has started. */
   private @Nullable Object own() {
-    return run.last(
-            index,
-            proposer(),
-            e -> e instanceof Call call && call.value() != null && call.seq() == accept.seq())
-        .map(start -> ((Call) start).value())
-        .orElse(null);
+    Predicate<TraceEvent> starts =
+        e -> e instanceof Call call && call.value() != null && call.seq() == accept.seq();
+    return run.last(index, proposer(), starts).map(start -> ((Call) start).value()).orElse(null);
   }
 
   /** True if it gives up its own value for one that a promise has reported. */

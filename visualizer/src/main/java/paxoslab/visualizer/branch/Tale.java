@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
@@ -40,37 +41,38 @@ public record Tale(
   }
 
   /** With the words for some events by their indexes. */
-  static Tale of(String title, String verdict, boolean broken, Map<Integer, String> events) {
+  static Tale of(
+      String title,
+      String verdict,
+      boolean broken,
+      Map<Integer, String> events,
+      Set<Integer> wrong) {
+    return new Tale(title, "", verdict, broken, numbered(events), List.of(), wrong, 0);
+  }
+
+  private static List<ProofPoint> numbered(Map<Integer, String> events) {
     List<ProofPoint> steps = new ArrayList<>();
     for (Map.Entry<Integer, String> event : new TreeMap<>(events).entrySet()) {
       String words = Evidence.asHeadline(event.getValue());
       steps.add(new ProofPoint(steps.size() + 1, event.getKey(), words, false));
     }
-    return new Tale(title, "", verdict, broken, steps, List.of(), Set.of(), 0);
+    return steps;
   }
 
   /** Adds what is chosen: to the step that brings it about, or as one of its own. */
   static void addDecisions(Map<Integer, String> steps, Timeline run, int parting) {
     steps.replaceAll((index, words) -> words.replaceFirst("\\.$", ""));
     for (Milestone chosen : Milestone.decisions(run, 0)) {
-      int step =
-          steps.keySet().stream()
-              .filter(
-                  index -> index < run.size() && run.column(index) == run.column(chosen.index()))
-              .findFirst()
-              .orElse(chosen.index());
-      String so =
-          run.event(chosen.index()) instanceof TraceEvent.Reply ? ", so " + chosen.words() : "";
+      int at = chosen.index();
+      Predicate<Integer> same = index -> index < run.size() && run.column(index) == run.column(at);
+      int step = steps.keySet().stream().filter(same).findFirst().orElse(at);
+      String so = run.event(at) instanceof TraceEvent.Reply ? ", so " + chosen.words() : "";
       steps.merge(step, chosen.step(), (words, own) -> step < parting ? own : words + so);
     }
   }
 
   Tale showing(List<Integer> events) {
     return new Tale(title, given, verdict, broken, steps, events, wrong, shared);
-  }
-
-  Tale provedBy(Set<Integer> proof) {
-    return new Tale(title, given, verdict, broken, steps, also, proof, shared);
   }
 
   /** The same, behind the steps of another run's mistake that are made before the two part. */
@@ -81,16 +83,7 @@ public record Tale(
         .forEach(one -> all.put(one.index(), one.words()));
     Set<Integer> made = Set.copyOf(all.keySet());
     steps.forEach(one -> all.put(one.index(), one.words()));
-    Tale whole =
-        new Tale(
-            title,
-            given,
-            verdict,
-            broken,
-            of(title, verdict, broken, all).steps,
-            also,
-            made,
-            made.size());
+    Tale whole = new Tale(title, given, verdict, broken, numbered(all), also, made, made.size());
     return other.broken && !broken && events().stream().allMatch(i -> i >= parting) ? whole : this;
   }
 

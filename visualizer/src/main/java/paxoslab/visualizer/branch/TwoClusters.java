@@ -15,7 +15,6 @@ import paxoslab.rules.Rules;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Finding;
-import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
@@ -48,11 +47,9 @@ public final class TwoClusters {
     Solution reference = SolutionFinder.find("reference", root);
     try (CarrierPool pool = new CarrierPool()) {
       Solution broken = rule.solution(root);
-      Trace nothing = LiveRun.begin(broken, pool, PEERS, rule.rule());
-      return new TwoClusters(
-          rule,
-          WhatIf.of(nothing, broken),
-          WhatIf.of(LiveRun.begin(reference, pool, PEERS), reference));
+      WhatIf live = WhatIf.of(LiveRun.begin(broken, pool, PEERS, rule.rule()), broken);
+      WhatIf right = WhatIf.of(LiveRun.begin(reference, pool, PEERS), reference);
+      return new TwoClusters(rule, live, right);
     } catch (IOException e) {
       throw new NoWhatIfException("the reference can't be read: " + e.getMessage(), e);
     }
@@ -105,12 +102,10 @@ public final class TwoClusters {
         .findFirst()
         .ifPresent(i -> steps.put(i, LastStep.adopts(kept, i).strip()));
     steps.putAll(proof(run).headMap(at));
-    String verdict =
-        run.trace().failure().isEmpty()
-            ? "No rule breaks"
-            : Milestone.chosen(kept).map("Only "::concat).orElse("Nothing is chosen");
+    String chosen = Milestone.chosen(kept).map("Only "::concat).orElse("Nothing is chosen");
+    String verdict = run.trace().failure().isEmpty() ? "No rule breaks" : chosen;
     Tale.addDecisions(steps, kept, at);
-    return Tale.of("With the rule", verdict, false, steps);
+    return Tale.of("With the rule", verdict, false, steps, Set.of());
   }
 
   /** The same for the cluster without the rule. */
@@ -125,7 +120,7 @@ public final class TwoClusters {
     Tale.addDecisions(steps, run.timeline(), parting.index());
     // What both clusters do is right.
     Set<Integer> wrong = broken.isEmpty() ? Set.of() : steps.tailMap(parting.index()).keySet();
-    return Tale.of("Without the rule", verdict, broken.isPresent(), steps).provedBy(wrong);
+    return Tale.of("Without the rule", verdict, broken.isPresent(), steps, wrong);
   }
 
   /** The words of the steps in which the rule breaks, by the indexes of their events. */

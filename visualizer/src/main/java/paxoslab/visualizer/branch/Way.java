@@ -40,8 +40,7 @@ record Way(
    * @param sent the index of the event at which the chosen message leaves; -1 for none
    */
   static Way of(Timeline run, int parting, int sent, @Nullable Kind choice, int instance) {
-    Arrow chosen =
-        run.arrows().stream().filter(a -> a.start() == sent && !a.copy()).findFirst().orElse(null);
+    Arrow chosen = run.arrows().leaving(sent).filter(a -> !a.copy()).findFirst().orElse(null);
     List<Milestone> ahead =
         Milestone.of(run, instance).stream().filter(one -> one.index() >= parting).toList();
     return new Way(run, parting, chosen, choice, instance, ahead, null);
@@ -68,10 +67,10 @@ record Way(
 
   /** So many microseconds later than on another way it gets to the milestone; 0 if hardly. */
   long delay(Way other) {
-    long later =
-        goal == null || other.goal == null
-            ? 0
-            : took(goal.index()) - other.took(other.goal.index());
+    if (goal == null || other.goal == null) {
+      return 0;
+    }
+    long later = took(goal.index()) - other.took(other.goal.index());
     return Math.abs(later) < Milestone.AT_ONCE ? 0 : later;
   }
 
@@ -132,16 +131,15 @@ record Way(
 
   /** The same request to another server, or that server's answer, if it does the job here. */
   Optional<Arrow> sibling(Way other) {
-    return chosen == null
-            || needsChosen()
-            || choice == Kind.TWICE
-            || (!other.needsChosen() && choice == null)
-        ? Optional.empty()
-        : messages().stream()
-            .filter(one -> one.kind() == chosen.kind())
-            .filter(one -> run.column(request(one)) == run.column(request(chosen)))
-            .filter(one -> one.from() != chosen.from() || one.to() != chosen.to())
-            .findFirst();
+    boolean replaced = choice == null ? other.needsChosen() : choice != Kind.TWICE;
+    if (chosen == null || needsChosen() || !replaced) {
+      return Optional.empty();
+    }
+    return messages().stream()
+        .filter(one -> one.kind() == chosen.kind())
+        .filter(one -> run.column(request(one)) == run.column(request(chosen)))
+        .filter(one -> one.from() != chosen.from() || one.to() != chosen.to())
+        .findFirst();
   }
 
   /** The index of the event at which a request leaves, or the one that a reply answers. */
@@ -157,9 +155,7 @@ record Way(
   /** True for a request that a timer or a timeout brings about, after the runs have parted. */
   private boolean followsWait(Arrow message) {
     int cause = Origins.trigger(run, message.start());
-    return cause >= parting
-        && (run.event(cause) instanceof TraceEvent.Timer
-            || run.event(cause) instanceof TraceEvent.Timeout);
+    return cause >= parting && Origins.endsWait(run.event(cause));
   }
 
   /** True if the server that asks with the chosen message stops before the milestone. */

@@ -50,9 +50,8 @@ final class WayWords {
           ? "%s hears of %s in phase 1, and has to adopt it.".formatted(who, winner.value())
           : "%s gets no majority, and %s doesn't have to adopt it.".formatted(lost, who);
     } else if (way.needsChosen()) {
-      return way.delay(other) > 0
-          ? run.laneName(chosen.to()) + " has to wait for that message."
-          : "";
+      boolean waits = way.delay(other) > 0;
+      return waits ? run.laneName(chosen.to()) + " has to wait for that message." : "";
     }
     Arrow retry = way.retry(other).orElse(null);
     Arrow sibling = way.sibling(other).orElse(null);
@@ -110,17 +109,14 @@ final class WayWords {
         run.isClient(retry.from())
             && !run.table().log().isEmpty()
             && !run.roles().at(answer.index(), retry.to()).leads();
-    return follows
-        ? " %s doesn't lead, but has applied that entry, and knows the result."
-            .formatted(run.laneName(retry.to()))
-        : "";
+    String knows = " doesn't lead, but has applied that entry, and knows the result.";
+    return follows ? " " + run.laneName(retry.to()) + knows : "";
   }
 
   /** In Paxos, the proposal after the parting by which another value wins here. */
   private Optional<Proposal> winner() {
-    return goal == null || other.goal() == null || goal.isSameAs(other.goal())
-        ? Optional.empty()
-        : way.proposal().filter(one -> one.index() >= way.parting());
+    boolean differs = goal != null && other.goal() != null && !goal.isSameAs(other.goal());
+    return differs ? way.proposal().filter(one -> one.index() >= way.parting()) : Optional.empty();
   }
 
   /** Tells a broken rule's proof, or else the way to the milestone; and what the choice adds. */
@@ -151,8 +147,8 @@ final class WayWords {
         add(steps, one.end(), run.laneName(one.to()) + " refuses it" + since(one));
       }
     }
-    return Tale.of(title + (way.choice() == null ? fate() : ""), verdict, broken != null, steps)
-        .provedBy(proof);
+    String name = title + (way.choice() == null ? fate() : "");
+    return Tale.of(name, verdict, broken != null, steps, proof);
   }
 
   /** Each number needs a step of its own in the picture. */
@@ -170,8 +166,8 @@ final class WayWords {
     }
     // Where a mistake has lost a value, an adoption is how that value lives on.
     way.proposal()
-        .filter(
-            one -> one.index() >= way.parting() && !one.reports().isEmpty() && other.goal() == null)
+        .filter(one -> one.index() >= way.parting() && !one.reports().isEmpty())
+        .filter(any -> other.goal() == null)
         .ifPresent(one -> add(steps, one.index(), one.inTime()));
     winner()
         .or(() -> new WayWords(other, way).winner().flatMap(its -> way.proposalOf(its.proposer())))
@@ -245,16 +241,13 @@ final class WayWords {
       return ", as it has voted for " + vote.replace(run.laneName(asks.to()), "itself");
     }
     List<ServerLog.Entry> own = table.log().at(asks.start(), asks.from());
-    if (vote.isEmpty() && !own.equals(table.log().at(at, asks.to()))) {
-      return ", as its log differs from " + run.laneName(asks.from()) + "'s";
+    List<ServerLog.Entry> its = table.log().at(at, asks.to());
+    String asker = run.laneName(asks.from());
+    if (vote.isEmpty() && !own.equals(its)) {
+      return ", as its log differs from " + asker + "'s";
     }
-    return table.log().at(at, asks.to()).stream()
-        .filter(entry -> !own.contains(entry))
-        .findFirst()
-        .map(
-            entry ->
-                ", as %s's log lacks \"%s\"".formatted(run.laneName(asks.from()), entry.text()))
-        .orElse("");
+    Optional<ServerLog.Entry> lacked = its.stream().filter(one -> !own.contains(one)).findFirst();
+    return lacked.map(one -> ", as %s's log lacks \"%s\"".formatted(asker, one.text())).orElse("");
   }
 
   /** True if its receiver holds or says something new after it, or after a wait for the disk. */

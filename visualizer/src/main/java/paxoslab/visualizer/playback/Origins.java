@@ -30,8 +30,7 @@ public final class Origins {
       int proposer = timeline.lane(i);
       Optional<List<Object>> vote = votedFor(timeline, i).map(asked -> List.of(proposer, asked));
       led.set(i, led.get(i) || vote.filter(counted::contains).isPresent());
-      TraceEvent event = timeline.event(i);
-      if (!led.get(i) || event instanceof TraceEvent.Timer || event instanceof TraceEvent.Timeout) {
+      if (!led.get(i) || endsWait(timeline.event(i))) {
         continue;
       }
       vote.ifPresent(counted::add);
@@ -42,6 +41,11 @@ public final class Origins {
         .filter(i -> i > first)
         .forEach(led::set);
     return led;
+  }
+
+  /** True where a peer begins again by itself. */
+  public static boolean endsWait(TraceEvent event) {
+    return event instanceof TraceEvent.Timer || event instanceof TraceEvent.Timeout;
   }
 
   /** True where a peer stops or comes back. */
@@ -62,10 +66,7 @@ public final class Origins {
         timeline.arrows().crossing(asked, i).stream()
             .filter(reply -> reply.kind() == Arrow.Kind.REPLY && reply.to() == answer.from())
             .filter(reply -> reply.isHeard() && reply.start() > asked && reply.end() < i)
-            .filter(
-                reply ->
-                    matters.get(reply.start())
-                        || timeline.column(reply.end()) == timeline.column(i))
+            .filter(a -> matters.get(a.start()) || timeline.column(a.end()) == timeline.column(i))
             .forEach(reply -> all.add(reply.end()));
       }
     }
