@@ -2,6 +2,7 @@ package paxoslab.visualizer.playback;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -69,11 +70,8 @@ public record Cut(int start, int end, String text) {
    */
   public int[] sides(Timeline timeline) {
     List<List<Integer>> groups = groups();
-    int largest =
-        IntStream.range(0, groups.size())
-            .boxed()
-            .max(Comparator.comparing(side -> servers(groups.get(side), timeline)))
-            .orElse(0);
+    List<Long> sizes = groups.stream().map(side -> servers(side, timeline)).toList();
+    int largest = sizes.isEmpty() ? 0 : sizes.indexOf(Collections.max(sizes));
     int[] sides = new int[timeline.laneNames().size()];
     Arrays.setAll(sides, lane -> timeline.isClient(lane) ? largest : groups.size() + lane);
     for (int side = 0; side < groups.size(); side++) {
@@ -102,11 +100,8 @@ public record Cut(int start, int end, String text) {
       return timeline.run().groups(text).replace(" > ", " can't reach ");
     }
     List<Integer> all = cutOff(timeline);
-    List<String> names =
-        all.stream()
-            .filter(all.stream().anyMatch(drawn) ? drawn : any -> true)
-            .map(timeline::laneName)
-            .toList();
+    List<Integer> seen = all.stream().filter(drawn).toList();
+    List<String> names = (seen.isEmpty() ? all : seen).stream().map(timeline::laneName).toList();
     return names.isEmpty()
         ? "network is cut: " + timeline.run().groups(text)
         : Names.listed(names) + (names.size() == 1 ? " is" : " are") + " cut off";
@@ -117,11 +112,8 @@ public record Cut(int start, int end, String text) {
     int[] sides = sides(timeline);
     Map<Integer, List<Integer>> lanes =
         IntStream.range(0, sides.length).boxed().collect(Collectors.groupingBy(l -> sides[l]));
-    return lanes.size() != 2
-        ? List.of()
-        : lanes.values().stream()
-            .min(Comparator.comparing(side -> servers(side, timeline)))
-            .orElseThrow();
+    Comparator<List<Integer>> size = Comparator.comparing(side -> servers(side, timeline));
+    return lanes.size() == 2 ? Collections.min(lanes.values(), size) : List.of();
   }
 
   private static long servers(List<Integer> side, Timeline timeline) {

@@ -68,18 +68,14 @@ public record Milestone(String question, String words, String step, String never
   /** A client's answer, a peer that learns, or a new entry of a log; null for other events. */
   private static @Nullable Milestone at(int index, Timeline run, int usual) {
     String who = run.laneName(Math.max(0, run.lane(index)));
-    if (run.event(index) instanceof Result result && result.isStores()) {
+    TraceEvent event = run.event(index);
+    if (event instanceof Result result && result.isStores()) {
       int number = run.operations().at(index).map(ClientOperation::number).orElse(index);
       Value value = result.value();
-      String words =
-          who
-              + (value == null
-                  ? " gets its answer"
-                  : " gets the answer " + run.words(value, VALUE));
+      String answer = value == null ? "its answer" : "the answer " + run.words(value, VALUE);
+      String words = who + " gets " + answer;
       return new Milestone(who + "/" + number, words, words, who + " has no answer", index);
-    } else if (run.event(index) instanceof Result result
-        && result.isChosen()
-        && run.isPaxosAlone()) {
+    } else if (event instanceof Result result && result.isChosen() && run.isPaxosAlone()) {
       String where = instance(result.seq(), usual);
       String words = who + " learns " + run.words(result.value(), VALUE) + where;
       return new Milestone(who + where, words, words, who + " has learned nothing" + where, index);
@@ -112,13 +108,8 @@ public record Milestone(String question, String words, String step, String never
     Map<String, Milestone> chosen = new LinkedHashMap<>();
     for (int i = 0; i < run.size(); i++) {
       if (run.event(i) instanceof Result result && result.isChosen() && result.value() != null) {
-        String value = run.words(result.value(), VALUE);
-        add(
-            chosen,
-            value,
-            instance(result.seq(), usual),
-            ", says " + run.laneName(result.peer()),
-            i);
+        String how = ", says " + run.laneName(result.peer());
+        add(chosen, run.words(result.value(), VALUE), instance(result.seq(), usual), how, i);
       } else if (run.event(i) instanceof TraceEvent.Reply reply
           && Messages.isYes(reply.msg())
           && run.requestOf(reply).orElse(null) instanceof AcceptArgs accept) {

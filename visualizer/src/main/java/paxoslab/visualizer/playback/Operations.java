@@ -212,10 +212,9 @@ public final class Operations {
     boolean waits = operation.isPending() && broken.endsWith("progress");
     int present = waits ? timeline.size() : last;
     List<String> asked =
-        bySend.entrySet().stream()
-            .filter(
-                sent -> sent.getKey() <= present && sent.getValue().operation().equals(operation))
-            .map(sent -> groupOrServer(((Send) timeline.event(sent.getKey())).to()))
+        bySend.keySet().stream()
+            .filter(sent -> sent <= present && at(sent).equals(Optional.of(operation)))
+            .map(sent -> groupOrServer(((Send) timeline.event(sent)).to()))
             .toList();
     if (asked.size() < OFTEN) {
       return "";
@@ -326,11 +325,8 @@ public final class Operations {
     String client = timeline.laneName(first.client());
     String more = asked.size() == 1 ? "" : " +" + (asked.size() - 1);
     if (limit < 20 || !first.words().isEmpty()) {
-      String what =
-          !first.words().isEmpty()
-              ? first.words()
-              : first.isRead() ? "get" : '"' + Wording.cut(first.written(), 8) + '"';
-      return client + " " + what + more;
+      String brief = first.isRead() ? "get" : '"' + Wording.cut(first.written(), 8) + '"';
+      return client + " " + (first.words().isEmpty() ? brief : first.words()) + more;
     }
     return client + "'s " + first.text(Math.max(8, limit - 20)) + more;
   }

@@ -124,11 +124,10 @@ public final class PartHistory {
 
   /** The history of a run whose lab has parts, unless a rule of Paxos broke below them. */
   static Optional<PartHistory> of(Timeline timeline) {
-    return timeline
-        .lab()
-        .flatMap(lab -> lab.parts())
-        .filter(any -> !timeline.trace().header().groups().isEmpty())
-        .filter(any -> AccusedObjects.areKnown(timeline))
+    boolean grouped = !timeline.trace().header().groups().isEmpty();
+    Optional<Parts> declared = timeline.lab().flatMap(lab -> lab.parts());
+    return declared
+        .filter(any -> grouped && AccusedObjects.areKnown(timeline))
         .map(parts -> new PartHistory(timeline, parts));
   }
 
@@ -186,12 +185,8 @@ public final class PartHistory {
     if (moved.isEmpty()) {
       // The next owner has them already: a message came twice.
       int to = target.to();
-      int origin =
-          moves.stream()
-              .filter(m -> m.words().equals(words))
-              .map(Move::from)
-              .findFirst()
-              .orElse(to);
+      Optional<Move> first = moves.stream().filter(m -> m.words().equals(words)).findFirst();
+      int origin = first.map(Move::from).orElse(to);
       int sent = offer.index();
       copies.add(new Move(target.parts(), origin, to, sent, arrives, words, finished, carried));
       return;

@@ -242,9 +242,7 @@ public final class ServerTable {
         .filter(place -> !at(index, lane, place).equals(at(index - 1, lane, place)))
         .mapToObj(place -> heads.get(place) + " " + at(index, lane, place))
         .map(words -> words.replaceFirst(" " + timeline.laneName(lane) + "$", OWN))
-        .map(
-            words ->
-                words.endsWith(OWN) && asksForVote(index) && !accusesOwnVote() ? STANDS : words)
+        .map(its -> its.endsWith(OWN) && asksForVote(index) && !accusesOwnVote() ? STANDS : its)
         .findFirst()
         .or(() -> Optional.of(log.told(index, lane)).filter(words -> !words.isEmpty()))
         .or(() -> Optional.of(answered(index)).filter(words -> !words.isEmpty()))

@@ -271,9 +271,8 @@ public final class Timeline {
 
   /** The group of a server; empty for a client, and in a run without groups. */
   public Optional<Header.Group> group(int lane) {
-    return trace.header().groups().stream()
-        .filter(group -> group.nodes().contains(lane))
-        .findFirst();
+    List<Header.Group> groups = trace.header().groups();
+    return groups.stream().filter(group -> group.nodes().contains(lane)).findFirst();
   }
 
   public List<Integer> peerLanes() {
@@ -347,11 +346,8 @@ public final class Timeline {
 
   /** The last event of some kinds on a lane up to an index; empty if there is none. */
   public Optional<TraceEvent> last(int index, int lane, Predicate<TraceEvent> kinds) {
-    return IntStream.iterate(index, i -> i >= 0, i -> i - 1)
-        .filter(i -> lane(i) == lane)
-        .mapToObj(this::event)
-        .filter(kinds)
-        .findFirst();
+    IntStream back = IntStream.iterate(index, i -> i >= 0, i -> i - 1);
+    return back.filter(i -> lane(i) == lane).mapToObj(this::event).filter(kinds).findFirst();
   }
 
   /**
