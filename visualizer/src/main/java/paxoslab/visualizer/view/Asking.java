@@ -99,9 +99,8 @@ final class Asking {
       String step = Objects.requireNonNull(now.two()).progress(shown) + ": " + LastStep.plain(next);
       boxes.add(Boxes.choice("▸", step + " (Page Down)", () -> branches.walk(true), "open"));
     } else if (broken != null && !both) {
-      boxes.addAll(
-          Boxes.of(
-              Slide.of(run.timeline(), run.index(), Optional.of(broken)), branches.window, false));
+      Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));
+      boxes.addAll(Boxes.of(slide, branches.window, false));
     } else if (end && broken == null && now.isByHand()) {
       for (LiveStep step : HandTools.proposals(shown)) {
         boxes.add(offer(boxes.size() + 1, LastStep.plain(step.text()), () -> branches.play(step)));
@@ -137,9 +136,8 @@ final class Asking {
   /** The message whose fate led to the run that is shown; of two clusters the captions tell. */
   private static int decided(Session now) {
     Change change = now.shown().change();
-    return change == null || (now.two() != null && now.two().part(now.shown()))
-        ? TraceEvent.NONE
-        : change.message();
+    boolean parted = now.two() != null && now.two().part(now.shown());
+    return change == null || parted ? TraceEvent.NONE : change.message();
   }
 
   // ---- words ----
@@ -153,11 +151,8 @@ final class Asking {
     String verdict = broken == null ? "" : Evidence.of(broken, run.timeline()).verdict();
     if (two != null && two.part(shown) && message == null) {
       Tale without = two.without(shown);
-      String heading =
-          without.broken()
-              ? "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT)
-              : PARTED;
-      return new Words(heading, two.rule(), two.with(shown), without);
+      String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
+      return new Words(without.broken() ? heading : PARTED, two.rule(), two.with(shown), without);
     } else if (two != null) {
       String told = shown.number() == 0 ? OPENING : LastStep.plain(LastStep.of(shown));
       String which = two.part(shown) ? WITHOUT : TOGETHER;

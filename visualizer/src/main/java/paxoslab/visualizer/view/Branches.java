@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
@@ -231,13 +232,10 @@ final class Branches {
   /** Plays on from the run that is shown. */
   private void play(Function<Session, Optional<Branch>> move) {
     Session from = now();
-    playing.play(
-        "",
-        () -> move.apply(from),
-        run ->
-            run.ifPresentOrElse(
-                next -> show(from, next, next.standsAt()),
-                () -> window.say("Nothing is due: no timer runs, and nobody waits for a reply.")));
+    Runnable idle =
+        () -> window.say("Nothing is due: no timer runs, and nobody waits for a reply.");
+    Consumer<Branch> played = next -> show(from, next, next.standsAt());
+    playing.play("", () -> move.apply(from), run -> run.ifPresentOrElse(played, idle));
   }
 
   void play(Change change) {

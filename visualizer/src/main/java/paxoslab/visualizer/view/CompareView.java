@@ -3,8 +3,10 @@ package paxoslab.visualizer.view;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
@@ -146,12 +148,8 @@ final class CompareView extends BorderPane {
           parting.index() < run.timeline().size()
               ? "event " + run.timeline().event(parting.index()).id()
               : "the end of the lower one";
-      words =
-          new Words(
-              "The runs part at " + where,
-              "",
-              tale(recorded, parting.left()),
-              tale(open, parting.right()));
+      Tale theirs = tale(recorded, parting.left());
+      words = new Words("The runs part at " + where, "", theirs, tale(open, parting.right()));
     }
     tell(words, null, List.of());
   }
@@ -220,16 +218,11 @@ final class CompareView extends BorderPane {
     double length = Math.max(Math.max(axis.length(), dims ? 0 : LEAST), free);
 
     // Numbers in the picture need words that speak of them.
-    Look look =
-        timeline.trace().failure().isPresent() && ends.isEmpty()
-            ? Look.ALL
-            : Look.ALL.marking(List.of());
-    lower.strip(
-        run,
-        run.index(),
-        look.keeping(kept)
-            .dimming(dims && message >= 0 ? excerpt.lit() : null)
-            .in(new Strip(axis.until(length), place, message, true, ends)));
+    boolean proves = timeline.trace().failure().isPresent() && ends.isEmpty();
+    Look look = (proves ? Look.ALL : Look.ALL.marking(List.of())).keeping(kept);
+    BitSet lit = dims && message >= 0 ? excerpt.lit() : null;
+    Strip strip = new Strip(axis.until(length), place, message, true, ends);
+    lower.strip(run, run.index(), look.dimming(lit).in(strip));
   }
 
   /**
@@ -262,17 +255,9 @@ final class CompareView extends BorderPane {
     Timeline timeline = excerpt.run();
     int held = (int) timeline.trace().events().stream().filter(e -> e.t() <= until).count() - 1;
     int fork = other == null ? 0 : Math.min(shared(run), shared(other));
-    Strip strip =
-        new Strip(
-            axis,
-            0,
-            excerpt.message(),
-            false,
-            List.of(),
-            fork,
-            held,
-            excerpt.tale().wrong(),
-            excerpt.shared(compared().timeline()));
+    Set<Integer> wrong = excerpt.tale().wrong();
+    Map<Integer, String> told = excerpt.shared(compared().timeline());
+    Strip strip = new Strip(axis, 0, excerpt.message(), false, List.of(), fork, held, wrong, told);
     return Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit()).in(strip);
   }
 
@@ -311,15 +296,10 @@ final class CompareView extends BorderPane {
 
   /** The crashes, elections and proposals after the parting: both runs may have them alike. */
   private List<Integer> scripted(Timeline timeline, BitSet kept) {
-    return kept.stream()
-        .filter(i -> i >= parting.index())
-        .filter(
-            i ->
-                timeline.event(i) instanceof TraceEvent.Kill
-                    || timeline.table().beginsElection(i)
-                    || (timeline.isPaxosAlone() && timeline.event(i) instanceof TraceEvent.Call))
-        .boxed()
-        .toList();
+    BitSet done = timeline.where(TraceEvent.Kill.class::isInstance);
+    done.or(timeline.where(e -> e instanceof TraceEvent.Call && timeline.isPaxosAlone()));
+    IntStream later = kept.stream().filter(i -> i >= parting.index());
+    return later.filter(i -> done.get(i) || timeline.table().beginsElection(i)).boxed().toList();
   }
 
   /** The events with a number or a sign; before the runs part, those of either run. */

@@ -135,10 +135,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
             .limit(2)
             .reduce(end, (any, i) -> i + 1);
     // A server's term or log would change without a cause, so there all that matters is drawn.
-    boolean few =
-        all.get(parting, last).stream().map(run::column).distinct().count() * run.laneNames().size()
-            <= ROOM;
-    boolean whole = few && (isByHand() || !run.isPaxos());
+    long steps = all.get(parting, last).stream().map(run::column).distinct().count();
+    boolean whole = steps * run.laneNames().size() <= ROOM && (isByHand() || !run.isPaxos());
     int busy = last > end && isAnswer(last - 1) ? last : end; // Nothing leads to a crash.
     tale.also().forEach(kept::set);
     int length = Math.max(last, kept.length());

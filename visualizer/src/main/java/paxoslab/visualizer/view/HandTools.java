@@ -84,15 +84,8 @@ final class HandTools extends VBox {
     value.setId("value");
     value.setPrefColumnCount(8);
     value.setOnAction(e -> step());
-    row =
-        new HBox(
-            peer,
-            call,
-            new Label("instance"),
-            instance,
-            new Label("value"),
-            value,
-            button("Do it", "Enter", this::step));
+    row = new HBox(peer, call, new Label("instance"), instance, new Label("value"), value);
+    row.getChildren().add(button("Do it", "Enter", this::step));
     Keys.on(row, KeyCode.ESCAPE, this::close);
     Styles.shown(row, false);
     getChildren()
@@ -151,9 +144,8 @@ final class HandTools extends VBox {
     Styles.shown(propose, goesOn);
     propose.getItems().clear();
     for (LiveStep step : goesOn ? proposals(run) : List.<LiveStep>of()) {
-      propose
-          .getItems()
-          .add(Styles.plainItem(LastStep.plain(step.text()), () -> branches.play(step)));
+      String words = LastStep.plain(step.text());
+      propose.getItems().add(Styles.plainItem(words, () -> branches.play(step)));
     }
     propose.getItems().add(Styles.item("Another value, instance or call… (S)", this::ask));
     Styles.shown(pass, goesOn && run.number() > 0);
@@ -161,10 +153,8 @@ final class HandTools extends VBox {
 
   /** For each of the first living peers, the step with which it proposes the next value. */
   static List<LiveStep> proposals(Branch run) {
-    return living(run)
-        .limit(PROPOSERS)
-        .map(lane -> LiveStep.start(lane, 0, nextValue(run)))
-        .toList();
+    String value = nextValue(run);
+    return living(run).limit(PROPOSERS).map(lane -> LiveStep.start(lane, 0, value)).toList();
   }
 
   private static Stream<Integer> living(Branch run) {

@@ -2,6 +2,7 @@ package paxoslab.visualizer.view;
 
 import javafx.application.Platform;
 import javafx.geometry.Pos;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -26,14 +27,10 @@ final class NoteBar extends HBox {
     setStyle("-fx-padding: 8 24 8 24;");
     Keys.on(this, KeyCode.ESCAPE, this::leave);
     about.setMinWidth(USE_PREF_SIZE);
-    getChildren()
-        .addAll(
-            about,
-            field,
-            ask,
-            answer,
-            Styles.button(null, "Keep", "Keep the note (Enter)", () -> keep(written())),
-            Styles.button(null, "Remove", "Remove the note and the bookmark", () -> keep(null)));
+    Button keep = Styles.button(null, "Keep", "Keep the note (Enter)", () -> keep(written()));
+    Button remove =
+        Styles.button(null, "Remove", "Remove the note and the bookmark", () -> keep(null));
+    getChildren().addAll(about, field, ask, answer, keep, remove);
     Styles.shown(this, false);
   }
 

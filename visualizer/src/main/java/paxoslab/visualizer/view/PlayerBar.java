@@ -42,16 +42,11 @@ final class PlayerBar extends HBox {
     speed.setFocusTraversable(false);
     speed.setMinWidth(USE_PREF_SIZE);
     speed.setOnAction(e -> player.speed(Double.parseDouble(speed.getValue().replace("×", ""))));
-    getChildren()
-        .addAll(
-            button(Icon.FIRST, "", "First event (Home)", () -> player.goTo(0)),
-            button(Icon.BACK, "", "One event back (Left)", () -> player.step(-1)),
-            play,
-            button(Icon.NEXT, "", "One event on (Right)", () -> player.step(1)),
-            button(Icon.LAST, "", "Last event (End)", () -> player.goTo(Integer.MAX_VALUE)),
-            track,
-            place,
-            speed);
+    Button first = button(Icon.FIRST, "", "First event (Home)", () -> player.goTo(0));
+    Button back = button(Icon.BACK, "", "One event back (Left)", () -> player.step(-1));
+    Button next = button(Icon.NEXT, "", "One event on (Right)", () -> player.step(1));
+    Button last = button(Icon.LAST, "", "Last event (End)", () -> player.goTo(Integer.MAX_VALUE));
+    getChildren().addAll(first, back, play, next, last, track, place, speed);
     widthProperty().addListener((o, was, is) -> Styles.shown(speed, is.doubleValue() >= NARROW));
   }
 

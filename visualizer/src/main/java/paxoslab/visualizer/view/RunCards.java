@@ -99,9 +99,8 @@ record RunCards(Consumer<Path> open, Executor background) {
       // The card has a title all the same, and opening it says what is wrong.
     } catch (RuntimeException e) {
       // A mistake of the lab's own is reported like any other, and the next cards are still drawn.
-      Thread.currentThread()
-          .getUncaughtExceptionHandler()
-          .uncaughtException(Thread.currentThread(), e);
+      Thread reader = Thread.currentThread();
+      reader.getUncaughtExceptionHandler().uncaughtException(reader, e);
     }
   }
 

@@ -40,9 +40,8 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
   Optional<Path> ask(String title) {
     FileChooser chooser = new FileChooser();
     chooser.setTitle(title);
-    chooser
-        .getExtensionFilters()
-        .add(new FileChooser.ExtensionFilter("Traces", "*.jsonl", "*.jsonl.gz", "*.html"));
+    var traces = new FileChooser.ExtensionFilter("Traces", "*.jsonl", "*.jsonl.gz", "*.html");
+    chooser.getExtensionFilters().add(traces);
     Path folder = folder();
     if (Files.isDirectory(folder)) {
       chooser.setInitialDirectory(folder.toFile());

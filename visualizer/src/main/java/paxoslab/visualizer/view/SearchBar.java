@@ -99,9 +99,8 @@ final class SearchBar extends HBox {
     MenuItem save =
         Styles.item("Save this filter", () -> settings.addFilter(field.getText().strip()));
     save.setDisable(field.getText().isBlank());
-    filters
-        .getItems()
-        .addAll(new SeparatorMenuItem(), Styles.item("Show all events", field::clear), save);
+    MenuItem clear = Styles.item("Show all events", field::clear);
+    filters.getItems().addAll(new SeparatorMenuItem(), clear, save);
   }
 
   private void onKey(KeyEvent key) {

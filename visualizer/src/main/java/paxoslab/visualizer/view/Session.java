@@ -93,16 +93,11 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
    * True for what was heard, and was more than a polite answer; of a lab, a reply with an effect.
    */
   private static boolean matters(Timeline run, InFlight message) {
-    Predicate<Arrow> tells =
-        a ->
-            run.isPaxos()
-                || a.kind() == Arrow.Kind.REQUEST
-                || (!a.rejected() && run.selection().all().get(a.start()));
+    int sent = run.indexOf(message.message());
+    Predicate<Arrow> effect = a -> !a.rejected() && run.selection().all().get(sent);
+    Predicate<Arrow> tells = a -> run.isPaxos() || a.kind() == Arrow.Kind.REQUEST || effect.test(a);
     return !message.text().startsWith("the reply \"ok\"")
-        && run.arrows()
-            .leaving(run.indexOf(message.message()))
-            .filter(Arrow::isHeard)
-            .anyMatch(tells);
+        && run.arrows().leaving(sent).filter(Arrow::isHeard).anyMatch(tells);
   }
 
   /**

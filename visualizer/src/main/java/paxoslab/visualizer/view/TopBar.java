@@ -32,44 +32,30 @@ final class TopBar extends HBox {
     Controls controls = window.controls;
     Screens screens = window.screens();
     Button open = Styles.button(Icon.OPEN, "Open", "Open a trace (Ctrl+O)", controls::chooseFile);
-    present =
-        Styles.button(
-            Icon.PRESENT, "Present", "The screen for a class (P)", screens::togglePresent);
-    whatIf =
-        Styles.button(
-            Icon.BRANCH,
-            "What if…",
-            "What if another message came next? (W)",
-            controls::toggleWhatIf);
+    String forClass = "The screen for a class (P)";
+    present = Styles.button(Icon.PRESENT, "Present", forClass, screens::togglePresent);
+    String another = "What if another message came next? (W)";
+    whatIf = Styles.button(Icon.BRANCH, "What if…", another, controls::toggleWhatIf);
     title.setMinWidth(0);
     about.setMinWidth(0);
-    getChildren()
-        .addAll(
-            Styles.button(
-                Icon.HOME, "", "The gallery, and the runs opened last (G)", window::toggleStart),
-            title,
-            about,
-            Styles.space(),
-            open,
-            whatIf,
-            present,
-            Styles.button(Icon.THEME, "", "Dark or light (T)", window::otherTheme),
-            more(window, controls, screens));
+    String gallery = "The gallery, and the runs opened last (G)";
+    Button home = Styles.button(Icon.HOME, "", gallery, window::toggleStart);
+    Button theme = Styles.button(Icon.THEME, "", "Dark or light (T)", window::otherTheme);
+    MenuButton more = more(window, controls, screens);
+    getChildren().addAll(home, title, about, Styles.space(), open, whatIf, present, theme, more);
     setAlignment(Pos.CENTER_LEFT);
     getStyleClass().add("below");
     setStyle("-fx-padding: 6 16 6 16;");
     setMinHeight(48);
     setMinWidth(0);
-    // Icons have room where words have none.
-    widthProperty()
-        .addListener(
-            (o, was, is) -> {
-              boolean fit = is.doubleValue() >= NARROW;
-              open.setContentDisplay(fit ? ContentDisplay.LEFT : ContentDisplay.GRAPHIC_ONLY);
-              whatIf.setContentDisplay(open.getContentDisplay());
-              present.setContentDisplay(open.getContentDisplay());
-              Styles.shown(about, fit);
-            });
+    widthProperty().addListener((o, was, is) -> fit(is.doubleValue() >= NARROW, open));
+  }
+
+  /** Icons have room where words have none. */
+  private void fit(boolean wide, Button open) {
+    ContentDisplay display = wide ? ContentDisplay.LEFT : ContentDisplay.GRAPHIC_ONLY;
+    List.of(open, whatIf, present).forEach(button -> button.setContentDisplay(display));
+    Styles.shown(about, wide);
   }
 
   /** The keys' commands, for those who don't know the keys. */
@@ -122,9 +108,8 @@ final class TopBar extends HBox {
     about.setText(header == null ? "" : "seed " + header.seed() + ", " + nodes(header));
     Styles.shown(present, header != null);
     // One by hand needs no "what if".
-    Styles.shown(
-        whatIf,
-        header != null && !header.scenario().equals(LiveRun.SCENARIO) && Branches.canPlay(header));
+    boolean byHand = header != null && header.scenario().equals(LiveRun.SCENARIO);
+    Styles.shown(whatIf, header != null && !byHand && Branches.canPlay(header));
   }
 
   private static String nodes(Header header) {
