@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.ClientOperation;
@@ -34,11 +33,9 @@ final class ArrowWords extends Marks {
     }
     if (isMissed(arrow)) {
       // A client's bar says already for what it asks.
-      return !plan.isOfBar(arrow)
-          ? text + ", lost"
-          : arrow.kind() == Kind.REPLY
-              ? (text.equals(Wording.NOT_YET) ? "\"" + text + "\" lost" : "reply lost")
-              : lost(arrow);
+      String reply = text.equals(Wording.NOT_YET) ? "\"" + text + "\" lost" : "reply lost";
+      boolean answers = arrow.kind() == Kind.REPLY;
+      return !plan.isOfBar(arrow) ? text + ", lost" : answers ? reply : lost(arrow);
     }
     if (arrow.copy()) {
       return "a copy of " + text.replaceFirst(" #\\d+$", "");
@@ -55,10 +52,8 @@ final class ArrowWords extends Marks {
   private boolean comesTooLate(Arrow arrow) {
     boolean underway = arrow.end() < 0 || arrow.end() > plan.present();
     Roles.Role role = timeline.roles().at(plan.present(), arrow.to());
-    return underway
-        && timeline.table().isVote(arrow.start())
-        && role.leads()
-        && role.number() == timeline.roles().at(arrow.start(), arrow.from()).number();
+    boolean current = role.number() == timeline.roles().at(arrow.start(), arrow.from()).number();
+    return underway && timeline.table().isVote(arrow.start()) && role.leads() && current;
   }
 
   /** A client's lost request stands for those after it that are lost, and aren't drawn. */
@@ -68,8 +63,7 @@ final class ArrowWords extends Marks {
         timeline.arrows().stream()
             .filter(arrow -> arrow.start() >= first.start() && arrow.from() == first.from())
             .filter(arrow -> timeline.operations().at(arrow.start()).equals(operation))
-            .takeWhile(
-                arrow -> arrow.equals(first) || (arrow.isLost() && !plan.isKept(arrow.start())))
+            .takeWhile(next -> next.equals(first) || (next.isLost() && !plan.isKept(next.start())))
             .count();
     return count > 1 ? count + " requests lost" : "to " + timeline.laneName(first.to()) + ", lost";
   }
@@ -114,12 +108,10 @@ final class ArrowWords extends Marks {
 
   /** True for a message that is decided about, or told, and the same to others: it has its word. */
   boolean isLikeChosen(Arrow arrow) {
-    Strip strip = look.strip();
     int sent = arrow.start();
-    return strip != null
-        && (!arrow.copy() || plan.isChosen(arrow))
+    return (!arrow.copy() || plan.isChosen(arrow))
         && IntStream.rangeClosed(timeline.firstOfStep(sent), timeline.lastOfStep(sent))
-            .filter(i -> i == strip.message() || (look.parts() && plan.topic().contains(i)))
+            .filter(i -> i == look.message() || (look.parts() && plan.topic().contains(i)))
             .anyMatch(i -> Objects.equals(timeline.carries(i), timeline.carries(sent)));
   }
 
@@ -136,8 +128,7 @@ final class ArrowWords extends Marks {
   private boolean isChosen(int index) {
     return IntStream.rangeClosed(index, timeline.lastOfStep(index))
         .filter(i -> plan.isKept(i) && plan.inShort(i).isEmpty())
-        .mapToObj(timeline::event)
-        .anyMatch(event -> event instanceof TraceEvent.Result r && r.isChosen());
+        .anyMatch(i -> EventMarks.chosen(timeline.event(i)));
   }
 
   /**

@@ -84,6 +84,11 @@ public record Look(
     return strip != null && strip.parting() >= 0;
   }
 
+  /** The index at which the message leaves whose end is chosen, or was; -1 for none. */
+  int message() {
+    return strip == null ? -1 : strip.message();
+  }
+
   /** True if nothing may move from one event to another. */
   boolean isForClass() {
     return stops != null;

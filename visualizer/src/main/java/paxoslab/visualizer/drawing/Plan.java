@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -79,8 +80,7 @@ record Plan(
 
   /** True for the message whose end somebody chooses, or has chosen; and for its copy. */
   boolean isChosen(Arrow arrow) {
-    Strip strip = look.strip();
-    return strip != null && strip.message() == arrow.start();
+    return look.message() == arrow.start();
   }
 
   /** That message, or its copy, if it ends at an event. */
@@ -95,9 +95,14 @@ record Plan(
         : timeline.lane(index);
   }
 
+  /** True if two events are of one step; false if the first is none. */
+  boolean isWith(int index, int other) {
+    return index >= 0 && timeline.column(index) == timeline.column(other);
+  }
+
   /** True for a message that has both its ends here, or that is sent now. */
   boolean isDrawn(Arrow arrow) {
-    boolean now = hasPresent() && timeline.column(arrow.start()) == timeline.column(present);
+    boolean now = hasPresent() && isWith(arrow.start(), present);
     return isKept(arrow.start()) && (now || arrow.end() < 0 || isKept(arrow.end()));
   }
 
@@ -113,14 +118,10 @@ record Plan(
     return step.filter(this::isKept).max().orElse(look.isForClass() ? present : -1);
   }
 
-  /** True from the first event on that is drawn. */
-  boolean isBegun(int index) {
-    return index >= (shown == null ? 0 : Math.max(0, shown.nextSetBit(0)));
-  }
-
   /** The place of what begins at an event and lasts: what began before the picture starts there. */
   double left(int index) {
-    return isBegun(index) ? view.clamp(view.x(index)) : view.area().x();
+    boolean begun = index >= (shown == null ? 0 : Math.max(0, shown.nextSetBit(0)));
+    return begun ? view.clamp(view.x(index)) : view.area().x();
   }
 
   /** The right end of what lasts: a class doesn't see that it goes on after the present event. */
@@ -140,10 +141,7 @@ record Plan(
 
   /** True if a lecture stops at the step of an event. */
   boolean isStop(int index) {
-    Set<Integer> stops = look.stops();
-    return stops != null
-        && index >= 0
-        && stops.stream().anyMatch(i -> timeline.column(i) == timeline.column(index));
+    return look.stops() != null && look.stops().stream().anyMatch(stop -> isWith(index, stop));
   }
 
   /** True for what goes from or to the bar of a client's operation. */
@@ -172,7 +170,8 @@ record Plan(
   /** True where there is room for a row of times below the lanes. */
   boolean hasRuler() {
     double needed = Diagram.RULER + (hasObject() ? OperationMarks.OBJECT : 0);
-    return look.strip() == null && sketch.below(view.area().bottom()) >= sketch.px(needed) - 1;
+    double room = sketch.frame().height() - view.area().bottom();
+    return look.strip() == null && room >= sketch.px(needed) - 1;
   }
 
   /**
@@ -185,10 +184,8 @@ record Plan(
   /** An event's effect in two words, if its sign says so; empty for all others. */
   String inShort(int index) {
     Map<Integer, String> shared = look.strip() == null ? Map.of() : look.strip().shared();
-    String words =
-        shared.containsKey(index)
-            ? shared.get(index)
-            : told.containsKey(index) ? told.get(index) : ownWords(index);
+    String own = told.containsKey(index) ? told.get(index) : ownWords(index);
+    String words = shared.getOrDefault(index, own);
     // Of two pictures each has room for the point alone.
     boolean proves = proof.numbers().containsKey(index) || shared.containsKey(index);
     return look.parts() && timeline.isPaxosAlone() && proves
@@ -201,18 +198,14 @@ record Plan(
     TraceEvent event = timeline.event(index);
     // In a run of Paxos a call says what it is beside its sign.
     boolean call = event instanceof TraceEvent.Call && !timeline.hasClients();
+    boolean numbered = evidence().containsKey(index);
     // Where two values are chosen, that says more than the rule which an acceptor breaks.
-    boolean proves =
-        proof.numbers().containsKey(index)
-            && timeline.trace().failure().isPresent()
-            && !Milestone.choosesTwice(timeline);
-    if (look.parts() && evidence().containsKey(index) && !proves) {
+    boolean proves = proof.numbers().containsKey(index) && timeline.trace().failure().isPresent();
+    if (look.parts() && numbered && (!proves || Milestone.choosesTwice(timeline))) {
       return inTale(index);
     }
-    boolean says =
-        stops == null
-            ? evidence().containsKey(index)
-            : stops.contains(index) && !call && !(event instanceof TraceEvent.Result);
+    boolean worded = call || event instanceof TraceEvent.Result;
+    boolean says = stops == null ? numbered : stops.contains(index) && !worded;
     String words = says ? EventWords.inShort(event, timeline) : "";
     // A number at an answer stands for the step that it confirms.
     int asked = says && words.isEmpty() && stops == null ? Origins.trigger(timeline, index) : -1;
@@ -224,9 +217,8 @@ record Plan(
     TraceEvent event = timeline.event(index);
     Record sent = timeline.carries(index);
     Arrow own = ending(index).orElse(null);
-    boolean refused =
-        timeline.arrows().stream()
-            .anyMatch(a -> a.rejected() && Origins.trigger(timeline, a.start()) == index);
+    Stream<Arrow> refusals = timeline.arrows().stream().filter(Arrow::rejected);
+    boolean refused = refusals.anyMatch(a -> Origins.trigger(timeline, a.start()) == index);
     if (own != null && (own.copy() || own.isDelayed(timeline))) {
       return (own.copy() ? "the copy" : "late") + (refused ? ", refused" : "");
     } else if (own != null && refused) {
@@ -238,11 +230,10 @@ record Plan(
       return ""; // These have words of their own.
     }
     boolean leads = timeline.roles().begins(timeline).anyMatch(i -> i == index);
+    boolean asks = event instanceof TraceEvent.Send && !timeline.isClient(timeline.lane(index));
+    boolean differs = index >= Objects.requireNonNull(look.strip()).parting();
     boolean tells =
-        (event instanceof TraceEvent.Send && !leads && !timeline.isClient(timeline.lane(index)))
-            || (focus().isEmpty()
-                && timeline.bringsValue(index)
-                && index >= Objects.requireNonNull(look.strip()).parting());
+        (asks && !leads) || (focus().isEmpty() && timeline.bringsValue(index) && differs);
     return Milestone.decisions(timeline, acceptors().instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
         .map(Milestone::words)
@@ -278,8 +269,7 @@ record Plan(
 
   /** The instance that the present event or the last one before it speaks of; -1 for none. */
   int lastInstance() {
-    Strip strip = look.strip();
-    int asked = strip == null || strip.message() < 0 ? -1 : acceptors().instance(strip.message());
+    int asked = look.message() < 0 ? -1 : acceptors().instance(look.message());
     if (asked >= 0) {
       return asked;
     }
@@ -289,18 +279,18 @@ record Plan(
     }
     List<Integer> recent =
         timeline.size() == 0 ? List.of() : acceptors().recentInstances(present, 1);
-    return !recent.isEmpty() ? recent.get(0) : strip != null && timeline.isPaxosAlone() ? 0 : -1;
+    int first = look.strip() != null && timeline.isPaxosAlone() ? 0 : -1;
+    return recent.isEmpty() ? first : recent.get(0);
   }
 
   /** The colour of a value that is chosen: once that breaks a rule, it is red. */
   int chosenInk(int instance) {
-    boolean wrong =
+    TraceEvent broken =
         focus()
             .filter(finding -> !finding.rule().endsWith("progress"))
             .map(finding -> timeline.event(timeline.indexAtOrBefore(finding.at())))
-            .filter(event -> event instanceof TraceEvent.Result r && r.isChosen())
-            .filter(event -> ((TraceEvent.Result) event).seq() == instance)
-            .isPresent();
+            .orElse(null);
+    boolean wrong = broken instanceof TraceEvent.Result r && r.isChosen() && r.seq() == instance;
     return wrong ? sketch.theme().violation() : sketch.theme().decided();
   }
 
@@ -338,8 +328,7 @@ record Plan(
 
   /** True if the step of an event has a number. */
   boolean isNumbered(int index) {
-    return index >= 0
-        && evidence().keySet().stream().anyMatch(i -> timeline.column(i) == timeline.column(index));
+    return evidence().keySet().stream().anyMatch(numbered -> isWith(index, numbered));
   }
 
   /** Red is what breaks a rule, from the event on at which it breaks. */
