@@ -38,12 +38,10 @@ final class Legend extends Marks {
     }
     List<Plan> all = Stream.concat(Stream.of(plan), Stream.of(second)).toList();
     List<Arrow> drawn = all.stream().flatMap(Legend::drawn).toList();
-    boolean phases =
-        Holdings.areVotes(timeline)
-            || drawn.stream().anyMatch(arrow -> arrow.phase() == Phase.ACCEPT);
+    List<Phase> seen = drawn.stream().map(Arrow::phase).toList();
+    boolean phases = Holdings.areVotes(timeline) || seen.contains(Phase.ACCEPT);
     // Where Paxos is folded, its decisions have signs.
-    boolean decided =
-        timeline.foldsPaxos() || drawn.stream().anyMatch(arrow -> arrow.phase() == Phase.DECIDE);
+    boolean decided = timeline.foldsPaxos() || seen.contains(Phase.DECIDE);
     if (timeline.hasClients() && timeline.roles().time().isEmpty()) {
       line(phases || decided ? "client's" : "message", theme.phase(Phase.STORE), 0);
     }
@@ -56,11 +54,8 @@ final class Legend extends Marks {
     }
     String time = timeline.roles().time();
     if (!time.isEmpty()) {
-      line(
-          (look.strip() == null ? "a colour for each " : "") + time,
-          theme.faint(theme.term(1), LaneMarks.SHADE),
-          0,
-          BAND);
+      String each = look.strip() == null ? "a colour for each " : "";
+      line(each + time, theme.faint(theme.term(1), LaneMarks.SHADE), 0, BAND);
       line("in charge", theme.term(1), 0, BAND / 2);
     }
     if (drawn.stream().anyMatch(Arrow::rejected)) {
@@ -71,7 +66,7 @@ final class Legend extends Marks {
       return;
     }
     if (drawn.stream().anyMatch(a -> a.isLost() || a.outcome() == Arrow.Outcome.UNHEARD)) {
-      entries.add(new Entry("lost", SWATCH, this::cross));
+      sign("lost", at -> sketch.add(new Mark.Cross(at, 5 * unit, 2 * unit, theme.second())));
     }
     if (look.kept() == null || sketch.hasDashes()) {
       line("on its way", theme.second(), 4);
@@ -100,25 +95,19 @@ final class Legend extends Marks {
   /** Where somebody chooses, lost and late messages have words, and these signs have none. */
   private void addSigns(List<Plan> all) {
     if (all.stream().anyMatch(one -> !one.view().axis().pauses().isEmpty())) {
-      entries.add(new Entry("time passes", SWATCH, at -> PauseMarks.sign(sketch, middle(at))));
+      sign("time passes", at -> PauseMarks.sign(sketch, at));
     }
     if (!timeline.table().log().isEmpty()) {
-      entries.add(
-          new Entry(
-              "committed entry",
-              SWATCH,
-              at -> sketch.box(Box.around(middle(at), 16 * unit, 16 * unit), 2, theme.term(1))));
+      int ink = theme.term(1);
+      sign("committed entry", at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, ink));
     } else if (all.stream().anyMatch(Legend::learns)) {
-      entries.add(
-          new Entry(
-              "a peer learns",
-              SWATCH,
-              at -> sketch.diamond(middle(at), 8 * unit, theme.decided())));
+      sign("a peer learns", at -> sketch.diamond(at, 8 * unit, theme.decided()));
     }
   }
 
-  private Point middle(Point symbol) {
-    return new Point(symbol.x() + 8 * unit, symbol.y());
+  /** Adds an entry whose symbol is drawn around a point. */
+  private void sign(String text, Consumer<Point> symbol) {
+    entries.add(new Entry(text, SWATCH, at -> symbol.accept(at.plus(8 * unit, 0))));
   }
 
   private record Entry(String text, double symbolWidth, Consumer<Point> symbol) {}
@@ -138,16 +127,12 @@ final class Legend extends Marks {
   }
 
   private void row(List<Entry> some, double left, double y) {
+    int ink = look.strip() == null ? theme.muted() : theme.second();
     double x = left + INSET * unit;
     for (Entry entry : some) {
       entry.symbol().accept(new Point(x, y));
       x += entry.symbolWidth() * unit;
-      sketch.words(
-          x,
-          y + font().size() * 0.36,
-          entry.text(),
-          font(),
-          look.strip() == null ? theme.muted() : theme.second());
+      sketch.words(x, y + font().size() * 0.36, entry.text(), font(), ink);
       x += sketch.width(entry.text(), font()) + GAP * unit;
     }
   }
@@ -168,14 +153,7 @@ final class Legend extends Marks {
 
   private void line(String text, int ink, double dash, double width) {
     Consumer<Point> symbol =
-        at -> {
-          Point end = new Point(at.x() + 20 * unit, at.y());
-          sketch.add(new Mark.Line(at, end, width * unit, dash * unit, ink));
-        };
+        at -> sketch.add(new Mark.Line(at, at.plus(20 * unit, 0), width * unit, dash * unit, ink));
     entries.add(new Entry(text, SAMPLE, symbol));
-  }
-
-  private void cross(Point at) {
-    sketch.add(new Mark.Cross(middle(at), 5 * unit, 2 * unit, theme.second()));
   }
 }

@@ -33,13 +33,9 @@ public sealed interface Mark {
   /** A diagonal cross: a message ends here, or a peer. {@code size} is its half width. */
   record Cross(Point centre, double size, double width, int ink) implements Mark {
     public List<List<Point>> strokes() {
-      double left = centre.x() - size;
-      double right = centre.x() + size;
-      double top = centre.y() - size;
-      double bottom = centre.y() + size;
       return List.of(
-          List.of(new Point(left, top), new Point(right, bottom)),
-          List.of(new Point(right, top), new Point(left, bottom)));
+          List.of(centre.plus(-size, -size), centre.plus(size, size)),
+          List.of(centre.plus(size, -size), centre.plus(-size, size)));
     }
   }
 

@@ -73,17 +73,14 @@ final class PartProof extends Marks {
     int group = parts.groupOf(timeline.lane(index));
     Point at = new Point(view.x(index), rows.y(parts.object(), group) + rows.wide() / 2);
     sketch.add(new Mark.Disc(at, sketch.px(5), theme.text()));
-    Point edge = new Point(at.x(), at.y() + sketch.px(5));
-    below(plan, edge, words.hears(index), sketch.font(15, true), theme.text());
+    below(plan, at.plus(0, sketch.px(5)), words.hears(index), sketch.font(15, true), theme.text());
   }
 
   /** Says below the edge of an object's strand what happened there. */
   static void below(Plan plan, Point edge, String words, Font font, int ink) {
     double wide = plan.sketch().width(words, font);
-    List<Point> places =
-        Stream.of(0.0, 0.25, -0.25, 0.5, -0.5)
-            .map(x -> new Point(edge.x() + x * wide, edge.y() + 0.8 * font.size()))
-            .toList();
+    Stream<Double> shifts = Stream.of(0.0, 0.25, -0.25, 0.5, -0.5);
+    List<Point> places = shifts.map(x -> edge.plus(x * wide, 0.8 * font.size())).toList();
     plan.labels().over(places, words, font, ink, Labels.PROOF - 1);
   }
 

@@ -67,10 +67,9 @@ final class PauseMarks extends Marks {
 
   static void sign(Sketch sketch, Point at) {
     for (double side : new double[] {-4, 4}) {
-      double x = at.x() + sketch.px(side);
-      Point low = new Point(x - sketch.px(3), at.y() + sketch.px(7));
-      sketch.line(
-          low, new Point(x + sketch.px(3), at.y() - sketch.px(7)), 1.5, sketch.theme().muted());
+      Point middle = at.plus(sketch.px(side), 0);
+      Point low = middle.plus(-sketch.px(3), sketch.px(7));
+      sketch.line(low, middle.plus(sketch.px(3), -sketch.px(7)), 1.5, sketch.theme().muted());
     }
   }
 
@@ -81,8 +80,8 @@ final class PauseMarks extends Marks {
     double farthest = Math.max(sketch.px(60), view.laneHeight() / 2);
     for (double off = first; off < farthest; off += font.size() * 1.2) {
       for (double aside : new double[] {0, -ASIDE, ASIDE, -2 * ASIDE, 2 * ASIDE}) {
-        places.add(new Point(middle.x() + sketch.px(aside), middle.y() + off));
-        places.add(new Point(middle.x() + sketch.px(aside), middle.y() - off));
+        places.add(middle.plus(sketch.px(aside), off));
+        places.add(middle.plus(sketch.px(aside), -off));
       }
     }
     return places;

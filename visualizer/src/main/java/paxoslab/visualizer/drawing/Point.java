@@ -7,6 +7,11 @@ public record Point(double x, double y) {
     return new Point(x + (there.x - x) * share, y + (there.y - y) * share);
   }
 
+  /** The place so far to the right and down. */
+  Point plus(double right, double down) {
+    return new Point(x + right, y + down);
+  }
+
   double distance(Point there) {
     return Math.hypot(there.x - x, there.y - y);
   }

@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,10 +53,8 @@ record Route(Arrow arrow, List<Point> points) {
     Point start = view.at(arrow.start(), arrow.from());
     double column = view.columnWidth();
     boolean stays = arrow.end() < 0 || arrow.isLost();
-    double endX =
-        stays
-            ? start.x() + STUMP * column
-            : Math.max(view.x(arrow.end()), start.x() + 0.6 * column);
+    double least = start.x() + (stays ? STUMP : 0.6) * column;
+    double endX = stays ? least : Math.max(view.x(arrow.end()), least);
     if (arrow.loopback()) {
       double height = Math.min(view.laneHeight() * 0.3, Math.max(10, (endX - start.x()) * 0.35));
       return new Route(arrow, List.of(start, new Point(endX, start.y()))).bow(0, -height);
@@ -89,11 +88,10 @@ record Route(Arrow arrow, List<Point> points) {
       others.remove(i);
       for (int k = 0; k < ASIDE && route.dropped() && route.points.size() == 2; k++) {
         int steps = (k % 2 == 0 ? -1 : 1) * ((k + 1) / 2);
-        Point end = new Point(route.end().x() + steps * size / 2, route.end().y());
+        Point end = route.end().plus(steps * size / 2, 0);
         Route moved = new Route(route.arrow, List.of(route.start(), end));
-        if (end.x() > route.start().x()
-            && others.stream().noneMatch(o -> o.isCrossedOut(moved, size))
-            && others.stream().noneMatch(o -> moved.isCrossedOut(o, size))) {
+        Predicate<Route> meets = o -> o.isCrossedOut(moved, size) || moved.isCrossedOut(o, size);
+        if (end.x() > route.start().x() && others.stream().noneMatch(meets)) {
           placed.set(i, moved);
           break;
         }
@@ -116,9 +114,8 @@ record Route(Arrow arrow, List<Point> points) {
     List<Integer> ahead = between(arrow, view);
     int[] sides = sides(arrow, view.timeline());
     // It passes the lanes on its side of a cut; without one, none.
-    int passed =
-        (int)
-            ahead.stream().takeWhile(l -> sides != null && sides[l] == sides[arrow.from()]).count();
+    Predicate<Integer> own = other -> sides != null && sides[other] == sides[arrow.from()];
+    int passed = (int) ahead.stream().takeWhile(own).count();
     boolean bar = passed < ahead.size() && view.timeline().isClient(ahead.get(passed));
     double far = (passed + (bar ? BEFORE_BAR : LOST_AT)) * lane;
     double least = SHORTEST * view.scale();
@@ -193,17 +190,15 @@ record Route(Arrow arrow, List<Point> points) {
     List<Point> bow = new ArrayList<>();
     for (int i = 0; i <= LOOP_PIECES; i++) {
       double share = (double) i / LOOP_PIECES;
-      Point at = along(share);
       double swing = Math.sin(Math.PI * share);
-      bow.add(new Point(at.x() + swing * right, at.y() + swing * down));
+      bow.add(along(share).plus(swing * right, swing * down));
     }
     return new Route(arrow, bow);
   }
 
   private boolean meetsOthers(Plan plan, double room) {
     Timeline timeline = plan.timeline();
-    double way = end().y() - start().y();
-    return IntStream.range(arrow.start() + 1, Math.max(arrow.start() + 1, arrow.end()))
+    return IntStream.range(arrow.start() + 1, arrow.end())
         .filter(i -> plan.isKept(i) && timeline.lane(i) >= 0)
         .filter(i -> timeline.lane(i) != arrow.from() && timeline.lane(i) != arrow.to())
         .filter(i -> !plan.view().isFolded(timeline.lane(i)))
@@ -213,7 +208,7 @@ record Route(Arrow arrow, List<Point> points) {
               boolean wide = event instanceof TraceEvent.Call || event instanceof TraceEvent.Result;
               double near = plan.sketch().px(wide ? room + WIDER : room);
               Point at = plan.view().at(i, timeline.lane(i));
-              double share = (at.y() - start().y()) / way;
+              double share = (at.y() - start().y()) / (end().y() - start().y());
               return share > 0 && share < 1 && Math.abs(along(share).x() - at.x()) < near;
             });
   }

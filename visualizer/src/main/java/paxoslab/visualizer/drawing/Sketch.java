@@ -63,11 +63,6 @@ record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks, boole
     return frame.theme();
   }
 
-  /** The room between a height and the lower edge. */
-  double below(double y) {
-    return frame.height() - y;
-  }
-
   /** Pixels for a length given at scale 1. */
   double px(double length) {
     return length * frame.scale();
@@ -105,13 +100,9 @@ record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks, boole
   /** The outline of a box. */
   void frame(Box box, double width, double dash, int ink) {
     Point start = new Point(box.x(), box.y());
+    Point far = start.plus(box.width(), box.height());
     List<Point> corners =
-        List.of(
-            start,
-            new Point(box.right(), box.y()),
-            new Point(box.right(), box.bottom()),
-            new Point(box.x(), box.bottom()),
-            start);
+        List.of(start, start.plus(box.width(), 0), far, start.plus(0, box.height()), start);
     add(new Mark.Path(corners, px(width), px(dash), ink));
   }
 
@@ -119,7 +110,7 @@ record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks, boole
   void area(Point from, int ink, double... corners) {
     List<Point> points = new ArrayList<>();
     for (int i = 0; i < corners.length; i += 2) {
-      points.add(new Point(from.x() + corners[i], from.y() + corners[i + 1]));
+      points.add(from.plus(corners[i], corners[i + 1]));
     }
     add(new Mark.Area(points, ink));
   }
@@ -132,10 +123,8 @@ record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks, boole
   void head(Point tip, double angle, double length, Arrow.Kind kind, int ink) {
     List<Point> points =
         List.of(back(tip, angle + 0.42, length), tip, back(tip, angle - 0.42, length));
-    add(
-        kind == Arrow.Kind.REQUEST
-            ? new Mark.Area(points, ink)
-            : new Mark.Path(points, px(2), 0, ink));
+    boolean full = kind == Arrow.Kind.REQUEST;
+    add(full ? new Mark.Area(points, ink) : new Mark.Path(points, px(2), 0, ink));
   }
 
   /** A red arrow to what is wrong. */
