@@ -77,17 +77,14 @@ public final class Axis {
     double after = last >= 0 && timeline.carries(last) != null ? 1 : 0;
     after = Silence.of(timeline).isEmpty() ? after : MARKED;
     // So do the words of the last step, if they tell more than what a peer does.
-    boolean tells =
-        last >= 0
-            && marked.contains(last)
-            && EventWords.inShort(timeline.event(last), timeline).contains(", ");
+    boolean numbered = last >= 0 && marked.contains(last);
+    boolean tells = numbered && EventWords.inShort(timeline.event(last), timeline).contains(", ");
     after += tells ? MARKED : 0;
     this.end = last < 0 ? 0 : middles[timeline.column(last)] + after;
     // Where some events are dimmed, the wait that follows them is what it is about.
+    List<Pause> all = Pause.among(kept, timeline, lit != null);
     this.pauses =
-        Pause.among(kept, timeline, lit != null).stream()
-            .filter(pause -> lit == null || lit.previousSetBit(pause.before()) >= 0)
-            .toList();
+        all.stream().filter(one -> lit == null || lit.previousSetBit(one.before()) >= 0).toList();
   }
 
   /** Where a long time takes no more room than a short one. */

@@ -34,11 +34,10 @@ final class ColumnWords extends Marks {
   }
 
   void drawNames() {
+    Font font = page.font(view.laneHeight() < page.px(100) ? 16 : 20, true);
     for (int lane : view.lanes()) {
       Point head = new Point(view.y(lane), page.px(20));
-      String name = timeline.laneName(lane);
-      page.centred(
-          head, name, page.font(view.laneHeight() < page.px(100) ? 16 : 20, true), theme.text());
+      page.centred(head, timeline.laneName(lane), font, theme.text());
     }
   }
 

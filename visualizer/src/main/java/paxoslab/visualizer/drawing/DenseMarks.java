@@ -30,11 +30,8 @@ final class DenseMarks extends Marks {
 
   void draw() {
     List<Bar> bars = bars();
-    int most =
-        bars.stream()
-            .flatMap(bar -> Stream.of(bar.counts))
-            .map(counts -> IntStream.of(counts).sum())
-            .reduce(1, Math::max);
+    Stream<int[]> columns = bars.stream().flatMap(bar -> Stream.of(bar.counts));
+    int most = columns.map(counts -> IntStream.of(counts).sum()).reduce(1, Math::max);
     for (Bar bar : bars) {
       for (int lane : view.lanes()) {
         draw(bar, lane, view.laneHeight() * 0.6 / most);
@@ -65,9 +62,8 @@ final class DenseMarks extends Marks {
   @SuppressWarnings("EnumOrdinal") // in memory only
   private int kind(int index) {
     Phase phase = timeline.phase(index);
-    return timeline.event(index) instanceof TraceEvent.Drop
-        ? LOST
-        : phase == null ? LOCAL : phase.ordinal();
+    boolean lost = timeline.event(index) instanceof TraceEvent.Drop;
+    return lost ? LOST : phase == null ? LOCAL : phase.ordinal();
   }
 
   private void draw(Bar bar, int lane, double unit) {
@@ -90,10 +86,8 @@ final class DenseMarks extends Marks {
   }
 
   private int ink(int kind, boolean past) {
-    int ink =
-        kind == LOST
-            ? theme.text()
-            : kind == LOCAL ? theme.lane() : theme.phase(Phase.values()[kind]);
+    int plain = kind == LOST ? theme.text() : theme.lane();
+    int ink = kind < LOCAL ? theme.phase(Phase.values()[kind]) : plain;
     return past ? ink : theme.faint(ink, 0.45);
   }
 }

@@ -150,10 +150,8 @@ public final class Diagram {
    */
   public Drawing drawSmall(DrawingOptions size) {
     Stops stops = Stops.of(timeline);
-    Look look =
-        stops.notes().isEmpty()
-            ? Look.ALL.forClass(timeline)
-            : Look.ALL.lecture(stops, null, timeline);
+    boolean lecture = !stops.notes().isEmpty();
+    Look look = lecture ? Look.ALL.lecture(stops, null, timeline) : Look.ALL.forClass(timeline);
     int last = Math.max(0, timeline.size() - 1);
     double scale = Math.max(SMALL, Math.min(size.width() / WIDE_STAMP, size.height() / HIGH_STAMP));
     boolean wordy = scale >= WORDY;
@@ -168,9 +166,8 @@ public final class Diagram {
       new LaneHeads(plan, names).draw();
       plan.labels().write();
     }
-    List<Mark> marks =
-        sketch.finish().marks().stream().filter(m -> wordy || !(m instanceof Mark.Words)).toList();
-    return new Drawing(frame.width(), frame.height(), frame.theme().ground(), marks);
+    sketch.marks().removeIf(mark -> !wordy && mark instanceof Mark.Words);
+    return sketch.finish();
   }
 
   /** For a narrow page: time runs down, each peer is a column, and its state stands at its foot. */
@@ -333,9 +330,9 @@ public final class Diagram {
     lanes.drawCuts();
     lanes.drawLanes();
     new PauseMarks(plan).draw();
+    Strip strip = plan.look().strip();
     // Outside a lecture, a lab's waits for its disks matter only where a server crashes.
-    boolean crashes =
-        !plan.timeline().where(Origins::isCrash).isEmpty() && plan.look().strip() == null;
+    boolean crashes = !plan.timeline().where(Origins::isCrash).isEmpty() && strip == null;
     boolean disks = plan.timeline().isPaxos() || plan.look().isForClass() || crashes;
     if (!plan.view().dense() && !plan.look().parts() && disks) {
       new DiskMarks(plan).draw();
@@ -361,7 +358,6 @@ public final class Diagram {
       }
       new OperationMarks(plan).draw();
     }
-    Strip strip = plan.look().strip();
     if (strip != null) {
       new EndMarks(plan, strip).draw(routes);
     }

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.drawing;
 
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
@@ -33,14 +34,11 @@ final class DiskMarks extends Marks {
 
   /** True if the picture shows a message that leaves in that step, and had to wait. */
   private boolean isWaitedFor(int index) {
+    Predicate<TraceEvent> answers = e -> e instanceof TraceEvent.Reply r && r.from() != r.to();
     return IntStream.rangeClosed(index, timeline.lastOfStep(index))
         .filter(plan::isKept)
         .mapToObj(timeline::event)
-        .anyMatch(
-            e ->
-                timeline.isPaxosAlone()
-                    ? e instanceof TraceEvent.Reply reply && reply.from() != reply.to()
-                    : e instanceof TraceEvent.Send);
+        .anyMatch(timeline.isPaxosAlone() ? answers : TraceEvent.Send.class::isInstance);
   }
 
   private void draw(Point from, Point to) {

@@ -61,9 +61,8 @@ final class EventMarks extends Marks {
   }
 
   private void drawPoint(int i, TraceEvent e, Point at) {
-    boolean past =
-        i <= plan.present()
-            && (plan.isLit(i) || (look.parts() && (e instanceof TraceEvent.Kill || chosen(e))));
+    boolean stays = look.parts() && (e instanceof TraceEvent.Kill || chosen(e));
+    boolean past = i <= plan.present() && (plan.isLit(i) || stays);
     int text = past ? theme.text() : theme.faint(theme.text(), 0.3);
     boolean completes = e instanceof TraceEvent.Result r && r.isStores();
     boolean barred = isOperation(e) && plan.hasBars(); // Its bar begins or ends here.
@@ -166,14 +165,13 @@ final class EventMarks extends Marks {
     TraceEvent e = timeline.event(i);
     String text = text(i, e, fully);
     int lane = timeline.lane(i);
+    boolean starts = e instanceof TraceEvent.Call;
+    boolean turns = starts || e instanceof TraceEvent.Kill || chosen(e);
     if (text.isEmpty() || !plan.inShort(i).isEmpty() || view.isFolded(lane) || !plan.isKept(i)) {
       return;
-    } else if (look.parts()
-        && !plan.isLit(i)
-        && !(e instanceof TraceEvent.Kill || e instanceof TraceEvent.Call || chosen(e))) {
+    } else if (look.parts() && !plan.isLit(i) && !turns) {
       return; // Two runs have room only for words on what is bright, and on how they go on.
     }
-    boolean starts = e instanceof TraceEvent.Call;
     boolean now = i == plan.present() && !look.isForClass();
     Set<Integer> stops = look.stops();
     boolean decides = chosen(e) && stops != null;
@@ -189,9 +187,8 @@ final class EventMarks extends Marks {
     if (lane < 0) {
       String fits = sketch.fit(text, font, view.area().width());
       double half = sketch.width(fits, font) / 2 + sketch.px(8);
-      double left = Math.min(view.x(i), view.area().right() - half);
-      Point above =
-          new Point(Math.max(left, view.area().x() + half), view.area().y() - sketch.px(12));
+      double x = Math.max(Math.min(view.x(i), view.area().right() - half), view.area().x() + half);
+      Point above = new Point(x, view.area().y() - sketch.px(12));
       labels.near(List.of(above), fits, font, plan.inkAt(i, theme.muted()), rank);
     } else {
       boolean disc = evidence.contains(i) || (stops != null && stops.contains(i));
@@ -223,11 +220,8 @@ final class EventMarks extends Marks {
     } else if (e instanceof TraceEvent.Kill) {
       return stopped(e, timeline);
     } else if (e instanceof TraceEvent.Restart r) {
-      return r.memory()
-          ? "is back"
-          : plan.acceptors().disks().at(i, r.peer()).isEmpty()
-              ? "is back, knows nothing"
-              : "is back, disk only";
+      boolean blank = plan.acceptors().disks().at(i, r.peer()).isEmpty();
+      return r.memory() ? "is back" : blank ? "is back, knows nothing" : "is back, disk only";
     } else if (e instanceof TraceEvent.Timeout) {
       // What proves something there has nothing to do with the wait.
       return evidence.contains(i) ? "" : unanswered(i);
@@ -247,10 +241,11 @@ final class EventMarks extends Marks {
 
   /** All that a peer gives up waiting for at one time, such as {@code no reply from p1, p2}. */
   private String unanswered(int index) {
+    int lane = timeline.lane(index);
+    long now = timeline.time(index);
     String silent =
-        IntStream.iterate(
-                index, i -> i >= 0 && timeline.time(i) == timeline.time(index), i -> i - 1)
-            .filter(i -> timeline.lane(i) == timeline.lane(index))
+        IntStream.iterate(index, i -> i >= 0 && timeline.time(i) == now, i -> i - 1)
+            .filter(i -> timeline.lane(i) == lane)
             .mapToObj(timeline::event)
             .filter(TraceEvent.Timeout.class::isInstance)
             .flatMap(waited -> timeline.run().request(waited).stream())
@@ -260,7 +255,6 @@ final class EventMarks extends Marks {
             .map(timeline::laneName)
             .collect(Collectors.joining(", "));
     // Above a client's bar, the words could as well belong to the server there.
-    int lane = timeline.lane(index);
     String who = timeline.isClient(lane) ? timeline.laneName(lane) + ": " : "";
     return who + (silent.isEmpty() ? "no reply" : "no reply from " + silent);
   }

@@ -3,9 +3,11 @@ package paxoslab.visualizer.drawing;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.PartHistory;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Chooses the part of a run that a picture shows, and gives its events their places. */
@@ -38,12 +40,8 @@ final class Framing {
    */
   Viewport view(DrawingOptions frame, Box lanes, int present, Look look) {
     Viewport view = viewOfLanes(frame, lanes, present, look);
-    return timeline
-        .parts()
-        .filter(any -> look.strip() == null)
-        .map(parts -> new GroupRows(parts, lanes, frame.scale()))
-        .map(view::grouped)
-        .orElse(view);
+    PartHistory parts = look.strip() == null ? timeline.parts().orElse(null) : null;
+    return parts == null ? view : view.grouped(new GroupRows(parts, lanes, frame.scale()));
   }
 
   private Viewport viewOfLanes(DrawingOptions frame, Box lanes, int present, Look look) {
@@ -53,9 +51,8 @@ final class Framing {
       // Two runs have no room for a row of idle clients that says nothing.
       boolean empty = !view.folded().isEmpty() && IdleClients.words(view).isEmpty();
       double high = lanes.height() + Viewport.THIN * frame.scale();
-      return empty
-          ? strip(frame, new Box(lanes.x(), lanes.y(), lanes.width(), high), strip, look.kept())
-          : view;
+      Box higher = new Box(lanes.x(), lanes.y(), lanes.width(), high);
+      return empty ? strip(frame, higher, strip, look.kept()) : view;
     }
     Axis axis =
         look.kept() == null
@@ -144,17 +141,14 @@ final class Framing {
 
   /** The events with a number, beside which words have to stand. */
   private Set<Integer> numbered(int present) {
-    return Evidence.about(timeline, present)
-        .map(finding -> Evidence.of(finding, timeline).steps().values())
-        .map(Set::copyOf)
-        .orElse(Set.of());
+    Optional<Evidence> proof = Evidence.about(timeline, present).map(f -> Evidence.of(f, timeline));
+    return Set.copyOf(proof.orElse(Evidence.NONE).steps().values());
   }
 
   /** All events that prove a mistake, if it shows at this one, or this is one of them. */
   Set<Integer> proof(int present) {
     return Evidence.about(timeline, present)
-        .filter(
-            finding -> timeline.indexOf(finding) == present || numbered(present).contains(present))
+        .filter(found -> timeline.indexOf(found) == present || numbered(present).contains(present))
         .map(finding -> Evidence.of(finding, timeline).numbers().keySet())
         .orElse(Set.of());
   }

@@ -157,12 +157,9 @@ final class GroupRows {
       return y(lane);
     }
     String object = parts.object(index);
-    boolean left =
-        parts.moves(parts.part(object)).stream()
-            .filter(move -> move.leaves() < index)
-            .reduce((earlier, later) -> later)
-            .filter(move -> move.to() != group)
-            .isPresent();
+    List<Move> moves = parts.moves(parts.part(object));
+    List<Move> before = moves.stream().filter(move -> move.leaves() < index).toList();
+    boolean left = !before.isEmpty() && before.get(before.size() - 1).to() != group;
     return !objects(group).contains(object) ? y(lane) : y(object, group) - (left ? 0 : wide() / 2);
   }
 

@@ -18,8 +18,7 @@ final class IdleClients {
 
   /** The same view, with those that may share a lane sharing one. */
   static Viewport fold(Viewport view, @Nullable BitSet shown) {
-    BitSet folded = view.timeline().hasClients() ? idle(view, shown) : new BitSet();
-    return folded.isEmpty() ? view : view.folding(folded);
+    return view.timeline().hasClients() ? view.folding(idle(view, shown)) : view;
   }
 
   private static BitSet idle(Viewport view, @Nullable BitSet shown) {

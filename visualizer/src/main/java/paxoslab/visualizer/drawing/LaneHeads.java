@@ -77,10 +77,8 @@ final class LaneHeads extends Marks {
     this.width = width;
     this.instance = timeline.foldsPaxos() ? TraceEvent.NONE : plan.lastInstance();
     this.holdings = new Holdings(timeline, instance);
-    this.others =
-        plan.acceptors().manyInstances()
-            ? plan.acceptors().recentInstances(plan.present(), RECENT)
-            : List.of();
+    boolean many = plan.acceptors().manyInstances();
+    this.others = many ? plan.acceptors().recentInstances(plan.present(), RECENT) : List.of();
   }
 
   /** How wide they are in a picture: names alone where there is little room, or nothing else. */
@@ -98,9 +96,8 @@ final class LaneHeads extends Marks {
             .map(send -> timeline.words(((AcceptArgs) send.msg()).v(), VALUE) + " at 10")
             .mapToDouble(text -> sketch.width(text, sketch.font(16, true)))
             .reduce(sketch.px(COLUMN + BESIDE), Math::max);
-    boolean disks =
-        sketch.frame().width() > sketch.px(ROOMY)
-            && early.stream().anyMatch(TraceEvent.Disk.class::isInstance);
+    boolean roomy = sketch.frame().width() > sketch.px(ROOMY);
+    boolean disks = roomy && early.stream().anyMatch(TraceEvent.Disk.class::isInstance);
     return Math.max(disks ? sketch.px(DISK) : 0, sketch.px(INSET + NAME + COLUMN + BESIDE) + vote);
   }
 
@@ -147,10 +144,9 @@ final class LaneHeads extends Marks {
     Font font = sketch.font(14, false);
     // Near the upper edge they stand closer to their columns.
     double baseline = Math.max(font.size(), wanted);
-    if (baseline > wanted + font.size()
-        || (instance >= 0
-            && view.lanes().stream()
-                .allMatch(lane -> RowWords.of(plan, instance, lane).isPresent()))) {
+    Predicate<Integer> worded =
+        lane -> instance >= 0 && RowWords.of(plan, instance, lane).isPresent();
+    if (baseline > wanted + font.size() || view.lanes().stream().allMatch(worded)) {
       return; // There is no room above so many lanes, or no row has ballots.
     }
     if (instance >= 0 && plan.acceptors().manyInstances()) {
@@ -200,19 +196,15 @@ final class LaneHeads extends Marks {
     String name = group == null ? timeline.laneName(lane) : group.name();
     sketch.fitted(left, baseline, room, name, new Font(size, true), theme.text());
     boolean stopped = timeline.size() > 0 && timeline.killedAt(lane) <= plan.present();
-    boolean second =
-        view.laneHeight() >= sketch.px(SECOND_LINE)
-            && !(look.parts() && plan.isKept(timeline.killedAt(lane)));
+    boolean crossed = look.parts() && plan.isKept(timeline.killedAt(lane));
+    boolean second = view.laneHeight() >= sketch.px(SECOND_LINE) && !crossed;
     // On a slide, the last lane has room for two lines as well.
     next = baseline + sketch.px(look.isForClass() ? 20 : 22);
     double below = next;
     double low = view.y(lane) + view.laneHeight() / 2 + sketch.px(BELOW_LANE);
     // The last lane ends with the picture.
-    bottom =
-        Math.min(
-            low,
-            view.area().bottom()
-                + sketch.px(look.strip() != null ? BELOW_LANE : plan.hasRuler() ? 0 : -4));
+    double beyond = look.strip() != null ? BELOW_LANE : plan.hasRuler() ? 0 : -4;
+    bottom = Math.min(low, view.area().bottom() + sketch.px(beyond));
     bottom = view.folded().isEmpty() ? bottom : Math.min(bottom, view.thinRow().y());
     if (group != null) {
       String servers = group.nodes().size() + " servers";
@@ -233,17 +225,15 @@ final class LaneHeads extends Marks {
     }
     if (instance >= 0) {
       AcceptorState state = plan.acceptors().at(plan.present(), instance, lane);
-      if (second && (state.chosen() != null || state.fate() == Fate.FORGOTTEN || stopped)) {
-        String fate =
-            state.chosen() != null
-                ? "learned " + timeline.words(state.chosen(), VALUE)
-                : state.fate() == Fate.FORGOTTEN && words == null ? "forgotten" : "";
+      String gone = state.fate() == Fate.FORGOTTEN && words == null ? "forgotten" : "";
+      String fate =
+          state.chosen() == null ? gone : "learned " + timeline.words(state.chosen(), VALUE);
+      if (second && !fate.isEmpty()) {
         line("", fate, true, plan.chosenInk(instance));
       }
       line("", plan.acceptors().forgetting().at(plan.present(), lane), false, theme.text());
-      String others = others(lane);
-      if (second && !others.isEmpty()) {
-        line("", others, false, theme.muted());
+      if (second) {
+        line("", others(lane), false, theme.muted());
       }
     }
     if (!timeline.table().log().isEmpty()) {
@@ -293,11 +283,8 @@ final class LaneHeads extends Marks {
   private void held(int lane) {
     Map<String, String> store = timeline.stores().at(plan.present(), lane);
     store.keySet().removeAll(timeline.table().heads());
-    store.forEach(
-        (key, value) -> {
-          String text = key + " = " + timeline.stores().quoted(value, VALUE);
-          line("store", text, false, theme.text());
-        });
+    store.replaceAll((key, value) -> timeline.stores().quoted(value, VALUE));
+    store.forEach((key, value) -> line("store", key + " = " + value, false, theme.text()));
     for (Disks.Entry entry : plan.acceptors().disks().at(plan.present(), lane)) {
       boolean changed = entry.changed() == plan.present();
       if (entry.safe() != null && !timeline.isPaxos()) {
@@ -312,10 +299,9 @@ final class LaneHeads extends Marks {
       }
       Disks.Write open = entry.open();
       if (open != null && isTold(open.value())) {
+        String name = entry.name();
         String value =
-            open.value() == null
-                ? entry.name() + ": deleted"
-                : Wording.kept(entry.name(), open.value(), HELD);
+            open.value() == null ? name + ": deleted" : Wording.kept(name, open.value(), HELD);
         line("writing", value, changed, theme.muted());
       }
     }

@@ -1,7 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
-import java.util.function.IntFunction;
+import java.util.function.BiFunction;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Holdings;
@@ -49,10 +49,9 @@ final class LastColumn extends Marks {
       if (logs) {
         new LogBoxes(plan).draw(now, lane, left, right - sketch.px(APART / 2), baseline);
       } else {
-        boolean stopped =
-            timeline.last(plan.present(), lane, Origins::isCrash).orElse(null)
-                instanceof TraceEvent.Kill;
-        String held = stopped ? "" : holdings.at(plan.present(), lane, column);
+        TraceEvent crash = timeline.last(plan.present(), lane, Origins::isCrash).orElse(null);
+        String held =
+            crash instanceof TraceEvent.Kill ? "" : holdings.at(plan.present(), lane, column);
         sketch.fitted(left, baseline, right - left, held, font, theme.text());
       }
     }
@@ -64,10 +63,10 @@ final class LastColumn extends Marks {
     if (look.strip() == null) {
       return List.of("filled: committed", head);
     }
-    IntFunction<Object> held =
-        at ->
-            servers.stream().map(one -> List.of(log.at(at, one), log.committed(at, one))).toList();
-    boolean same = held.apply(now).equals(held.apply(plan.present()));
+    BiFunction<Integer, Integer, Object> held =
+        (at, lane) -> List.of(log.at(at, lane), log.committed(at, lane));
+    boolean same =
+        servers.stream().allMatch(s -> held.apply(now, s).equals(held.apply(plan.present(), s)));
     long later = timeline.time(now) - timeline.time(plan.present());
     return same || later < MILLI ? List.of(head) : List.of(Times.about(later) + " later", head);
   }

@@ -65,10 +65,9 @@ final class OperationMarks extends Marks {
   }
 
   private boolean isShown(ClientOperation one) {
-    return !view.isFolded(one.client())
-        && !plan.isHidden(one.call())
-        && plan.isKept(one.call())
-        && view.shows(one.call(), one.isPending() ? plan.present() : one.result());
+    boolean called = !plan.isHidden(one.call()) && plan.isKept(one.call());
+    int end = one.isPending() ? plan.present() : one.result();
+    return called && !view.isFolded(one.client()) && view.shows(one.call(), end);
   }
 
   private boolean isAnswered(ClientOperation one) {
@@ -85,11 +84,10 @@ final class OperationMarks extends Marks {
   private Box box(ClientOperation one) {
     double left = view.clamp(view.x(one.call()) - sketch.px(OVER));
     // The place of the end is kept free from the beginning on.
-    double right =
-        one.isPending() ? view.area().right() : view.clamp(view.x(one.result()) + sketch.px(OVER));
+    double end = view.area().right();
+    double right = one.isPending() ? end : view.clamp(view.x(one.result()) + sketch.px(OVER));
     if (isAtOnce(one)) {
-      right =
-          Math.min(view.area().right(), left + needed(one, timeline, sketch::width, view.scale()));
+      right = Math.min(end, left + needed(one, timeline, sketch::width, view.scale()));
     }
     double high = height(sketch, view);
     return new Box(left, view.y(one.client()) - high / 2, Math.max(2, right - left), high);
@@ -127,16 +125,13 @@ final class OperationMarks extends Marks {
     sketch.frame(box, wrong ? 3 : 1, answered ? 0 : 4, ink);
     Font strong = sketch.font(15, true);
     double baseline = view.y(one.client()) + font.size() * 0.36;
-    String answer =
-        answered
-            ? ObjectHistory.answer(timeline, one)
-            : timeline.operations().asked(one, plan.present());
     int now = plan.present();
+    String answer =
+        answered ? ObjectHistory.answer(timeline, one) : timeline.operations().asked(one, now);
     boolean asked = !asks && look.quiz() && timeline.lane(now) == one.client();
+    double sign = sketch.px(FindingMarks.DISC);
     double right =
-        asked
-            ? Math.min(box.right(), view.x(now) - sketch.px(FindingMarks.DISC))
-            : box.right() - (disc ? sketch.px(FindingMarks.DISC) : 0);
+        asked ? Math.min(box.right(), view.x(now) - sign) : box.right() - (disc ? sign : 0);
     double room = right - left;
     // Of a long answer the end is told; the words have at least half of the bar.
     double rest = room - Math.min(room / 2, sketch.width(words, font)) - sketch.px(2 * PAD);

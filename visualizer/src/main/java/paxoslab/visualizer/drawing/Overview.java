@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Result;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Phase;
@@ -31,9 +32,7 @@ public final class Overview {
     Set<Integer> decided = new HashSet<>();
     messages = timeline.where(TraceEvent.Deliver.class::isInstance);
     deaths = timeline.where(TraceEvent.Kill.class::isInstance);
-    decisions =
-        timeline.where(
-            e -> e instanceof TraceEvent.Result r && r.isChosen() && decided.add(r.seq()));
+    decisions = timeline.where(e -> e instanceof Result r && r.isChosen() && decided.add(r.seq()));
   }
 
   /**
@@ -76,9 +75,7 @@ public final class Overview {
         free = x(frame, i) + 3;
       }
     }
-    for (int i : notes) {
-      flag(sketch, x(frame, i), height);
-    }
+    notes.forEach(i -> flag(sketch, x(frame, i), height));
     double at = x(frame, present);
     sketch.add(new Mark.Box(at - 2, 0, 4, height, 2, theme.text()));
     findings(sketch, frame, present);

@@ -7,6 +7,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.AcceptorState;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Timeline;
 
 /**
  * What stands beside a peer's name where the dashes of an empty acceptor would say that it holds
@@ -35,13 +36,9 @@ record RowWords(String text, int ink) {
 
   /** The fate of a peer that has lost its memory, in a few words; empty for all others. */
   private static Optional<String> crash(Plan plan, int lane) {
-    return plan.timeline()
-        .last(plan.present(), lane, Origins::isCrash)
+    Timeline run = plan.timeline();
+    return run.last(plan.present(), lane, Origins::isCrash)
         .filter(event -> !(event instanceof TraceEvent.Restart back && back.memory()))
-        .map(
-            event ->
-                event instanceof TraceEvent.Kill
-                    ? EventMarks.stopped(event, plan.timeline())
-                    : "is back");
+        .map(e -> e instanceof TraceEvent.Kill ? EventMarks.stopped(e, run) : "is back");
   }
 }

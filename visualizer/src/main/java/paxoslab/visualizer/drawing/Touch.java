@@ -1,8 +1,8 @@
 package paxoslab.visualizer.drawing;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Finds what lies under a pointer on a run's lanes. */
@@ -43,10 +43,7 @@ public record Touch(Viewport view) {
       return Optional.empty();
     }
     String words = IdleClients.words(view);
-    String names =
-        view.folded().stream()
-            .mapToObj(view.timeline()::laneName)
-            .collect(Collectors.joining(", "));
-    return Optional.of((words.isEmpty() ? "idle here" : words) + ": " + names);
+    List<String> names = view.folded().stream().mapToObj(view.timeline()::laneName).toList();
+    return Optional.of((words.isEmpty() ? "idle here" : words) + ": " + String.join(", ", names));
   }
 }
