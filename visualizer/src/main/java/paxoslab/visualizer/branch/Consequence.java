@@ -35,6 +35,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   private static final int NEAR = 8;
 
   private static final String EARLY = "The rule breaks before your choice makes a difference.";
+  private static final String MADE = "The mistake is made before this message can change anything.";
   private static final String ANYWAY = "The mistake doesn't depend on this message.";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
@@ -61,9 +62,10 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     Way after = fresh.to(question);
     Finding broke = was.trace().failure().orElse(null);
     String title = branch.before().number() == 0 ? "As it ran" : "Before this choice";
+    List<ProofPoint> cause = cause(noted, parting);
     WayWords told = new WayWords(after, before);
-    Tale upper = new WayWords(before, after).tale(title);
-    Tale lower = told.tale(change.title()).after(upper, parting);
+    Tale upper = new WayWords(before, after).tale(title, cause);
+    Tale lower = told.tale(change.title(), cause).below(upper, parting);
 
     String result;
     String detail;
@@ -79,7 +81,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         detail = "A rule still breaks, but so far " + chosen + ".";
       } else {
         String now = again && !same ? " This time " + verdict + "." : "";
-        detail = first.same() ? EARLY : cause(noted, parting).orElse(told.despite()) + now;
+        detail = first.same() ? EARLY : (cause.isEmpty() ? told.despite() : MADE) + now;
         detail = !detail.isEmpty() ? detail : again ? ANYWAY : LIGHT;
       }
     } else if (broke != null) {
@@ -109,12 +111,10 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   }
 
   /** The mistake that a lecture points to, if it is made before two runs part. */
-  private static Optional<String> cause(Timeline noted, int parting) {
+  private static List<ProofPoint> cause(Timeline noted, int parting) {
     Optional<Finding> broken = noted.trace().failure();
     List<ProofPoint> steps = broken.map(one -> ProofPoint.of(one, noted)).orElse(List.of());
-    String all = steps.stream().map(ProofPoint::words).collect(Collectors.joining("; "));
-    boolean early = !steps.isEmpty() && steps.stream().allMatch(one -> one.index() < parting);
-    return early ? Optional.of("It is made before your choice: " + all + ".") : Optional.empty();
+    return steps.stream().allMatch(one -> one.index() < parting) ? steps : List.of();
   }
 
   /** The index of the last event that is told; a proposal is followed until it has an effect. */
@@ -217,12 +217,15 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       return question.startsWith(Milestone.CHOSEN) ? "" : " In both runs, " + chosen.get() + ".";
     }
     Milestone goal = was.goal();
+    // Where logs tell the story, the picture has no clients.
     boolean hidden = !run.table().log().isEmpty() && goal != null && !isAnswer(goal, run);
     return was.ahead().stream()
         .filter(one -> isAnswer(one, run))
         .findFirst()
         .filter(one -> is.to(one.question()).endsLike(was.to(one.question())))
-        .map(any -> " The client gets its answer without delay" + (hidden ? " (not drawn)." : "."))
+        .map(
+            any ->
+                (hidden ? " The commit comes" : " The client gets its answer") + " without delay.")
         .orElse("");
   }
 }

@@ -27,7 +27,8 @@ public final class LastStep {
     // The first of many messages doesn't tell what came of all.
     Change change = run.change();
     if (change != null && change.words().startsWith("all ")) {
-      return "All that was under way has arrived." + adopted;
+      boolean more = !run.at(run.lastStep()).waiting().isEmpty();
+      return "All messages have arrived" + (more ? ", and led to new ones." : ".") + adopted;
     }
     return IntStream.range(first, timeline.size())
         .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))
@@ -55,7 +56,7 @@ public final class LastStep {
     int yes = Messages.isYes(run.carries(index)) ? Round.agreed(index, run).size() : 0;
     int all = run.peerLanes().size();
     String deed = run.carries(index) instanceof AcceptReply ? "accepted" : "promised";
-    String majority = 2 * yes > all ? ": a majority" : "";
+    String majority = 2 * yes > all && deed.equals("accepted") ? ": a majority" : "";
     String have = yes == 1 ? "has" : "have";
     return yes == 0 ? "" : " Now %d of %d %s %s%s.".formatted(yes, all, have, deed, majority);
   }
@@ -70,6 +71,8 @@ public final class LastStep {
 
   /** A step in a lecturer's words, rather than as a call. */
   public static String plain(String step) {
-    return step.replaceFirst(" start\\(0, (.*)\\)", " proposes $1").replace(" for instance 0", "");
+    return step.replaceFirst(", had \\d+ (.*)( from \\w+ to)", " (which reports $1)$2")
+        .replaceFirst(" start\\(0, (.*)\\)", " proposes $1")
+        .replace(" for instance 0", "");
   }
 }

@@ -22,7 +22,8 @@ import paxoslab.visualizer.playback.Timeline;
  * @param also the indexes of the events that are drawn without a number, so that both pictures go
  *     equally far
  * @param wrong the indexes of the steps that have a part in a mistake
- * @param shared so many of its first steps are told of the other run already
+ * @param shared so many of its first steps are told of the run above already; -1 if its numbers
+ *     stand for themselves
  */
 public record Tale(
     String title,
@@ -37,7 +38,7 @@ public record Tale(
 
   /** That of a recorded run, which has no steps. */
   public static Tale of(String title, String given) {
-    return new Tale(title, given, "", false, List.of(), List.of(), Set.of(), 0);
+    return new Tale(title, given, "", false, List.of(), List.of(), Set.of(), -1);
   }
 
   /** With the words for some events by their indexes. */
@@ -47,7 +48,7 @@ public record Tale(
       boolean broken,
       Map<Integer, String> events,
       Set<Integer> wrong) {
-    return new Tale(title, "", verdict, broken, numbered(events), List.of(), wrong, 0);
+    return new Tale(title, "", verdict, broken, numbered(events), List.of(), wrong, -1);
   }
 
   private static List<ProofPoint> numbered(Map<Integer, String> events) {
@@ -75,16 +76,26 @@ public record Tale(
     return new Tale(title, given, verdict, broken, steps, events, wrong, shared);
   }
 
-  /** The same, behind the steps of another run's mistake that are made before the two part. */
-  Tale after(Tale other, int parting) {
+  /** The same below another run; the steps of a mistake that both share come first. */
+  Tale below(Tale other, int parting) {
+    List<Integer> early = other.events().stream().filter(i -> i < parting && other.broken).toList();
+    List<Integer> own = events().stream().filter(i -> i < parting).toList();
+    List<Integer> made = own.equals(broken ? early : List.of()) ? early : List.of();
     Map<Integer, String> all = new HashMap<>();
-    other.steps.stream()
-        .filter(one -> one.index() < parting)
-        .forEach(one -> all.put(one.index(), one.words()));
-    Set<Integer> made = Set.copyOf(all.keySet());
     steps.forEach(one -> all.put(one.index(), one.words()));
-    Tale whole = new Tale(title, given, verdict, broken, numbered(all), also, made, made.size());
-    return other.broken && !broken && events().stream().allMatch(i -> i >= parting) ? whole : this;
+    other.steps.subList(0, made.size()).forEach(one -> all.put(one.index(), one.words()));
+    Set<Integer> red = broken ? wrong : Set.copyOf(made);
+    return new Tale(title, given, verdict, broken, numbered(all), also, red, made.size());
+  }
+
+  /** By their events, the signs of its steps: below another run, its own steps have letters. */
+  public Map<Integer, String> signs() {
+    Map<Integer, String> signs = new HashMap<>();
+    for (ProofPoint step : steps) {
+      int own = shared < 0 ? 0 : step.number() - shared;
+      signs.put(step.index(), own > 0 ? Character.toString('A' + own - 1) : "" + step.number());
+    }
+    return signs;
   }
 
   /** The indexes of the events that have a number. */

@@ -119,8 +119,12 @@ final class WayWords {
     return differs ? way.proposal().filter(one -> one.index() >= way.parting()) : Optional.empty();
   }
 
-  /** Tells a broken rule's proof, or else the way to the milestone; and what the choice adds. */
-  Tale tale(String title) {
+  /**
+   * Tells a broken rule's proof, or else the way to the milestone; and what the choice adds.
+   *
+   * @param cause the steps in which a lecture sees the mistake, if both runs have them
+   */
+  Tale tale(String title, List<ProofPoint> cause) {
     Finding broken = run.trace().failure().orElse(null);
     Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
     String kept = "No rule breaks" + (other.run().trace().failure().isEmpty() ? "" : " this time");
@@ -129,6 +133,7 @@ final class WayWords {
     boolean twice = Milestone.choosesTwice(run);
     if (twice && run.notes() == null) {
       verdict = "Two values were chosen"; // Two rules tell this, each in its own steps.
+      cause.forEach(step -> steps.put(step.index(), step.words()));
     } else if (broken != null) {
       for (ProofPoint step : ProofPoint.of(broken, run)) {
         steps.merge(step.index(), step.words(), (first, second) -> first + ". " + second);

@@ -164,7 +164,7 @@ public final class WhatIf {
 
   /** Lets virtual time pass, in microseconds. */
   public Branch pass(Branch run, long micros) {
-    String time = micros % 1_000 == 0 ? micros / 1_000 + " ms" : micros + " µs";
+    String time = micros < 1_000 ? micros + " µs" : Math.round(micros / 1e3) + " ms";
     return keep(run, Change.of(run, Kind.WAIT, time + " pass", Map.of()).until(now(run) + micros));
   }
 

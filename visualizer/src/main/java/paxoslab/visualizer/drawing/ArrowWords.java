@@ -100,10 +100,15 @@ final class ArrowWords extends Marks {
         || !(explains(arrow) || plan.inShort(arrow.start()).isEmpty());
   }
 
-  /** While somebody chooses, the requests that led there are named where there is room. */
+  /**
+   * While somebody chooses, the requests and values that led there are named where there is room.
+   */
   boolean isRecalled(Arrow arrow) {
     Strip strip = look.strip();
-    return strip != null && strip.open() && arrow.kind() == Kind.REQUEST && !arrow.loopback();
+    return strip != null
+        && strip.open()
+        && (arrow.kind() == Kind.REQUEST || timeline.bringsValue(arrow.start()))
+        && !arrow.loopback();
   }
 
   /** True for a message that is decided about, or told, and the same to others: it has its word. */

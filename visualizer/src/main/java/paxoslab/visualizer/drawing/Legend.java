@@ -19,6 +19,7 @@ final class Legend extends Marks {
   private static final double SWATCH = 24;
   private static final double SAMPLE = 30;
   private static final double BAND = 12;
+  private static final double ROOMY = 800;
 
   /** The first messages of a long run show all kinds that it has. */
   private static final int FIRST = 5_000;
@@ -54,9 +55,10 @@ final class Legend extends Marks {
     }
     String time = timeline.roles().time();
     if (!time.isEmpty()) {
-      String each = look.strip() == null ? "a colour for each " : "";
-      line(each + time, theme.faint(theme.term(1), LaneMarks.SHADE), 0, BAND);
-      line("in charge", theme.term(1), 0, BAND / 2);
+      boolean brief = look.strip() != null || sketch.frame().width() < sketch.px(ROOMY);
+      int ink = theme.term(brief ? lastTerm() : 1);
+      line((brief ? "" : "a colour for each ") + time, theme.faint(ink, LaneMarks.SHADE), 0, BAND);
+      line("in charge", ink, 0, BAND / 2);
     }
     if (drawn.stream().anyMatch(Arrow::rejected)) {
       line("refused", theme.reject(), 0);
@@ -78,6 +80,14 @@ final class Legend extends Marks {
     } else if (Holdings.areVotes(timeline) && plan.acceptors().manyInstances()) {
       entries.add(new Entry("#%d: instance %<d".formatted(plan.lastInstance()), 0, at -> {}));
     }
+  }
+
+  /** A term whose colour the picture has. */
+  private int lastTerm() {
+    int last = look.kept() == null ? plan.present() : Math.max(0, look.kept().length() - 1);
+    return view.lanes().stream()
+        .map(lane -> timeline.roles().at(last, lane).number())
+        .reduce(1, Math::max);
   }
 
   private static Stream<Arrow> drawn(Plan plan) {

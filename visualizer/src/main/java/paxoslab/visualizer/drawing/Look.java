@@ -89,6 +89,10 @@ public record Look(
     return strip == null ? -1 : strip.message();
   }
 
+  Strip.Steps steps() {
+    return strip == null ? Strip.Steps.NONE : strip.steps();
+  }
+
   /** True if nothing may move from one event to another. */
   boolean isForClass() {
     return stops != null;

@@ -183,7 +183,7 @@ record Plan(
 
   /** An event's effect in two words, if its sign says so; empty for all others. */
   String inShort(int index) {
-    Map<Integer, String> shared = look.strip() == null ? Map.of() : look.strip().shared();
+    Map<Integer, String> shared = look.steps().words();
     String own = told.containsKey(index) ? told.get(index) : ownWords(index);
     String words = shared.getOrDefault(index, own);
     // Of two pictures each has room for the point alone.
@@ -291,7 +291,7 @@ record Plan(
             .map(finding -> timeline.event(timeline.indexAtOrBefore(finding.at())))
             .orElse(null);
     boolean wrong = broken instanceof TraceEvent.Result r && r.isChosen() && r.seq() == instance;
-    return wrong ? sketch.theme().violation() : sketch.theme().decided();
+    return wrong && !look.parts() ? sketch.theme().violation() : sketch.theme().decided();
   }
 
   /** The findings that are shown: none while a class guesses. */

@@ -18,6 +18,7 @@ record Route(Arrow arrow, List<Point> points) {
 
   private static final double LOST_AT = 0.55;
   private static final double SHORTEST = 44;
+  private static final double STEEP = 0.6;
 
   /** The same before a client's lane, whose bar would hide the cross. */
   private static final double BEFORE_BAR = 0.4;
@@ -76,7 +77,7 @@ record Route(Arrow arrow, List<Point> points) {
   }
 
   /**
-   * Moves each cross off the ways of other messages, which would seem to be lost there.
+   * Moves each loose end off the ways of other messages, which would seem to end there.
    *
    * @param size the width of a cross, with the room around it
    */
@@ -86,7 +87,7 @@ record Route(Arrow arrow, List<Point> points) {
       Route route = placed.get(i);
       List<Route> others = new ArrayList<>(placed);
       others.remove(i);
-      for (int k = 0; k < ASIDE && route.dropped() && route.points.size() == 2; k++) {
+      for (int k = 0; k < ASIDE && route.isLoose() && route.points.size() == 2; k++) {
         int steps = (k % 2 == 0 ? -1 : 1) * ((k + 1) / 2);
         Point end = route.end().plus(steps * size / 2, 0);
         Route moved = new Route(route.arrow, List.of(route.start(), end));
@@ -100,10 +101,10 @@ record Route(Arrow arrow, List<Point> points) {
     return placed;
   }
 
-  /** True if another message's cross lies on this one's way. */
+  /** True if a loose end, or the end of a message from the same step, lies on this one's way. */
   private boolean isCrossedOut(Route other, double size) {
     Box cross = Box.around(other.end(), size, size);
-    return other.dropped()
+    return (other.isLoose() || other.start().equals(start()))
         && IntStream.range(1, points.size())
             .anyMatch(i -> cross.isCutBy(points.get(i - 1), points.get(i)));
   }
@@ -152,12 +153,17 @@ record Route(Arrow arrow, List<Point> points) {
   }
 
   /**
-   * The same for a message that doesn't arrive, up to the last gap between lanes and to where it is
-   * lost: it is plain where it went.
+   * The same for a message that doesn't arrive, up to the last gap between lanes: it is plain where
+   * it went.
+   *
+   * @param chosen true if somebody has lost it: it ends where they did; others are steep, and so
+   *     part from those that arrive
    */
-  Route nearReceiver(Viewport view) {
+  Route nearReceiver(Viewport view, boolean chosen) {
     double to = view.y(arrow.to());
-    double x = Math.max(end().x(), view.x(Math.max(0, arrow.end())));
+    double lost = Math.max(end().x(), view.x(Math.max(0, arrow.end())));
+    double x =
+        chosen ? lost : start().x() + Math.min(view.columnWidth(), SHORTEST * view.scale()) * STEEP;
     Point end = new Point(x, to - Math.signum(to - start().y()) * view.laneHeight() / 2);
     return isCut(arrow, view.timeline()) ? this : new Route(arrow, List.of(start(), end));
   }
@@ -180,8 +186,10 @@ record Route(Arrow arrow, List<Point> points) {
       return this;
     }
     double far = Math.min(plan.sketch().px(BOW), (end().x() - start().x()) * STEEPEST);
-    Route right = bow(far, 0);
-    Route left = bow(-far, 0);
+    // Between the low lanes of two runs, ways are flat.
+    double down = plan.look().parts() ? Math.signum(end().y() - start().y()) * far : 0;
+    Route right = bow(far, -down);
+    Route left = bow(-far, down);
     return right.meetsOthers(plan, CLEAR) && !left.meetsOthers(plan, CLEAR) ? left : right;
   }
 
@@ -206,7 +214,9 @@ record Route(Arrow arrow, List<Point> points) {
             i -> {
               TraceEvent event = timeline.event(i);
               boolean wide = event instanceof TraceEvent.Call || event instanceof TraceEvent.Result;
-              double near = plan.sketch().px(wide ? room + WIDER : room);
+              boolean disc = plan.look().parts() && plan.isNumbered(i);
+              double near =
+                  plan.sketch().px(room + (disc ? 2 * FindingMarks.DISC : wide ? WIDER : 0));
               Point at = plan.view().at(i, timeline.lane(i));
               double share = (at.y() - start().y()) / (end().y() - start().y());
               return share > 0 && share < 1 && Math.abs(along(share).x() - at.x()) < near;
@@ -229,6 +239,10 @@ record Route(Arrow arrow, List<Point> points) {
   /** The point before the last: where the head comes from. */
   Point approach() {
     return points.get(points.size() - 2);
+  }
+
+  private boolean isLoose() {
+    return dropped() || arrow.end() < 0;
   }
 
   boolean dropped() {

@@ -16,8 +16,7 @@ import java.util.Set;
  * @param parting where words beside it tell how it parts from another run, the index of the first
  *     event that differs, or 0 if none does; else -1
  * @param held there, the index of the event after which it shows the logs
- * @param wrong there, the indexes of the numbered events that have a part in a mistake
- * @param shared there, the words of those that only the other run knows to be wrong
+ * @param steps there, those that the words tell
  */
 public record Strip(
     Axis axis,
@@ -27,26 +26,25 @@ public record Strip(
     List<End> ends,
     int parting,
     int held,
-    Set<Integer> wrong,
-    Map<Integer, String> shared) {
-  /** One without words beside it. */
-  public Strip(Axis axis, double middle, int message, boolean open, List<End> ends) {
-    this(axis, middle, message, open, ends, -1, -1, Set.of(), Map.of());
+    Steps steps) {
+  /**
+   * By the indexes of their events: the signs of the steps, those that have a part in a mistake,
+   * and the words that a run can't find itself.
+   */
+  public record Steps(Map<Integer, String> signs, Set<Integer> wrong, Map<Integer, String> words) {
+    static final Steps NONE = new Steps(Map.of(), Set.of(), Map.of());
   }
 
-  /** How a message's way can end, and where in the free room that is drawn. */
+  /** One without words beside it. */
+  public Strip(Axis axis, double middle, int message, boolean open, List<End> ends) {
+    this(axis, middle, message, open, ends, -1, -1, Steps.NONE);
+  }
+
+  /** How a message's way can end. */
   public enum End {
-    ARRIVES("arrives", 0.17),
-    LOST("lost", 0.41),
-    LATER("late", 0.63),
-    TWICE("twice", 0.87);
-
-    final String word;
-    final double share;
-
-    End(String word, double share) {
-      this.word = word;
-      this.share = share;
-    }
+    ARRIVES,
+    LOST,
+    LATE,
+    TWICE
   }
 }

@@ -112,7 +112,7 @@ final class Asking {
     if (both) {
       view.drawBoth(sent);
     } else {
-      view.draw(sent, ends, !now.isByHand());
+      view.draw(sent, ends, now.isByHand());
     }
     branches.tools.legend.paint(frame -> view.lower.legend(frame, both ? view.upper : view.lower));
   }
@@ -147,7 +147,8 @@ final class Asking {
     Branch shown = now.shown();
     TwoClusters two = now.two();
     boolean end = run.index() >= shown.lastStep();
-    String question = message == null ? "" : "What becomes of " + message.text() + "?";
+    String question =
+        message == null ? "" : "What becomes of " + LastStep.plain(message.text()) + "?";
     String verdict = broken == null ? "" : Evidence.of(broken, run.timeline()).verdict();
     if (two != null && two.part(shown) && message == null) {
       Tale without = two.without(shown);
@@ -173,6 +174,10 @@ final class Asking {
           broken != null ? verdict : !end ? run.caption() : message == null ? idle : asks;
       String last =
           decision.filter(any -> news).map(one -> one.step() + ".").orElse(LastStep.of(shown));
+      // Below a question, the line could be taken for its explanation.
+      if (message != null && !news && !last.isEmpty()) {
+        last = "Just now: " + Character.toLowerCase(last.charAt(0)) + last.substring(1);
+      }
       String detail = (last + " " + String.join(" ", moment.fixed())).strip();
       return new Words(
           heading, ((heading + detail).contains(chosen) ? "" : chosen + ". ") + detail);

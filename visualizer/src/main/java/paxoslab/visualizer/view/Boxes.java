@@ -77,7 +77,7 @@ final class Boxes extends VBox {
         continue;
       }
       VBox words = new VBox(Styles.text(point.words()));
-      HBox box = box(number > 0 ? Styles.disc(number) : new Region(), words);
+      HBox box = box(number > 0 ? Styles.disc("" + number) : new Region(), words);
       Runnable goThere = () -> window.player.goTo(point.index());
       Styles.clickable(box, point.words(), goThere, "mark", broken == null ? "kept" : "wrong");
       box.setUserData(point);

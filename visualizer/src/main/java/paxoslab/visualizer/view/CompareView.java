@@ -3,7 +3,6 @@ package paxoslab.visualizer.view;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -33,9 +32,6 @@ import paxoslab.visualizer.playback.Timeline;
  * each other, or with many lanes one at a time.
  */
 final class CompareView extends BorderPane {
-  /** So many columns are free for the ends of a message; after a long run more. */
-  private static final double FREE = 9;
-
   /** With fewer columns a run by hand would move with each step. */
   private static final double LEAST = 14;
 
@@ -112,7 +108,7 @@ final class CompareView extends BorderPane {
     Styles.shown(shown, alone);
     shown.setText("Shown here: " + (wantsUpper ? said.upper() : said.lower()).title());
     shown.setStyle("-fx-font-size: " + (int) (getWidth() * LARGEST) + "px;");
-    boolean repeats = said.upper().broken() && said.lower().broken();
+    boolean repeats = said.upper().broken() && said.lower().broken() && said.lower().shared() < 1;
     above.stand(alone, upper.isVisible(), repeats);
     below.stand(alone, lower.isVisible(), repeats);
     double wide = WORDS * getWidth();
@@ -206,21 +202,22 @@ final class CompareView extends BorderPane {
    *
    * @param message the index of the event at which the message leaves whose end is chosen, or was
    * @param ends those of the message to choose from
-   * @param dims true if the past is less important than the message
+   * @param isByHand true if somebody decides about every message
    */
-  void draw(int message, List<End> ends, boolean dims) {
+  void draw(int message, List<End> ends, boolean isByHand) {
     Timeline timeline = run.timeline();
     Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), Tale.NONE);
-    BitSet kept = excerpt.before(run.index());
+    BitSet kept = excerpt.before(run.index(), !ends.isEmpty());
     Axis axis = new Axis(timeline, kept, Set.copyOf(Evidence.of(timeline).steps().values()));
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
-    double free = ends.isEmpty() ? 0 : place + Math.max(dims ? FREE / 2 : FREE, 0.8 * place);
-    double length = Math.max(Math.max(axis.length(), dims ? 0 : LEAST), free);
+    // Each end needs room for its word, however many steps share the rest.
+    double free = place + ends.size() * Math.max(isByHand ? 1.8 : 1.2, place / 5);
+    double length = Math.max(Math.max(axis.length(), isByHand ? LEAST : 0), free);
 
     // Numbers in the picture need words that speak of them.
     boolean proves = timeline.trace().failure().isPresent() && ends.isEmpty();
     Look look = (proves ? Look.ALL : Look.ALL.marking(List.of())).keeping(kept);
-    BitSet lit = dims && message >= 0 ? excerpt.lit() : null;
+    BitSet lit = message >= 0 && !(isByHand && ends.isEmpty()) ? excerpt.lit() : null;
     Strip strip = new Strip(axis.until(length), place, message, true, ends);
     lower.strip(run, run.index(), look.dimming(lit).in(strip));
   }
@@ -255,9 +252,8 @@ final class CompareView extends BorderPane {
     Timeline timeline = excerpt.run();
     int held = (int) timeline.trace().events().stream().filter(e -> e.t() <= until).count() - 1;
     int fork = other == null ? 0 : Math.min(shared(run), shared(other));
-    Set<Integer> wrong = excerpt.tale().wrong();
-    Map<Integer, String> told = excerpt.shared(compared().timeline());
-    Strip strip = new Strip(axis, 0, excerpt.message(), false, List.of(), fork, held, wrong, told);
+    Strip.Steps steps = excerpt.steps(compared().timeline());
+    Strip strip = new Strip(axis, 0, excerpt.message(), false, List.of(), fork, held, steps);
     return Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit()).in(strip);
   }
 

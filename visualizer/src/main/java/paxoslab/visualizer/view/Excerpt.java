@@ -3,15 +3,18 @@ package paxoslab.visualizer.view;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.explore.LiveRun;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Look;
+import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -26,10 +29,13 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** Of the steps that two runs share, so many are drawn. */
   private static final int SHARED = 8;
 
+  /** By hand every message is drawn, and more steps would be a tangle beside the question. */
+  private static final int BY_HAND = 9;
+
   /** So many steps, times the lanes, can be told apart. */
   private static final int ROOM = 120;
 
-  /** With more servers, a question has no room for clients that it isn't about. */
+  /** With more servers, the past needs fewer messages. */
   private static final int FEW = 3;
 
   /** The indexes of the events that have a number. */
@@ -37,13 +43,13 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return tale.events().stream().filter(index -> index < run.size()).toList();
   }
 
-  /** By their events, the words that the picture of another run has for the steps told there. */
-  Map<Integer, String> shared(Timeline other) {
+  /** How its steps are drawn; a mistake that only another run shows has that run's words. */
+  Strip.Steps steps(Timeline other) {
     Map<Integer, String> words = Evidence.told(other, other.size());
-    List<Integer> steps = tale.events().subList(0, tale.shared());
-    steps.forEach(step -> words.putIfAbsent(step, EventWords.inShort(other.event(step), other)));
-    words.keySet().retainAll(steps);
-    return words;
+    Set<Integer> shared = tale.broken() ? Set.of() : tale.wrong();
+    shared.forEach(step -> words.putIfAbsent(step, EventWords.inShort(other.event(step), other)));
+    words.keySet().retainAll(shared);
+    return new Strip.Steps(tale.signs(), tale.wrong(), words);
   }
 
   /** Where logs show what clients have written, these need lanes only for what is told. */
@@ -116,7 +122,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
    * @param waits true if a message is delayed: of all that servers do meanwhile, milestones suffice
    */
   BitSet around(boolean withClients, boolean waits) {
-    int first = first(until(parting - 1).get(0, parting), past());
+    int first = isByHand() ? 0 : first(until(parting - 1).get(0, parting), past());
     BitSet kept = origins(told());
     kept.or(origins(waits && !run.isPaxos() ? List.of() : tale.also()));
     // A mistake in Paxos needs its rounds; the logs beside the picture tell a lab's past.
@@ -175,8 +181,10 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     other.arrows().stream()
         .filter(a -> a.start() < parting && a.end() >= parting && theirs.get(a.end()))
         .forEach(arrow -> sent.set(arrow.start(), theirs.get(arrow.start())));
-    int length = kept.length();
-    kept.or(run.arrows().events(a -> sent.get(a.start()) && !a.loopback() && a.end() < length));
+    long soon =
+        run.time(Math.max(0, kept.length() - 1)) + (run.isPaxosAlone() ? Milestone.AT_ONCE : 0);
+    Predicate<Arrow> ends = a -> !a.loopback() && (a.end() < 0 || run.time(a.end()) <= soon);
+    kept.or(run.arrows().events(ends.and(a -> sent.get(a.start()))));
   }
 
   /** The index of the event with which a picture of some events ends. */
@@ -193,17 +201,19 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return kept;
   }
 
-  /** The last steps up to an event at which somebody chooses; by hand all of them. */
-  BitSet before(int now) {
-    boolean clients = run.peerLanes().size() <= FEW || needsClients();
-    BitSet kept = clients ? until(now) : withoutClients(until(now));
-    kept.clear(0, message < 0 ? 0 : Math.min(first(kept, 2 * past()), run.firstOfStep(message)));
+  /** The last steps up to an event; by hand all of them, unless somebody is asked to choose. */
+  BitSet before(int now, boolean asks) {
+    BitSet kept = needsClients() ? until(now) : withoutClients(until(now));
+    int steps = isByHand() ? BY_HAND : run.isPaxos() ? 2 * SHARED : SHARED / 2;
+    boolean all = message < 0 || (isByHand() && !asks);
+    kept.clear(0, all ? 0 : Math.min(first(kept, steps), run.firstOfStep(message)));
     // Earlier losses, and what a lab's server sends itself, would compete with the question.
     run.arrows().stream()
         .filter(a -> a.loopback() ? !run.isPaxos() : a.isLost() && !isBeside(a) && !isByHand())
         .filter(a -> a.end() >= 0)
         .forEach(a -> kept.clear(a.end()));
     addRequest(kept, message);
+    addReplies(kept, run.size());
     return kept;
   }
 
@@ -215,7 +225,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** The index of the event with which the last steps among some begin. */
   private int first(BitSet events, int steps) {
     int[] all = events.stream().map(run::firstOfStep).distinct().toArray();
-    return all.length > steps && !isByHand() ? all[all.length - steps] : 0;
+    return all.length > steps ? all[all.length - steps] : 0;
   }
 
   /** The events that lead to some that are told. */

@@ -46,7 +46,7 @@ final class HandPages {
     row.setAlignment(Pos.CENTER_LEFT);
     VBox steps = Styles.styled(new VBox(), "how");
     for (String step : STEPS) {
-      steps.getChildren().add(Styles.step(steps.getChildren().size() + 1, step));
+      steps.getChildren().add(Styles.step(String.valueOf(steps.getChildren().size() + 1), step));
     }
     steps.getChildren().add(row);
     return Cards.page("Play Paxos by hand", "You are the network between real peers.", steps);

@@ -130,7 +130,7 @@ final class Screens extends StackPane {
   public void requestFocus() {
     // Nodes in a split or scroll pane join the window only now, and others can't get the keyboard.
     applyCss();
-    (shown() == desk ? desk.lanes : compares() ? compare.lower : shown()).requestFocus();
+    (compares() ? compare.lower : shown()).requestFocus();
   }
 
   // ---- how ----

@@ -158,15 +158,15 @@ final class Styles {
   }
 
   /** The number of a piece of evidence, as the pictures have it. */
-  static StackPane disc(int number) {
-    return styled(new StackPane(new Label(String.valueOf(number))), "disc");
+  static StackPane disc(String sign) {
+    return styled(new StackPane(new Label(sign)), "disc");
   }
 
   /** A line of a numbered list. */
-  static HBox step(int number, String words) {
+  static HBox step(String sign, String words) {
     // A number or a value stays with its word. A label would cut its last line off by rounding.
     Text text = new Text(words.replaceAll(" (?=\\d|\"\\w{1,6}\")", "\u00a0"));
-    return styled(new HBox(disc(number), new TextFlow(styled(text, "words"))), "step");
+    return styled(new HBox(disc(sign), new TextFlow(styled(text, "words"))), "step");
   }
 
   /** Pushes what follows in a row to its end. */

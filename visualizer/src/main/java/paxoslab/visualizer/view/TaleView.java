@@ -1,6 +1,7 @@
 package paxoslab.visualizer.view;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -37,12 +38,14 @@ final class TaleView extends VBox {
       verdict.setGraphic((tale.broken() ? Icon.WRONG : Icon.RIGHT).node());
       getChildren().add(verdict);
     }
-    for (ProofPoint step : tale.steps().stream().skip(Math.max(0, tale.shared() - 1)).toList()) {
-      boolean told = step.number() <= tale.shared();
-      HBox line = Styles.step(step.number(), told ? "As above" : step.words());
-      for (int earlier = step.number() - 1; told && earlier > 0; earlier--) {
-        line.getChildren().add(0, Styles.disc(earlier));
-      }
+    int shared = Math.max(0, tale.shared());
+    if (shared > 0) {
+      HBox line = Styles.step(String.valueOf(shared), "As above");
+      IntStream.range(1, shared).forEach(i -> line.getChildren().add(i - 1, Styles.disc("" + i)));
+      getChildren().add(Styles.styled(line, "proves"));
+    }
+    for (ProofPoint step : tale.steps().subList(shared, tale.steps().size())) {
+      HBox line = Styles.step(tale.signs().getOrDefault(step.index(), ""), step.words());
       getChildren().add(tale.wrong().contains(step.index()) ? Styles.styled(line, "proves") : line);
     }
     getChildren().add(hint);

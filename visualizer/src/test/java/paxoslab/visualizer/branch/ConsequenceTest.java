@@ -131,7 +131,7 @@ class ConsequenceTest {
   void aFollowerGetsALostEntryLaterAndTheClientDoesNotWait() throws Exception {
     Consequence came = of("labs/raft/gallery/02-one-word", "drop entry \"a\" from s0 to s2");
     assertThat(came.heading()).matches(".*s2 gets \"a\" into its log, but \\d+ ms later");
-    assertThat(came.detail()).contains("The client gets its answer without delay");
+    assertThat(came.detail()).contains("The commit comes without delay");
   }
 
   /** The copy moves later timeouts, so that the next election takes one term more. */
@@ -177,7 +177,7 @@ class ConsequenceTest {
     assertThat(came.before().steps()).hasSize(3);
     assertThat(came.after().steps())
         .startsWith(came.before().steps().get(0), came.before().steps().get(1));
-    assertThat(came.after().shared()).isEqualTo(2);
+    assertThat(came.after().signs().values()).containsExactlyInAnyOrder("1", "2", "A");
     assertThat(came.after().wrong()).hasSameElementsAs(came.before().events().subList(0, 2));
   }
 
