@@ -89,7 +89,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       detail = hidden(broke, before);
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.
-      result = "a new try overtakes it";
+      result = "a later message overtakes it";
       detail = told.reason() + " So " + result(before, after) + ".";
     } else {
       result = first.same() ? "nothing changes" : result(before, after);
@@ -225,7 +225,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         .filter(one -> is.to(one.question()).endsLike(was.to(one.question())))
         .map(
             any ->
-                (hidden ? " The commit comes" : " The client gets its answer") + " without delay.")
+                (hidden ? " The entry is committed" : " The client gets its answer")
+                    + " as early as before.")
         .orElse("");
   }
 }

@@ -108,7 +108,7 @@ record Way(
         && chosen != null
         && goal.isSameAs(other.goal)
         && goal.index() < chosen.end()
-        && retry(other).filter(one -> one.from() == asker(chosen)).isPresent();
+        && retry(other).isPresent();
   }
 
   /** Where the chosen message is lost or late: its request, as the asker sends it once more. */

@@ -178,6 +178,15 @@ final class WayWords {
         .or(() -> new WayWords(other, way).winner().flatMap(its -> way.proposalOf(its.proposer())))
         .ifPresent(one -> add(steps, one.index(), one.words()));
     way.sibling(other).ifPresent(sibling -> addSibling(steps, sibling));
+    // An entry that a server has missed may cost it an election.
+    for (Arrow asks : way.choice() == null || goal == null ? List.<Arrow>of() : run.arrows()) {
+      boolean meanwhile =
+          asks.start() >= way.parting() && asks.isHeard() && asks.end() < goal.index();
+      if (meanwhile && way.refusal(asks).isPresent() && since(asks).contains(" lacks ")) {
+        add(steps, asks.end(), run.laneName(asks.to()) + " refuses its vote" + since(asks));
+        break;
+      }
+    }
     // An election that only the other run needs may happen here, too.
     other
         .successor()

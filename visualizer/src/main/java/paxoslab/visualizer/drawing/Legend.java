@@ -32,7 +32,7 @@ final class Legend extends Marks {
    */
   Legend(Plan plan, Plan... second) {
     super(plan);
-    if (timeline.parts().isPresent()) {
+    if (timeline.parts().isPresent() && look.strip() == null) {
       String part = timeline.parts().get().declared().word();
       line("another " + part, theme.faint(theme.muted(), 0.3), 0);
       return;
@@ -58,7 +58,7 @@ final class Legend extends Marks {
       boolean brief = look.strip() != null || sketch.frame().width() < sketch.px(ROOMY);
       int ink = theme.term(brief ? lastTerm() : 1);
       line((brief ? "" : "a colour for each ") + time, theme.faint(ink, LaneMarks.SHADE), 0, BAND);
-      line("in charge", ink, 0, BAND / 2);
+      line(time.equals("term") ? "leader" : "in charge", ink, 0, BAND / 2);
     }
     if (drawn.stream().anyMatch(Arrow::rejected)) {
       line("refused", theme.reject(), 0);
@@ -82,12 +82,11 @@ final class Legend extends Marks {
     }
   }
 
-  /** A term whose colour the picture has. */
+  /** That of the last server which takes charge: the picture has its colour. */
   private int lastTerm() {
-    int last = look.kept() == null ? plan.present() : Math.max(0, look.kept().length() - 1);
-    return view.lanes().stream()
-        .map(lane -> timeline.roles().at(last, lane).number())
-        .reduce(1, Math::max);
+    int last = look.kept() == null ? plan.present() : look.kept().length();
+    IntStream leads = timeline.roles().begins(timeline).filter(index -> index <= last);
+    return leads.map(i -> timeline.roles().at(i, timeline.lane(i)).number()).reduce(1, Math::max);
   }
 
   private static Stream<Arrow> drawn(Plan plan) {

@@ -221,7 +221,7 @@ record Plan(
     boolean refused = refusals.anyMatch(a -> Origins.trigger(timeline, a.start()) == index);
     if (own != null && (own.copy() || own.isDelayed(timeline))) {
       return (own.copy() ? "the copy" : "late") + (refused ? ", refused" : "");
-    } else if (own != null && refused) {
+    } else if (refused && (own != null || !timeline.isPaxos())) {
       return "refuses";
     } else if (event instanceof TraceEvent.Result learned && learned.isChosen()) {
       return "learns " + timeline.words(learned.value(), Wording.LABEL_VALUE);

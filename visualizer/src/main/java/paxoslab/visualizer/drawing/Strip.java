@@ -15,18 +15,10 @@ import java.util.Set;
  * @param ends those of the message from which somebody chooses
  * @param parting where words beside it tell how it parts from another run, the index of the first
  *     event that differs, or 0 if none does; else -1
- * @param held there, the index of the event after which it shows the logs
  * @param steps there, those that the words tell
  */
 public record Strip(
-    Axis axis,
-    double middle,
-    int message,
-    boolean open,
-    List<End> ends,
-    int parting,
-    int held,
-    Steps steps) {
+    Axis axis, double middle, int message, boolean open, List<End> ends, int parting, Steps steps) {
   /**
    * By the indexes of their events: the signs of the steps, those that have a part in a mistake,
    * and the words that a run can't find itself.
@@ -37,7 +29,7 @@ public record Strip(
 
   /** One without words beside it. */
   public Strip(Axis axis, double middle, int message, boolean open, List<End> ends) {
-    this(axis, middle, message, open, ends, -1, -1, Steps.NONE);
+    this(axis, middle, message, open, ends, -1, Steps.NONE);
   }
 
   /** How a message's way can end. */

@@ -207,11 +207,11 @@ final class CompareView extends BorderPane {
   void draw(int message, List<End> ends, boolean isByHand) {
     Timeline timeline = run.timeline();
     Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), Tale.NONE);
-    BitSet kept = excerpt.before(run.index(), !ends.isEmpty());
+    BitSet kept = excerpt.before(run.index());
     Axis axis = new Axis(timeline, kept, Set.copyOf(Evidence.of(timeline).steps().values()));
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
     // Each end needs room for its word, however many steps share the rest.
-    double free = place + ends.size() * Math.max(isByHand ? 1.8 : 1.2, place / 5);
+    double free = place + ends.size() * Math.max(isByHand ? 1.8 : 1.2, place / 6);
     double length = Math.max(Math.max(axis.length(), isByHand ? LEAST : 0), free);
 
     // Numbers in the picture need words that speak of them.
@@ -242,18 +242,14 @@ final class CompareView extends BorderPane {
     Both both = both(kept, others, lit);
     lanes = (clients ? run.timeline().laneNames() : run.timeline().peerLanes()).size();
     fit();
-    // Logs of different moments would differ without any choice.
-    long until = Math.max(own.run().time(own.last(kept)), their.run().time(their.last(others)));
-    lower.strip(run, own.last(kept), look(own, kept, both.axis, until));
-    upper.strip(compared(), their.last(others), look(their, others, both.theirs, until));
+    lower.strip(run, own.last(kept), look(own, kept, both.axis));
+    upper.strip(compared(), their.last(others), look(their, others, both.theirs));
   }
 
-  private Look look(Excerpt excerpt, BitSet kept, Axis axis, long until) {
-    Timeline timeline = excerpt.run();
-    int held = (int) timeline.trace().events().stream().filter(e -> e.t() <= until).count() - 1;
+  private Look look(Excerpt excerpt, BitSet kept, Axis axis) {
     int fork = other == null ? 0 : Math.min(shared(run), shared(other));
     Strip.Steps steps = excerpt.steps(compared().timeline());
-    Strip strip = new Strip(axis, 0, excerpt.message(), false, List.of(), fork, held, steps);
+    Strip strip = new Strip(axis, 0, excerpt.message(), false, List.of(), fork, steps);
     return Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit()).in(strip);
   }
 

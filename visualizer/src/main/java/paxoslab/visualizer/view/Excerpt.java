@@ -29,9 +29,6 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** Of the steps that two runs share, so many are drawn. */
   private static final int SHARED = 8;
 
-  /** By hand every message is drawn, and more steps would be a tangle beside the question. */
-  private static final int BY_HAND = 9;
-
   /** So many steps, times the lanes, can be told apart. */
   private static final int ROOM = 120;
 
@@ -122,7 +119,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
    * @param waits true if a message is delayed: of all that servers do meanwhile, milestones suffice
    */
   BitSet around(boolean withClients, boolean waits) {
-    int first = isByHand() ? 0 : first(until(parting - 1).get(0, parting), past());
+    int first = first(until(parting - 1).get(0, parting), past());
     BitSet kept = origins(told());
     kept.or(origins(waits && !run.isPaxos() ? List.of() : tale.also()));
     // A mistake in Paxos needs its rounds; the logs beside the picture tell a lab's past.
@@ -151,10 +148,14 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         .filter(i -> i < parting || (whole && i < busy) || run.event(i) instanceof TraceEvent.Kill)
         .forEach(kept::set);
     addReplies(kept, withClients ? first : run.size());
-    kept.or(run.arrows().events(this::isChosen));
+    Predicate<Arrow> begins = a -> told().contains(a.start()) && a.isHeard() && a.end() < length;
+    kept.or(
+        run.arrows().events(begins.and(a -> a.kind() == Arrow.Kind.REQUEST).or(this::isChosen)));
+    kept.or(run.arrows().events(a -> isBeside(a) && a.isHeard() && kept.get(a.end())));
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     for (Arrow a : run.arrows()) {
-      boolean tells = a.start() == message || (isBeside(a) && run.killedAt(a.to()) > a.start());
+      boolean beside = isBeside(a) && run.killedAt(a.to()) > a.start() && tale.wrong().isEmpty();
+      boolean tells = a.start() == message || beside;
       if (a.end() >= 0 && (a.loopback() ? !isTold(a.end()) : !a.isHeard() && !tells)) {
         kept.clear(a.end());
       }
@@ -201,12 +202,11 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return kept;
   }
 
-  /** The last steps up to an event; by hand all of them, unless somebody is asked to choose. */
-  BitSet before(int now, boolean asks) {
+  /** The last steps up to an event; by hand all of them. */
+  BitSet before(int now) {
     BitSet kept = needsClients() ? until(now) : withoutClients(until(now));
-    int steps = isByHand() ? BY_HAND : run.isPaxos() ? 2 * SHARED : SHARED / 2;
-    boolean all = message < 0 || (isByHand() && !asks);
-    kept.clear(0, all ? 0 : Math.min(first(kept, steps), run.firstOfStep(message)));
+    int steps = run.isPaxos() ? 2 * SHARED : SHARED / 2;
+    kept.clear(0, message < 0 ? 0 : Math.min(first(kept, steps), run.firstOfStep(message)));
     // Earlier losses, and what a lab's server sends itself, would compete with the question.
     run.arrows().stream()
         .filter(a -> a.loopback() ? !run.isPaxos() : a.isLost() && !isBeside(a) && !isByHand())
@@ -225,7 +225,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** The index of the event with which the last steps among some begin. */
   private int first(BitSet events, int steps) {
     int[] all = events.stream().map(run::firstOfStep).distinct().toArray();
-    return all.length > steps ? all[all.length - steps] : 0;
+    return all.length > steps && !isByHand() ? all[all.length - steps] : 0;
   }
 
   /** The events that lead to some that are told. */

@@ -65,10 +65,12 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   InFlight first(List<InFlight> waiting) {
     Timeline run = shown.timeline();
     String next = upcoming();
-    // By hand the oldest comes first, unless it was put off.
+    int proposed = run.where(TraceEvent.Call.class::isInstance).length();
+    // By hand the oldest one since the last proposal comes first, unless it was put off.
     Comparator<InFlight> order =
         isByHand()
-            ? Comparator.comparing(message -> -delayed(message))
+            ? Comparator.<InFlight>comparingInt(message -> -delayed(message))
+                .thenComparing(message -> run.indexOf(message.message()) >= proposed)
             : Comparator.<InFlight, Boolean>comparing(message -> matters(run, message))
                 .thenComparing(message -> message.ends().get(0).asItRan())
                 .thenComparing(shown::needs)

@@ -75,7 +75,7 @@ class ConsequenceTest {
     assertThat(steps(paxos.after()))
         .endsWith("The late message comes: p1 refuses it, as it has promised 5");
     Consequence raft = of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
-    assertThat(raft.heading()).endsWith("is 1 s late, a new try overtakes it");
+    assertThat(raft.heading()).endsWith("is 1 s late, a later message overtakes it");
     assertThat(steps(raft.after()))
         .endsWith("The late message comes: s2 refuses it, as it is in term 2 by now");
   }
@@ -131,7 +131,7 @@ class ConsequenceTest {
   void aFollowerGetsALostEntryLaterAndTheClientDoesNotWait() throws Exception {
     Consequence came = of("labs/raft/gallery/02-one-word", "drop entry \"a\" from s0 to s2");
     assertThat(came.heading()).matches(".*s2 gets \"a\" into its log, but \\d+ ms later");
-    assertThat(came.detail()).contains("The commit comes without delay");
+    assertThat(came.detail()).contains("The entry is committed as early as before");
   }
 
   /** The copy moves later timeouts, so that the next election takes one term more. */
@@ -185,5 +185,11 @@ class ConsequenceTest {
   void aLateMessageThatTheBrokenRuleOvertakesIsSaidNotToArrive() throws Exception {
     Consequence came = of("labs/raft/gallery/figure-8", "delay entry \"old\" from s1 to s2 by 1 s");
     assertThat(came.detail()).endsWith("The rule breaks before the late message arrives.");
+  }
+
+  @Test
+  void aServerThatMissesAnEntryIsToldToLoseTheElectionByIt() throws Exception {
+    Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s1");
+    assertThat(steps(came.after())).startsWith("s2 refuses its vote, as s1's log lacks \"a\"");
   }
 }

@@ -301,7 +301,7 @@ class LabPictureTest {
   void legendExplainsOnlyWhatIsDrawn() throws IOException {
     Timeline run = run("raft", "forgotten-vote");
     assertThat(run.arrows().stream()).anyMatch(arrow -> arrow.outcome() == Arrow.Outcome.LOST);
-    assertThat(texts(draw(run))).contains("in charge", "on its way").doesNotContain("lost");
+    assertThat(texts(draw(run))).contains("leader", "on its way").doesNotContain("lost");
   }
 
   @Test

@@ -303,7 +303,7 @@ class BranchesTest {
   @Test
   void theLegendNamesTheSignsOfTheRunsOwnProtocol() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8", true, KeyCode.DIGIT2))
-        .contains("term", "in charge", "time passes", "committed entry")
+        .contains("term", "leader", "time passes", "committed entry")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
         .contains("prepare", "accept")
