@@ -34,8 +34,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   /** Of so many milestones after a choice one may have needed its message. */
   private static final int NEAR = 8;
 
-  private static final String EARLY = "The rule breaks before your choice makes a difference.";
-  private static final String MADE = "The mistake is made before this message can change anything.";
+  private static final String EARLY = "The mistake is made before your choice.";
   private static final String ANYWAY = "The mistake doesn't depend on this message.";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
@@ -78,10 +77,11 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       result = again ? "the mistake still shows" : another + verdict;
       if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
         String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
-        detail = "A rule still breaks, but so far " + chosen + ".";
+        result = chosen + " so far, but a rule still breaks";
+        detail = cause.isEmpty() ? LIGHT : EARLY;
       } else {
         String now = again && !same ? " This time " + verdict + "." : "";
-        detail = first.same() ? EARLY : (cause.isEmpty() ? told.despite() : MADE) + now;
+        detail = (first.same() || !cause.isEmpty() ? EARLY : told.despite()) + now;
         detail = !detail.isEmpty() ? detail : again ? ANYWAY : LIGHT;
       }
     } else if (broke != null) {

@@ -113,11 +113,16 @@ public final class TwoClusters {
     FirstDifference parting = compared(run).parting();
     TreeMap<Integer, String> steps = proof(run);
     if (steps.isEmpty()) {
-      steps.put(parting.index(), parting.left());
+      steps.put(parting.index(), LastStep.told(parting.left()));
     }
     Optional<Finding> broken = run.trace().failure().or(() -> broken(run));
-    String verdict = broken.map(one -> Evidence.of(one, run.timeline()).verdict()).orElse("");
-    Tale.addDecisions(steps, run.timeline(), parting.index());
+    Timeline own = run.timeline();
+    String verdict = broken.map(one -> Evidence.of(one, own).verdict()).orElse("");
+    // Peers may report a value that no majority has accepted.
+    IntStream decided = Milestone.decisions(own, 0).stream().mapToInt(Milestone::index);
+    boolean chosen = decided.allMatch(index -> own.event(index) instanceof TraceEvent.Reply);
+    verdict = chosen ? verdict : verdict.replace("were chosen", "were learned");
+    Tale.addDecisions(steps, own, parting.index());
     // What both clusters do is right.
     Set<Integer> wrong = broken.isEmpty() ? Set.of() : steps.tailMap(parting.index()).keySet();
     return Tale.of("Without the rule", verdict, broken.isPresent(), steps, wrong);

@@ -45,9 +45,8 @@ final class LastColumn extends Marks {
         new LogBoxes(plan).draw(now, lane, left, right - sketch.px(APART / 2), baseline);
       } else {
         // Of a lab's server that has stopped, a dash would say that it had no vote.
-        String held = holdings.at(now, lane, column);
-        held =
-            held.equals("–") && timeline.killedAt(lane) <= now && !timeline.isPaxos() ? "" : held;
+        boolean gone = timeline.killedAt(lane) <= now && !timeline.isPaxos();
+        String held = holdings.at(now, lane, column).replaceFirst("^–$", gone ? "" : "–");
         sketch.fitted(left, baseline, right - left, held, font, theme.text());
       }
     }

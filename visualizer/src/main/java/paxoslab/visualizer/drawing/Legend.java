@@ -27,9 +27,7 @@ final class Legend extends Marks {
   private final List<Entry> entries = new ArrayList<>();
   private double unit;
 
-  /**
-   * Chooses the entries for the messages that are drawn, also in a second picture if there is one.
-   */
+  /** Chooses the entries for what is drawn, in one picture or in two. */
   Legend(Plan plan, Plan... second) {
     super(plan);
     if (timeline.parts().isPresent() && look.strip() == null) {

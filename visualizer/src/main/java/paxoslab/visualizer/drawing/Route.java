@@ -180,14 +180,12 @@ record Route(Arrow arrow, List<Point> points) {
     return endingAt(radius * Math.abs(end().y() - start().y()) / end().distance(start()));
   }
 
-  /** The same for a long way: it keeps off the signs on its receiver's lane, up to its own disc. */
+  /** The same for a long way: it keeps off the signs and words at its receiver's lane. */
   Route beside(Viewport view, double radius) {
     double side = Math.signum(start().y() - end().y());
-    double off = side * Math.max(1.5 * radius, 0.36 * view.laneHeight());
-    Point turn = end().plus(-Math.abs(off), off);
-    Point first = new Point(Math.min(start().x() + 3 * radius, turn.x()), turn.y());
-    return new Route(
-        arrow, List.of(start(), first, turn, end().plus(-0.7 * radius, 0.7 * side * radius)));
+    Point turn = end().plus(0, side * 0.7 * view.laneHeight());
+    Point first = new Point(Math.min(start().x() + 2 * radius, turn.x()), turn.y());
+    return new Route(arrow, List.of(start(), first, turn, end().plus(0, side * radius)));
   }
 
   /** The same in a bow if it would run through another's sign, as if that one handed it on. */

@@ -97,6 +97,8 @@ final class Asking {
       }
     } else if (!next.isEmpty()) {
       String step = Objects.requireNonNull(now.two()).progress(shown) + ": " + LastStep.plain(next);
+      // Two clusters that have parted may propose different values.
+      step = both ? step.replaceFirst("(accept \\d+) \"[^\"]*\"", "$1") : step;
       boxes.add(Boxes.choice("▸", step + " (Page Down)", () -> branches.walk(true), "open"));
     } else if (broken != null && !both) {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));

@@ -152,8 +152,7 @@ final class CompareView extends BorderPane {
 
   private static Tale tale(RunScreen of, String there) {
     Header header = of.timeline().trace().header();
-    String title = TopBar.title(header) + ", seed " + header.seed();
-    return Tale.of(title, there);
+    return Tale.of(TopBar.title(header) + ", seed " + header.seed(), there);
   }
 
   /** Shows the run that is open, and above it the run to compare it with, if that differs. */

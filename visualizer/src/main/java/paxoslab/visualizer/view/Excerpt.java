@@ -145,12 +145,11 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     int length = Math.max(last, kept.length());
     all.stream()
         .filter(i -> i >= first && i < length)
-        .filter(i -> i < parting || (whole && i < busy) || run.event(i) instanceof TraceEvent.Kill)
+        .filter(i -> i < parting || (whole && i < busy) || explains(i))
         .forEach(kept::set);
     addReplies(kept, withClients ? first : run.size());
-    Predicate<Arrow> begins = a -> told().contains(a.start()) && a.isHeard() && a.end() < length;
-    kept.or(
-        run.arrows().events(begins.and(a -> a.kind() == Arrow.Kind.REQUEST).or(this::isChosen)));
+    Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && a.isHeard() && a.end() < length;
+    kept.or(run.arrows().events(a -> isChosen(a) || (asks.test(a) && told().contains(a.start()))));
     kept.or(run.arrows().events(a -> isBeside(a) && a.isHeard() && kept.get(a.end())));
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     for (Arrow a : run.arrows()) {
@@ -164,6 +163,11 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         .filter(a -> a.end() >= 0 && kept.get(a.start()) && kept.get(a.end()) && !a.loopback())
         .forEach(arrow -> addRequest(kept, arrow.start()));
     return withClients ? kept : withoutClients(kept);
+  }
+
+  /** True for a crash and for an election timeout: a lane would change without a cause. */
+  private boolean explains(int index) {
+    return run.event(index) instanceof TraceEvent.Kill || run.table().beginsElection(index);
   }
 
   /** No reply shall come from nowhere. */

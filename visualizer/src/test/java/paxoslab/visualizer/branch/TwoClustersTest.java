@@ -56,7 +56,9 @@ class TwoClustersTest {
     // First that they do the same, then why they part.
     assertThat(told).hasSize(2);
     assertThat(two.with(run).verdict()).matches("Only \"[ab]\" is chosen|Nothing is chosen");
-    assertThat(two.without(run).verdict()).isEqualTo("Two values were chosen");
+    // Without that rule no majority accepts either value.
+    String fate = rule.rule().equals("choose-earned") ? "learned" : "chosen";
+    assertThat(two.without(run).verdict()).isEqualTo("Two values were " + fate);
   }
 
   @Test
