@@ -34,8 +34,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   /** Of so many milestones after a choice one may have needed its message. */
   private static final int NEAR = 8;
 
-  private static final String EARLY = "The mistake is made before your choice.";
-  private static final String ANYWAY = "The mistake doesn't depend on this message.";
+  private static final String EARLY = "The mistake is made before your choice makes a difference.";
+  private static final String ANYWAY = "Your choice doesn't prevent the mistake.";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
   /**

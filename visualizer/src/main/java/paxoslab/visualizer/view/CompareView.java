@@ -210,7 +210,7 @@ final class CompareView extends BorderPane {
     Axis axis = new Axis(timeline, kept, Set.copyOf(Evidence.of(timeline).steps().values()));
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
     // Each end needs room for its word, however many steps share the rest.
-    double free = place + ends.size() * Math.max(isByHand ? 1.8 : 1.2, place / 6);
+    double free = place + ends.size() * Math.max(isByHand ? 1.8 : 1.2, place / 5);
     double length = Math.max(Math.max(axis.length(), isByHand ? LEAST : 0), free);
 
     // Numbers in the picture need words that speak of them.

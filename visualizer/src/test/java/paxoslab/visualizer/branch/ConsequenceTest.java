@@ -192,4 +192,11 @@ class ConsequenceTest {
     Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s1");
     assertThat(steps(came.after())).startsWith("s2 refuses its vote, as s1's log lacks \"a\"");
   }
+
+  @Test
+  void aMistakeThatFollowsTheChoiceIsNotSaidToComeBeforeIt() throws Exception {
+    String copy = "deliver \"vote in term 1?\" from s0 to s1 twice";
+    assertThat(of("labs/raft/gallery/forgotten-vote", copy).detail())
+        .isEqualTo("The mistake is made before your choice makes a difference.");
+  }
 }
