@@ -179,9 +179,9 @@ final class WayWords {
         .ifPresent(one -> add(steps, one.index(), one.words()));
     way.sibling(other).ifPresent(sibling -> addSibling(steps, sibling));
     // An entry that a server has missed may cost it an election.
-    for (Arrow asks : way.choice() == null || goal == null ? List.<Arrow>of() : run.arrows()) {
-      boolean meanwhile =
-          asks.start() >= way.parting() && asks.isHeard() && asks.end() < goal.index();
+    int end = way.choice() == null || goal == null ? 0 : goal.index();
+    for (Arrow asks : run.arrows()) {
+      boolean meanwhile = asks.start() >= way.parting() && asks.isHeard() && asks.end() < end;
       if (meanwhile && way.refusal(asks).isPresent() && since(asks).contains(" lacks ")) {
         add(steps, asks.end(), run.laneName(asks.to()) + " refuses its vote" + since(asks));
         break;
