@@ -86,7 +86,7 @@ final class WayWords {
         : to + " would have refused it anyway.";
   }
 
-  /** What takes the place of the message on the way to a mistake; or "". */
+  /** Says how the run gets to its mistake without the message; "" if nothing stands in for it. */
   String despite() {
     boolean late = way.choice() == Kind.DELAY && chosen != null && chosen.end() < 0;
     String instead =
