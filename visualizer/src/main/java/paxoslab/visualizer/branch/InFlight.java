@@ -10,9 +10,15 @@ import java.util.Optional;
  * @param message the id of its Send or Reply
  * @param from the sender's index
  * @param to the receiver's index
+ * @param due if somebody has put it off, the virtual time at which it comes; else 0
  * @param ends it arrives now, is lost, comes later, or twice: each at most once, in this order
  */
-public record InFlight(String text, int message, int from, int to, List<Change> ends) {
+public record InFlight(String text, int message, int from, int to, long due, List<Change> ends) {
+  /** True for a reply that only says that its request has arrived. */
+  public boolean isPolite() {
+    return text.startsWith("the reply \"ok\"");
+  }
+
   public Optional<Change> end(Change.Kind kind) {
     return ends.stream().filter(end -> end.kind() == kind).findFirst();
   }

@@ -1,5 +1,7 @@
 package paxoslab.visualizer.branch;
 
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,17 @@ public final class LastStep {
         .filter(Proposal::adopts)
         .map(one -> " " + one.words() + ".")
         .orElse("");
+  }
+
+  /** By the indexes of their events, such words as {@code adopts "x"}. */
+  public static NavigableMap<Integer, String> turns(Timeline run) {
+    NavigableMap<Integer, String> turns = new TreeMap<>();
+    for (int i = 0; i < run.size(); i++) {
+      Proposal.at(i, run)
+          .filter(one -> one.adopts() && turns.ceilingKey(run.firstOfStep(one.index())) == null)
+          .ifPresent(one -> turns.put(one.index(), "adopts " + one.value()));
+    }
+    return turns;
   }
 
   /** A step in a lecturer's words, rather than as a call. */

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * The choices at one moment of a run.
  *
  * @param waiting the messages under way of which somebody can decide, in the order of their send
- * @param all delivers these, one after the other; null where they arrive by themselves
+ * @param all delivers those that aren't late, one after the other; null where they arrive by
+ *     themselves
  * @param hold lets all messages wait from here on; null where they do, or nothing is under way
  * @param fixed what can't be chosen, and why, a sentence each
  */

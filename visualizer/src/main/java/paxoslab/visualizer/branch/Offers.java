@@ -31,12 +31,11 @@ final class Offers {
   private final Timeline timeline;
   private final Map<Integer, Losses.Loss> losses = new HashMap<>();
 
-  /** The run goes on so long for a message that was delayed before. */
-  private final long lasts;
+  private final Map<String, Long> choices;
 
   Offers(Timeline timeline) {
     this.timeline = timeline;
-    this.lasts = timeline.trace().choiceValues().getOrDefault(Choices.LASTS, 0L);
+    this.choices = timeline.trace().choiceValues();
     Losses.of(timeline.trace().events()).forEach(loss -> losses.put(loss.event(), loss));
   }
 
@@ -159,8 +158,9 @@ final class Offers {
           fixed.add(why);
         }
       }
-      boolean held = timeline.trace().choiceValues().containsKey(Choices.HELD);
-      Change all = held && !waiting.isEmpty() ? all(waiting) : null;
+      boolean held = choices.containsKey(Choices.HELD);
+      List<InFlight> prompt = waiting.stream().filter(one -> one.due() == 0).toList();
+      Change all = held && !prompt.isEmpty() ? all(prompt) : null;
       return new Moment(waiting, all, held ? null : hold(), List.copyOf(fixed));
     }
 
@@ -181,6 +181,8 @@ final class Offers {
       long due = heard && !byHand ? timeline.time(arrow.end()) : now;
       Map<String, Long> late = timed(arrow, due + Arrow.DELAY - sent);
       if (!byHand) {
+        // The run may go on longer already, for a message that was delayed before.
+        long lasts = choices.getOrDefault(Choices.LASTS, 0L);
         late.put(Choices.LASTS, Math.max(due + Arrow.DELAY + ANSWER, lasts));
       }
       ends.add(change(Kind.DELAY, words, arrow, false, late));
@@ -189,7 +191,9 @@ final class Offers {
         twice.put(loss(arrow).twiceKey(), 1L);
         ends.add(change(Kind.TWICE, words, arrow, false, twice));
       }
-      return new InFlight(words, loss(arrow).event(), arrow.from(), arrow.to(), ends);
+      long takes = byHand ? choices.getOrDefault(loss(arrow).timeKey(), 0L) : 0;
+      long comes = takes < Arrow.DELAY ? 0 : sent + takes;
+      return new InFlight(words, loss(arrow).event(), arrow.from(), arrow.to(), comes, ends);
     }
 
     /** One end of a message; without edits if it ran so. */

@@ -36,6 +36,9 @@ public record Tale(
     int shared) {
   public static final Tale NONE = of("", "");
 
+  /** The verdict on a run of faulty peers in which no rule breaks. */
+  public static final String HIDDEN = "No rule breaks this time";
+
   /** That of a recorded run, which has no steps. */
   public static Tale of(String title, String given) {
     return new Tale(title, given, "", false, List.of(), List.of(), Set.of(), -1);

@@ -127,7 +127,8 @@ final class WayWords {
   Tale tale(String title, List<ProofPoint> cause) {
     Finding broken = run.trace().failure().orElse(null);
     Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
-    String kept = "No rule breaks" + (other.run().trace().failure().isEmpty() ? "" : " this time");
+    boolean right = other.run().trace().failure().isEmpty();
+    String kept = right ? outcome() : Tale.HIDDEN;
     String verdict = broken == null ? kept : Evidence.of(broken, run).verdict();
     verdict = verdict.replaceFirst("\\. [A-Z].*", ""); // A lecture goes on to say what the rule is.
     boolean twice = Milestone.choosesTwice(run);
@@ -154,6 +155,14 @@ final class WayWords {
     }
     String name = title + (way.choice() == null ? fate() : "");
     return Tale.of(name, verdict, broken != null, steps, proof);
+  }
+
+  /** Where no rule breaks, the milestone tells two runs apart. */
+  private String outcome() {
+    if (goal == null) {
+      return other.goal() == null ? "No rule breaks" : Evidence.asHeadline(other.goal().never());
+    }
+    return goal.words();
   }
 
   /** Each number needs a step of its own in the picture. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
@@ -25,6 +26,11 @@ public final class Axis {
 
   /** Before a run that begins with a call there is room for its word. */
   private static final double LEAD = 1;
+
+  /** A run by hand has so many columns, and so many of its last steps get a whole one. */
+  private static final int HAND = 11;
+
+  static final int RECENT = 8;
 
   final Timeline timeline;
 
@@ -87,9 +93,38 @@ public final class Axis {
         all.stream().filter(one -> lit == null || lit.previousSetBit(one.before()) >= 0).toList();
   }
 
+  /**
+   * Of a run by hand: the last steps have room for their words, older ones move closer together,
+   * and the oldest out of sight. What a peer sends itself takes no room.
+   */
+  public static Axis byHand(Timeline timeline, BitSet kept) {
+    BitSet loops = timeline.arrows().events(Arrow::loopback);
+    int[] steps =
+        kept.stream().filter(i -> i == timeline.firstOfStep(i) && !loops.get(i)).toArray();
+    int old = steps.length - RECENT;
+    double narrow = Math.max(IDLE, Math.min(1, (double) (HAND - RECENT) / Math.max(1, old)));
+    double[] middles = new double[timeline.columnCount()];
+    double place = Math.min(0.5, HAND + 0.5 - RECENT - narrow * old);
+    for (int step = 0; step < steps.length; step++) {
+      place += step < old ? narrow : 1;
+      Arrays.fill(middles, timeline.column(steps[step]), middles.length, place - 0.5);
+    }
+    double end = Math.max(RECENT, Math.min(HAND, steps.length)) + 2.5;
+    return new Axis(timeline, middles, end, Pause.among(kept, timeline, true));
+  }
+
   /** Where a long time takes no more room than a short one. */
   List<Pause> pauses() {
     return pauses;
+  }
+
+  /** The same with room for the sign of each pause. */
+  public Axis pausing() {
+    Axis axis = this;
+    for (Pause pause : pauses.stream().filter(one -> one.after() < timeline.size()).toList()) {
+      axis = axis.from(pause.after(), axis.at(pause.before()) + MARKED);
+    }
+    return axis;
   }
 
   /** The same with free columns before the first one. */

@@ -340,7 +340,11 @@ public final class Diagram {
     GroupRows rows = plan.view().rows();
     PartMarks parts = rows == null ? null : new PartMarks(plan, rows);
     List<Route> routes = List.of();
-    if (parts != null) {
+    Strip.Choice choice = strip == null ? null : strip.choice();
+    if (strip != null && choice != null && choice.byHand()) {
+      new HandMarks(plan, strip, choice).draw();
+      events.drawPoints();
+    } else if (parts != null) {
       parts.drawGroups();
       events.drawPoints();
     } else if (!plan.view().dense()) {
@@ -358,7 +362,10 @@ public final class Diagram {
       }
       new OperationMarks(plan).draw();
     }
-    if (strip != null) {
+    if (strip != null && strip.open()) {
+      new EndMarks(plan, strip).drawDecisions();
+    }
+    if (strip != null && !plan.look().isByHand()) {
       new EndMarks(plan, strip).draw(routes);
     }
     new FindingMarks(plan).draw();

@@ -85,7 +85,7 @@ final class EventMarks extends Marks {
     } else if ((e instanceof TraceEvent.Reply reply && reply.from() != reply.to())
         || beginsStep(i)
             && (e instanceof TraceEvent.Send
-                || e instanceof TraceEvent.Deliver
+                || (e instanceof TraceEvent.Deliver d && (d.from() != d.to() || !look.isByHand()))
                 || (e instanceof TraceEvent.Timer && timeline.isPaxosAlone())
                 || timeline.table().beginsElection(i))) {
       sketch.add(new Mark.Disc(at, sketch.px(4), past ? theme.muted() : theme.lane()));

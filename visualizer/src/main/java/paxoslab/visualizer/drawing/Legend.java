@@ -49,7 +49,7 @@ final class Legend extends Marks {
       line(look.strip() == null ? "phase 2, accept" : "accept", theme.phase(Phase.ACCEPT), 0);
     }
     if (decided) {
-      line("decided", theme.decided(), 0);
+      line(look.strip() == null ? "decided" : "decision", theme.decided(), 0);
     }
     String time = timeline.roles().time();
     if (!time.isEmpty()) {
@@ -61,12 +61,14 @@ final class Legend extends Marks {
     if (drawn.stream().anyMatch(Arrow::rejected)) {
       line("refused", theme.reject(), 0);
     }
+    // By hand, and where somebody has chosen it, a loss has its word.
+    Stream<Arrow> plain = drawn.stream().filter(a -> !look.isByHand() && !plan.isChosen(a));
+    if (plain.anyMatch(a -> a.isLost() || a.outcome() == Arrow.Outcome.UNHEARD)) {
+      sign("lost", at -> sketch.add(new Mark.Cross(at, 5 * unit, 2 * unit, theme.second())));
+    }
     if (look.strip() != null) {
       addSigns(all);
       return;
-    }
-    if (drawn.stream().anyMatch(a -> a.isLost() || a.outcome() == Arrow.Outcome.UNHEARD)) {
-      sign("lost", at -> sketch.add(new Mark.Cross(at, 5 * unit, 2 * unit, theme.second())));
     }
     if (look.kept() == null || sketch.hasDashes()) {
       line("on its way", theme.second(), 4);
@@ -99,15 +101,18 @@ final class Legend extends Marks {
     return all.anyMatch(index -> plan.isKept(index) && !plan.isNumbered(index));
   }
 
-  /** Where somebody chooses, lost and late messages have words, and these signs have none. */
+  /** Where somebody chooses, these signs have no words. */
   private void addSigns(List<Plan> all) {
+    if (look.isByHand() && !entries.isEmpty()) {
+      line("waits", theme.second(), 2);
+    }
     if (all.stream().anyMatch(one -> !one.view().axis().pauses().isEmpty())) {
       sign("time passes", at -> PauseMarks.sign(sketch, at));
     }
     if (!timeline.table().log().isEmpty()) {
       int ink = theme.term(1);
       sign("committed entry", at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, ink));
-    } else if (all.stream().anyMatch(Legend::learns)) {
+    } else if (!look.isByHand() && all.stream().anyMatch(Legend::learns)) {
       sign("a peer learns", at -> sketch.diamond(at, 8 * unit, theme.decided()));
     }
   }

@@ -89,6 +89,11 @@ public record Look(
     return strip == null ? -1 : strip.message();
   }
 
+  /** True if it is drawn alone, and somebody decides about every message. */
+  boolean isByHand() {
+    return strip != null && strip.choice() != null && strip.choice().byHand();
+  }
+
   Strip.Steps steps() {
     return strip == null ? Strip.Steps.NONE : strip.steps();
   }

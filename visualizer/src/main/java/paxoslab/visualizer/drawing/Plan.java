@@ -126,7 +126,9 @@ record Plan(
 
   /** The right end of what lasts: a class doesn't see that it goes on after the present event. */
   double until(double right) {
-    return look.endsNow() ? Math.min(right, view.x(present) + view.columnWidth() / 2) : right;
+    return look.endsNow() && !look.parts()
+        ? Math.min(right, view.x(present) + view.columnWidth() / 2)
+        : right;
   }
 
   /** True where clients' operations are bars; elsewhere their begins and ends are signs. */
@@ -264,7 +266,9 @@ record Plan(
   String label(Arrow arrow) {
     int instance = acceptors().instance(arrow.start());
     String prefix = instance >= 0 && manyInstances ? "#" + instance + " " : "";
-    return prefix + Wording.label(arrow, timeline);
+    String label = Wording.label(arrow, timeline);
+    // Beside a value that "is chosen", the message that says so needs a name of its own.
+    return prefix + (look.strip() == null ? label : label.replaceFirst("^chosen ", "decision "));
   }
 
   /** The instance that the present event or the last one before it speaks of; -1 for none. */

@@ -6,6 +6,8 @@ enum Side {
   LEFT(new int[][] {{-1, -1}, {-1, 1}, {0, -1}, {0, 1}, {1, 1}, {1, -1}}),
   MIDDLE(new int[][] {{0, -1}, {0, 1}, {1, 0}, {-1, 0}, {1, -1}, {-1, -1}, {1, 1}, {-1, 1}}),
   BELOW(new int[][] {{0, 1}, {1, 1}, {-1, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, -1}, {-1, -1}}),
+  /** For a sign on a way, to the right of which nothing has happened yet. */
+  AFTER(new int[][] {{1, 0}, {-1, 0}, {1, 1}, {1, -1}, {-1, -1}, {-1, 1}}),
   /** For what ended something on its left. */
   RIGHT(new int[][] {{1, -1}, {1, 1}});
 

@@ -1,8 +1,8 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a run is drawn where somebody chooses how it goes on: alone, or as one of two that have the
@@ -11,14 +11,13 @@ import java.util.Set;
  * @param middle the place in sight; the same for both
  * @param message the index of the event at which the message leaves whose end is chosen, or was; -1
  *     for none
- * @param open true if the run may still go on in several ways: then its future isn't drawn
- * @param ends those of the message from which somebody chooses
+ * @param choice null unless the run may still go on in several ways: then its future isn't drawn
  * @param parting where words beside it tell how it parts from another run, the index of the first
  *     event that differs, or 0 if none does; else -1
  * @param steps there, those that the words tell
  */
 public record Strip(
-    Axis axis, double middle, int message, boolean open, List<End> ends, int parting, Steps steps) {
+    Axis axis, double middle, int message, @Nullable Choice choice, int parting, Steps steps) {
   /**
    * By the indexes of their events: the signs of the steps, those that have a part in a mistake,
    * and the words that a run can't find itself.
@@ -27,16 +26,28 @@ public record Strip(
     static final Steps NONE = new Steps(Map.of(), Set.of(), Map.of());
   }
 
+  /**
+   * What somebody decides about.
+   *
+   * @param asks true if the end of the message is still to be chosen
+   * @param byHand true if they decide about every message
+   * @param late the indexes of the events at which messages leave that they have put off
+   * @param turns by their indexes, words for the events at which a run by hand takes a turn
+   */
+  public record Choice(
+      boolean asks, boolean byHand, Set<Integer> late, Map<Integer, String> turns) {}
+
   /** One without words beside it. */
-  public Strip(Axis axis, double middle, int message, boolean open, List<End> ends) {
-    this(axis, middle, message, open, ends, -1, Steps.NONE);
+  public Strip(Axis axis, double middle, int message, @Nullable Choice choice) {
+    this(axis, middle, message, choice, -1, Steps.NONE);
   }
 
-  /** How a message's way can end. */
-  public enum End {
-    ARRIVES,
-    LOST,
-    LATE,
-    TWICE
+  boolean open() {
+    return choice != null;
+  }
+
+  /** The index of the event at which the message leaves that is asked about; -1 for none. */
+  int asked() {
+    return choice != null && choice.asks() ? message : -1;
   }
 }

@@ -7,6 +7,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyCode;
@@ -19,20 +22,21 @@ import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.branch.Consequence;
+import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.LastStep;
 import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.branch.TwoClusters;
-import paxoslab.visualizer.drawing.Strip.End;
+import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Evidence;
-import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.view.CompareView.Words;
 
 /** Asks what becomes of one message under way, and says what came of that. */
 final class Asking {
-  private static final String OPENING = "Two clusters get the same messages, but one lacks a rule";
+  private static final String OPENING =
+      "Another cluster keeps the rule, and gets the same messages.";
   private static final String TOGETHER = " Both share a picture until they differ.";
   private static final String PARTED = "The clusters do different things";
   private static final String WITHOUT = " The picture shows the cluster without it.";
@@ -80,20 +84,18 @@ final class Asking {
 
     Finding broken = end ? shown.trace().failure().orElse(null) : null;
     String next = decides || broken != null ? "" : now.upcoming();
-    InFlight message = next.isEmpty() ? asked().orElse(null) : null;
+    // By hand nobody wants to be asked about a reply that changes nothing.
+    Predicate<InFlight> matters = one -> decides || !(now.isByHand() && one.isPolite());
+    InFlight message = asked().filter(one -> next.isEmpty() && matters.test(one)).orElse(null);
     Words words = words(now, run, message, broken);
     boolean both = !words.lower().equals(Tale.NONE);
-    List<End> ends = new ArrayList<>();
     List<Node> boxes = new ArrayList<>();
     offered.clear();
     if (message != null) {
       for (Change change : message.ends()) {
-        // Both have the same order.
-        int kind = change.kind().ordinal();
         boolean sooner = change.kind() == Kind.DELIVER && !now.isByHand();
         String fate = change.fate() + (change.asItRan() ? ", as it ran" : sooner ? " at once" : "");
-        ends.add(End.values()[kind]);
-        boxes.add(offer(kind + 1, "It " + fate, () -> choose(change)));
+        boxes.add(offer(change.kind().ordinal() + 1, "It " + fate, () -> choose(change)));
       }
     } else if (!next.isEmpty()) {
       String step = Objects.requireNonNull(now.two()).progress(shown) + ": " + LastStep.plain(next);
@@ -109,14 +111,25 @@ final class Asking {
       }
     }
     view.tell(words, broken, boxes);
-    branches.tools.show(shown, moment, message != null);
+    branches.tools.show(shown, moment, message);
     int sent = run.timeline().indexOf(message == null ? decided(now) : asked);
     if (both) {
       view.drawBoth(sent);
     } else {
-      view.draw(sent, ends, now.isByHand());
+      // Prepared steps lead to two pictures, and look like these.
+      boolean byHand = now.isByHand() && next.isEmpty();
+      Map<Integer, String> turns = byHand ? LastStep.turns(run.timeline()) : Map.of();
+      view.draw(sent, new Strip.Choice(message != null, byHand, late(run), turns));
     }
     branches.tools.legend.paint(frame -> view.lower.legend(frame, both ? view.upper : view.lower));
+  }
+
+  /** The indexes of the events at which the messages leave that somebody has put off. */
+  private Set<Integer> late(RunScreen run) {
+    return moment.waiting().stream()
+        .filter(one -> one.due() > 0)
+        .map(one -> run.timeline().indexOf(one.message()))
+        .collect(Collectors.toSet());
   }
 
   private void choose(Change change) {
@@ -149,40 +162,26 @@ final class Asking {
     Branch shown = now.shown();
     TwoClusters two = now.two();
     boolean end = run.index() >= shown.lastStep();
+    String late = message != null && message.due() > 0 ? ", which is late" : "";
     String question =
-        message == null ? "" : "What becomes of " + LastStep.plain(message.text()) + "?";
+        message == null ? "" : "What becomes of " + LastStep.plain(message.text()) + late + "?";
     String verdict = broken == null ? "" : Evidence.of(broken, run.timeline()).verdict();
     if (two != null && two.part(shown) && message == null) {
       Tale without = two.without(shown);
       String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
       return new Words(without.broken() ? heading : PARTED, two.rule(), two.with(shown), without);
     } else if (two != null) {
-      String told = shown.number() == 0 ? OPENING : LastStep.plain(LastStep.of(shown));
+      if (shown.number() == 0) {
+        return new Words(two.rule().replaceFirst("\\.$", ""), OPENING + TOGETHER);
+      }
+      String told = LastStep.plain(LastStep.of(shown));
       String which = two.part(shown) ? WITHOUT : TOGETHER;
       return new Words(message == null ? told : question, two.rule() + which);
     } else if (now.isByHand()) {
-      Optional<Milestone> decision =
-          Milestone.decisions(run.timeline(), 0).stream().reduce((earlier, later) -> later);
-      String chosen = decision.map(Milestone::words).orElse("");
-      String idle =
-          shown.number() == 0
-              ? "Propose a value: then you decide what becomes of each message"
-              : chosen.isEmpty() ? "No message is under way: let time pass, or propose" : chosen;
-      // The step that makes a value chosen says so in large letters.
-      boolean news =
-          !chosen.equals(shown.parent().flatMap(b -> Milestone.chosen(b.timeline())).orElse(""));
-      String asks = news ? chosen + "! " + question : question;
-      String heading =
-          broken != null ? verdict : !end ? run.caption() : message == null ? idle : asks;
-      String last =
-          decision.filter(any -> news).map(one -> one.step() + ".").orElse(LastStep.of(shown));
-      // Below a question, the line could be taken for its explanation.
-      if (message != null && !news && !last.isEmpty()) {
-        last = "Just now: " + Character.toLowerCase(last.charAt(0)) + last.substring(1);
-      }
-      String detail = (last + " " + String.join(" ", moment.fixed())).strip();
-      return new Words(
-          heading, ((heading + detail).contains(chosen) ? "" : chosen + ". ") + detail);
+      String detail = String.join(" ", moment.fixed());
+      HandWords told = HandWords.of(shown, question);
+      String heading = broken != null ? verdict : end ? told.heading() : run.caption();
+      return new Words(heading, (told.detail() + " " + detail).strip());
     }
     if (message == null && end && shown.change() != null) {
       Consequence came = Consequence.of(shown, view.compared().timeline());
@@ -235,15 +234,20 @@ final class Asking {
     next.ifPresent(branches.window.player::goTo);
   }
 
+  void about(InFlight message) {
+    decides = true;
+    asked = message.message();
+    branches.moved();
+    branches.window.focus();
+  }
+
   /** Asks about the next message under way, or about the one before. */
   void next(int by) {
     // The first press leaves the prepared steps.
     int step = !branches.now().upcoming().isEmpty() && !decides ? 0 : by;
-    decides = true;
     List<InFlight> waiting = moment.waiting();
     asked()
         .map(message -> Math.floorMod(waiting.indexOf(message) + step, waiting.size()))
-        .ifPresent(place -> asked = waiting.get(place).message());
-    branches.moved();
+        .ifPresent(place -> about(waiting.get(place)));
   }
 }

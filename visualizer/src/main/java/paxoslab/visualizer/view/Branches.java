@@ -268,7 +268,11 @@ final class Branches {
   /** Plays the next prepared step, or takes the last one back; false if none is prepared. */
   boolean walk(boolean forwards) {
     TwoClusters two = session == null ? null : session.two();
-    if (two == null || !isOn()) {
+    if (isOn() && hasChosen() && !isByHand()) {
+      // A presenter's remote leads back to the lecture, or to the question.
+      playing.inTurn(forwards ? this::toggle : this::undo);
+      return true;
+    } else if (two == null || !isOn()) {
       return false;
     }
     playing.inTurn(

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
@@ -20,10 +19,10 @@ import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Axis;
 import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.drawing.Strip;
-import paxoslab.visualizer.drawing.Strip.End;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -32,7 +31,7 @@ import paxoslab.visualizer.playback.Timeline;
  * each other, or with many lanes one at a time.
  */
 final class CompareView extends BorderPane {
-  /** With fewer columns a run by hand would move with each step. */
+  /** With fewer columns a prepared run would move with each step. */
   private static final double LEAST = 14;
 
   /** Beside the pictures, letters are at most this share of the width, and at least so large. */
@@ -41,13 +40,10 @@ final class CompareView extends BorderPane {
   private static final int SMALLEST = 12;
 
   /** The words take this share of the width. */
-  private static final double WORDS = 0.26;
+  private static final double WORDS = 0.25;
 
   /** A lower lane has no room for words between itself and the next one. */
   private static final double LOWEST = 60;
-
-  /** In a wider window, lanes are higher by as much: a class sits no nearer to it. */
-  private static final double USUAL = 1280;
 
   final HeadlinePane headline = new HeadlinePane();
   private final TaleView above = new TaleView("↑", () -> prefer(true));
@@ -102,7 +98,7 @@ final class CompareView extends BorderPane {
   /** Shows the pictures that have room, and their words in the largest letters that have. */
   private void fit() {
     double high = runs.getHeight() / (above.isVisible() ? 2 : 1);
-    boolean alone = above.isVisible() && high < lanes * LOWEST * Math.max(1, getWidth() / USUAL);
+    boolean alone = above.isVisible() && high < lanes * LOWEST;
     Styles.shown(upper, above.isVisible() && (!alone || wantsUpper));
     Styles.shown(lower, !alone || !wantsUpper);
     Styles.shown(shown, alone);
@@ -186,11 +182,11 @@ final class CompareView extends BorderPane {
       return;
     }
     Both both =
-        both(run.timeline().selection().all(), compared().timeline().selection().all(), null);
+        both(run.timeline().selection().all(), compared().timeline().selection().all(), null, -1);
     double place = run.timeline().size() == 0 ? 0 : both.axis.at(run.index());
     int shown =
         run.playhead().atEnd() ? both.others.length() : both.theirs.firstFrom(Math.nextUp(place));
-    Function<Axis, Strip> strip = axis -> new Strip(axis, place, -1, false, List.of());
+    Function<Axis, Strip> strip = axis -> new Strip(axis, place, -1, null);
     lower.strip(run, run.index(), Look.ALL.keeping(both.kept).in(strip.apply(both.axis)));
     Look theirs = Look.ALL.keeping(both.others).in(strip.apply(both.theirs));
     upper.strip(compared(), Math.max(0, shown - 1), theirs);
@@ -200,24 +196,22 @@ final class CompareView extends BorderPane {
    * Draws the open run alone, as far as it has come.
    *
    * @param message the index of the event at which the message leaves whose end is chosen, or was
-   * @param ends those of the message to choose from
-   * @param isByHand true if somebody decides about every message
    */
-  void draw(int message, List<End> ends, boolean isByHand) {
+  void draw(int message, Strip.Choice choice) {
     Timeline timeline = run.timeline();
     Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), Tale.NONE);
     BitSet kept = excerpt.before(run.index());
-    Axis axis = new Axis(timeline, kept, Set.copyOf(Evidence.of(timeline).steps().values()));
+    Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
+    Axis axis = choice.byHand() ? Axis.byHand(timeline, kept) : new Axis(timeline, kept, proof);
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
-    // Each end needs room for its word, however many steps share the rest.
-    double free = place + ends.size() * Math.max(isByHand ? 1.8 : 1.2, place / 5);
-    double length = Math.max(Math.max(axis.length(), isByHand ? LEAST : 0), free);
+    double free = choice.asks() ? place + Math.max(3, place / 3) : LEAST;
+    double length = choice.byHand() ? axis.length() : Math.max(axis.length(), free);
 
     // Numbers in the picture need words that speak of them.
-    boolean proves = timeline.trace().failure().isPresent() && ends.isEmpty();
+    boolean proves = timeline.trace().failure().isPresent() && !choice.asks();
     Look look = (proves ? Look.ALL : Look.ALL.marking(List.of())).keeping(kept);
-    BitSet lit = message >= 0 && !(isByHand && ends.isEmpty()) ? excerpt.lit() : null;
-    Strip strip = new Strip(axis.until(length), place, message, true, ends);
+    BitSet lit = message >= 0 && !excerpt.isByHand() ? excerpt.lit() : null;
+    Strip strip = new Strip(axis.until(length), place, message, choice);
     lower.strip(run, run.index(), look.dimming(lit).in(strip));
   }
 
@@ -238,7 +232,7 @@ final class CompareView extends BorderPane {
     BitSet others = their.around(clients, own.late() >= 0);
     own.follow(kept, their.run(), others);
     their.follow(others, own.run(), kept);
-    Both both = both(kept, others, lit);
+    Both both = both(kept, others, lit, their.message());
     lanes = (clients ? run.timeline().laneNames() : run.timeline().peerLanes()).size();
     fit();
     lower.strip(run, own.last(kept), look(own, kept, both.axis));
@@ -248,7 +242,7 @@ final class CompareView extends BorderPane {
   private Look look(Excerpt excerpt, BitSet kept, Axis axis) {
     int fork = other == null ? 0 : Math.min(shared(run), shared(other));
     Strip.Steps steps = excerpt.steps(compared().timeline());
-    Strip strip = new Strip(axis, 0, excerpt.message(), false, List.of(), fork, steps);
+    Strip strip = new Strip(axis, 0, excerpt.message(), null, fork, steps);
     return Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit()).in(strip);
   }
 
@@ -264,38 +258,44 @@ final class CompareView extends BorderPane {
    * Until they part, both have the same columns; and both are equally long.
    *
    * @param wide the events that get a whole column; null for all
+   * @param message the index of the event at which the chosen message leaves; else -1
    */
-  private Both both(BitSet kept, BitSet others, @Nullable BitSet wide) {
+  private Both both(BitSet kept, BitSet others, @Nullable BitSet wide, int message) {
     Timeline own = run.timeline();
     Timeline their = compared().timeline();
     kept.or(others.get(0, parting.index()));
     others.or(kept.get(0, parting.index()));
     List<Integer> ours = together ? List.of() : scripted(own, kept);
     List<Integer> same = together ? List.of() : scripted(their, others);
-    Axis axis = new Axis(own, kept, marked(said.lower(), said.upper(), ours), wide);
-    Axis theirs = new Axis(their, others, marked(said.upper(), said.lower(), same), wide);
-    for (int i = 0; i < Math.min(ours.size(), same.size()); i++) {
-      long apart = Math.abs(own.time(ours.get(i)) - their.time(same.get(i)));
-      if (own.lane(ours.get(i)) == their.lane(same.get(i)) && apart < Milestone.AT_ONCE) {
-        axis = axis.from(ours.get(i), theirs.at(same.get(i)));
-        theirs = theirs.from(same.get(i), axis.at(ours.get(i)));
+    Axis axis =
+        new Axis(own, kept, marked(said.lower(), said.upper(), ours, message), wide).pausing();
+    Axis theirs =
+        new Axis(their, others, marked(said.upper(), said.lower(), same, message), wide).pausing();
+    for (int one : ours) {
+      for (int twin : same) {
+        long apart = Math.abs(own.time(one) - their.time(twin));
+        if (own.lane(one) == their.lane(twin) && apart < Milestone.AT_ONCE) {
+          axis = axis.from(one, theirs.at(twin));
+          theirs = theirs.from(twin, axis.at(one));
+          break;
+        }
       }
     }
     double length = Math.max(axis.length(), theirs.length());
     return new Both(kept, axis.until(length), others, theirs.until(length));
   }
 
-  /** The crashes, elections and proposals after the parting: both runs may have them alike. */
+  /** The crashes, timeouts and proposals after the parting: both runs may have them alike. */
   private List<Integer> scripted(Timeline timeline, BitSet kept) {
-    BitSet done = timeline.where(TraceEvent.Kill.class::isInstance);
+    BitSet done = timeline.where(e -> e instanceof TraceEvent.Kill || Origins.endsWait(e));
     done.or(timeline.where(e -> e instanceof TraceEvent.Call && timeline.isPaxosAlone()));
-    IntStream later = kept.stream().filter(i -> i >= parting.index());
-    return later.filter(i -> done.get(i) || timeline.table().beginsElection(i)).boxed().toList();
+    return kept.stream().filter(i -> i >= parting.index() && done.get(i)).boxed().toList();
   }
 
   /** The events with a number or a sign; before the runs part, those of either run. */
-  private Set<Integer> marked(Tale tale, Tale other, List<Integer> signs) {
+  private Set<Integer> marked(Tale tale, Tale other, List<Integer> signs, int message) {
     Set<Integer> marked = new HashSet<>(tale.events());
+    marked.add(message);
     marked.addAll(signs);
     other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);
     return marked;

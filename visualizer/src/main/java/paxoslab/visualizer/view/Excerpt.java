@@ -27,13 +27,10 @@ import paxoslab.visualizer.playback.Timeline;
  */
 record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** Of the steps that two runs share, so many are drawn. */
-  private static final int SHARED = 8;
+  private static final int SHARED = 2;
 
   /** So many steps, times the lanes, can be told apart. */
   private static final int ROOM = 120;
-
-  /** With more servers, the past needs fewer messages. */
-  private static final int FEW = 3;
 
   /** The indexes of the events that have a number. */
   List<Integer> told() {
@@ -64,7 +61,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return chosen.filter(arrow -> arrow.isDelayed(run)).map(Arrow::end).findFirst().orElse(-1);
   }
 
-  private boolean isByHand() {
+  boolean isByHand() {
     return run.trace().header().scenario().equals(LiveRun.SCENARIO);
   }
 
@@ -119,11 +116,11 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
    * @param waits true if a message is delayed: of all that servers do meanwhile, milestones suffice
    */
   BitSet around(boolean withClients, boolean waits) {
-    int first = first(until(parting - 1).get(0, parting), past());
+    int first = first(until(parting - 1).get(0, parting), SHARED);
     BitSet kept = origins(told());
-    kept.or(origins(waits && !run.isPaxos() ? List.of() : tale.also()));
-    // A mistake in Paxos needs its rounds; the logs beside the picture tell a lab's past.
-    kept.clear(0, run.trace().failure().isEmpty() || !run.isPaxos() ? first : 0);
+    List<Integer> also = tale.broken() ? List.of() : tale.also();
+    kept.or(origins(waits && !run.isPaxos() ? List.of() : also));
+    kept.clear(0, first); // Votes, terms and logs beside the picture tell the rest of the past.
     kept.or(run.selection().needed(told()));
     BitSet all = isByHand() ? until(run.size()) : run.selection().all();
     int bound = late() == kept.length() - 1 ? late() - 1 : run.size();
@@ -141,16 +138,21 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     long steps = all.get(parting, last).stream().map(run::column).distinct().count();
     boolean whole = steps * run.laneNames().size() <= ROOM && (isByHand() || !run.isPaxos());
     int busy = last > end && isAnswer(last - 1) ? last : end; // Nothing leads to a crash.
-    tale.also().forEach(kept::set);
+    also.forEach(kept::set);
     int length = Math.max(last, kept.length());
     all.stream()
         .filter(i -> i >= first && i < length)
         .filter(i -> i < parting || (whole && i < busy) || explains(i))
         .forEach(kept::set);
+    for (int step : told()) {
+      addRequest(kept, step);
+    }
     addReplies(kept, withClients ? first : run.size());
     Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && a.isHeard() && a.end() < length;
     kept.or(run.arrows().events(a -> isChosen(a) || (asks.test(a) && told().contains(a.start()))));
-    kept.or(run.arrows().events(a -> isBeside(a) && a.isHeard() && kept.get(a.end())));
+    kept.or(
+        run.arrows()
+            .events(a -> isBeside(a) && (a.isLost() || (a.isHeard() && kept.get(a.end())))));
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     for (Arrow a : run.arrows()) {
       boolean beside = isBeside(a) && run.killedAt(a.to()) > a.start() && tale.wrong().isEmpty();
@@ -209,7 +211,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** The last steps up to an event; by hand all of them. */
   BitSet before(int now) {
     BitSet kept = needsClients() ? until(now) : withoutClients(until(now));
-    int steps = run.isPaxos() ? 2 * SHARED : SHARED / 2;
+    int steps = run.isPaxos() ? 12 : 4;
     kept.clear(0, message < 0 ? 0 : Math.min(first(kept, steps), run.firstOfStep(message)));
     // Earlier losses, and what a lab's server sends itself, would compete with the question.
     run.arrows().stream()
@@ -219,11 +221,6 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     addRequest(kept, message);
     addReplies(kept, run.size());
     return kept;
-  }
-
-  /** Terms and logs tell a lab's past, so among many lanes it needs few messages. */
-  private int past() {
-    return run.isPaxos() ? SHARED : run.peerLanes().size() > FEW ? SHARED / 4 : SHARED / 2;
   }
 
   /** The index of the event with which the last steps among some begin. */

@@ -42,8 +42,8 @@ final class HandTools extends VBox {
   private final Button back;
   private final Button undo;
   private final Button another;
-  private final Button all;
-  private final MenuButton propose = Styles.styled(new MenuButton("Propose…"), "framed");
+  private final UnderWay underWay;
+  private final MenuButton propose = Styles.styled(new MenuButton("Another proposal…"), "framed");
   private final Button pass;
   private final MenuButton rules = Styles.styled(new MenuButton("Another rule…"), "framed");
 
@@ -56,14 +56,14 @@ final class HandTools extends VBox {
   private final HBox row;
 
   /** The run for which that row was opened. */
-  private @Nullable Branch asked;
+  private @Nullable Branch opened;
 
   HandTools(Branches branches) {
     this.branches = branches;
     back = button("Back to the run", "Esc", branches::toggle);
     undo = button("Undo", "Ctrl+Z", branches::undo);
     another = button("Another message", "Tab", () -> branches.asking.next(1));
-    all = button("Deliver all", "Enter", branches::deliverAll);
+    underWay = new UnderWay(branches);
     openUpwards(propose);
     pass = button("Let time pass", "J", branches::passToNextTimeout);
     fillWhenOpened(rules, this::otherRules);
@@ -89,7 +89,7 @@ final class HandTools extends VBox {
     Keys.on(row, KeyCode.ESCAPE, this::close);
     Styles.shown(row, false);
     getChildren()
-        .addAll(row, new HBox(back, undo, another, all, propose, pass, rules, more, legend));
+        .addAll(underWay, row, new HBox(back, undo, another, propose, pass, rules, more, legend));
     getStyleClass().addAll("tools", "above");
   }
 
@@ -116,7 +116,7 @@ final class HandTools extends VBox {
         });
   }
 
-  private static Button button(String text, String key, Runnable action) {
+  static Button button(String text, String key, Runnable action) {
     Button button = Styles.button(null, text, text + " (" + key + ")", action, "framed");
     button.setFocusTraversable(false);
     return button;
@@ -125,23 +125,23 @@ final class HandTools extends VBox {
   /**
    * Offers what can be done at a moment.
    *
-   * @param asks true if a message is asked about
+   * @param asked the message that is asked about; null for none
    */
-  void show(Branch run, Moment moment, boolean asks) {
-    int waiting = moment.waiting().size();
+  void show(Branch run, Moment moment, @Nullable InFlight asked) {
     boolean goesOn = run.isByHand() && run.trace().failure().isEmpty();
     Styles.shown(back, !run.isByHand());
     Styles.shown(rules, run.isByHand() && branches.now().two() != null && !goesOn);
     undo.setText(run.isByHand() ? "Undo" : "Choose again");
     Styles.shown(undo, run.parent().isPresent());
-    // Only by hand the picture shows all that is under way.
-    String count = run.isByHand() ? " (" + waiting + " under way)" : "";
-    another.setText(asks ? "Another message" + count : "Choose yourself");
-    Styles.shown(another, waiting > (asks ? 1 : 0));
+    boolean prepared = asked == null && !branches.now().upcoming().isEmpty();
+    boolean lists = run.isByHand() ? goesOn && !prepared : moment.all() != null;
+    Styles.shown(underWay, lists);
+    underWay.show(run.timeline(), moment, asked);
+    another.setText(asked != null ? "Another message" : "Choose yourself");
+    Styles.shown(another, !lists && moment.waiting().size() > (asked != null ? 1 : 0));
 
-    Styles.shown(all, moment.all() != null);
-    Styles.shown(row, row.isVisible() && goesOn && run == asked);
-    Styles.shown(propose, goesOn);
+    Styles.shown(row, row.isVisible() && goesOn && run == opened);
+    Styles.shown(propose, goesOn && run.number() > 0);
     propose.getItems().clear();
     for (LiveStep step : goesOn ? proposals(run) : List.<LiveStep>of()) {
       String words = LastStep.plain(step.text());
@@ -170,7 +170,7 @@ final class HandTools extends VBox {
   /** Asks what the application of a peer calls. */
   void ask() {
     Branch run = branches.now().shown();
-    asked = run;
+    opened = run;
     peer.getItems().setAll(living(run).map(run.timeline()::laneName).toList());
     peer.getSelectionModel().selectFirst();
     value.setText(nextValue(run));

@@ -12,6 +12,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.InFlight;
+import paxoslab.visualizer.branch.LastStep;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.playback.Arrow;
@@ -65,11 +66,14 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   InFlight first(List<InFlight> waiting) {
     Timeline run = shown.timeline();
     String next = upcoming();
-    int proposed = run.where(TraceEvent.Call.class::isInstance).length();
-    // By hand the oldest one since the last proposal comes first, unless it was put off.
+    int called = run.where(TraceEvent.Call.class::isInstance).length();
+    int proposed = isByHand() ? LastStep.turns(run).keySet().stream().reduce(called, Math::max) : 0;
+    // By hand the oldest one since the last proposal or adoption comes first, unless it was put
+    // off.
     Comparator<InFlight> order =
         isByHand()
-            ? Comparator.<InFlight>comparingInt(message -> -delayed(message))
+            ? Comparator.<InFlight, Boolean>comparing(message -> !message.isPolite())
+                .thenComparingLong(message -> -message.due())
                 .thenComparing(message -> run.indexOf(message.message()) >= proposed)
             : Comparator.<InFlight, Boolean>comparing(message -> matters(run, message))
                 .thenComparing(message -> message.ends().get(0).asItRan())
@@ -81,16 +85,6 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
         .orElseGet(() -> Collections.max(waiting, order));
   }
 
-  /** The number of the step at which somebody put a message off last; 0 if nobody did. */
-  private int delayed(InFlight message) {
-    for (Branch run = shown; run.change() != null; run = run.parent().orElseThrow()) {
-      if (run.change().kind() == Change.Kind.DELAY && run.change().message() == message.message()) {
-        return run.depth();
-      }
-    }
-    return 0;
-  }
-
   /**
    * True for what was heard, and was more than a polite answer; of a lab, a reply with an effect.
    */
@@ -98,8 +92,7 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     int sent = run.indexOf(message.message());
     Predicate<Arrow> effect = a -> !a.rejected() && run.selection().all().get(sent);
     Predicate<Arrow> tells = a -> run.isPaxos() || a.kind() == Arrow.Kind.REQUEST || effect.test(a);
-    return !message.text().startsWith("the reply \"ok\"")
-        && run.arrows().leaving(sent).filter(Arrow::isHeard).anyMatch(tells);
+    return !message.isPolite() && run.arrows().leaving(sent).filter(Arrow::isHeard).anyMatch(tells);
   }
 
   /**

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.view;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -29,13 +30,18 @@ final class TaleView extends VBox {
   }
 
   void tell(Tale tale) {
-    getStyleClass().setAll("tale", "above", tale.broken() ? "wrong" : "kept");
+    String kept = tale.verdict().equals(Tale.HIDDEN) ? "lucky" : "kept";
+    getStyleClass().setAll("tale", "above", tale.broken() ? "wrong" : kept);
     Label given = Styles.text(tale.given(), "second");
     Styles.shown(given, !tale.given().isEmpty());
     getChildren().setAll(Styles.text(tale.title(), "heading"), given);
-    if (!tale.verdict().isEmpty()) {
+    // A step that says how the run ends stands out, and that isn't said twice.
+    Predicate<ProofPoint> ends =
+        step ->
+            !tale.broken() && !tale.verdict().isEmpty() && step.words().contains(tale.verdict());
+    if (!tale.verdict().isEmpty() && tale.steps().stream().noneMatch(ends)) {
       Label verdict = Styles.text(tale.verdict(), "verdict");
-      verdict.setGraphic((tale.broken() ? Icon.WRONG : Icon.RIGHT).node());
+      verdict.setGraphic(tale.broken() ? Icon.WRONG.node() : null);
       getChildren().add(verdict);
     }
     int shared = Math.max(0, tale.shared());
@@ -46,7 +52,9 @@ final class TaleView extends VBox {
     }
     for (ProofPoint step : tale.steps().subList(shared, tale.steps().size())) {
       HBox line = Styles.step(tale.signs().getOrDefault(step.index(), ""), step.words());
-      getChildren().add(tale.wrong().contains(step.index()) ? Styles.styled(line, "proves") : line);
+      Styles.toggle(line, "proves", tale.wrong().contains(step.index()));
+      Styles.toggle(line, "outcome", ends.test(step));
+      getChildren().add(line);
     }
     getChildren().add(hint);
   }

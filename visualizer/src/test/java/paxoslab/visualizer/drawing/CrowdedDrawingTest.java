@@ -43,7 +43,7 @@ class CrowdedDrawingTest {
               .findFirst()
               .orElseThrow();
       Axis axis = new Axis(timeline, timeline.selection().all(), Set.of());
-      Strip strip = new Strip(axis, axis.at(600), asked, false, List.of());
+      Strip strip = new Strip(axis, axis.at(600), asked, null);
       assertThat(texts(run.drawLanes(frame, 600, Look.ALL.in(strip))))
           .contains("#" + instance)
           .doesNotContain("#" + (1 - instance));
