@@ -50,9 +50,7 @@ final class GroupRows {
         parts.operations().stream().map(one -> one.client()).distinct().sorted().toList();
     parts.groups().forEach(group -> held.add(new TreeSet<>()));
     IntStream.range(0, parts.declared().count()).forEach(held.get(parts.first())::add);
-    for (Move move : parts.moves()) {
-      held.get(move.to()).addAll(move.parts());
-    }
+    parts.moves().forEach(move -> held.get(move.to()).addAll(move.parts()));
     double whole = clients.size() * CLIENT + APART;
     int above = 0;
     for (int group = 0; group < held.size(); group++) {

@@ -186,8 +186,8 @@ final class OperationMarks extends Marks {
 
   /** True if a client is told something wrong in the end: the row has one name from the start. */
   private boolean endsWrong() {
-    List<Integer> wrong = timeline.trace().findings().stream().map(timeline::indexOf).toList();
-    return timeline.operations().all().stream().anyMatch(one -> wrong.contains(one.result()));
+    Stream<Integer> ends = timeline.operations().all().stream().map(ClientOperation::result);
+    return ends.anyMatch(timeline.findingIndexes()::contains);
   }
 
   private Box piece(int i, double top) {

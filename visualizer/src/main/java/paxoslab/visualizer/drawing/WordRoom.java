@@ -144,7 +144,7 @@ record WordRoom(Timeline timeline, TextMeasure measure) {
       }
       boolean drawn = shown.get(cut.start()) || !timeline.isPaxosAlone();
       if (drawn && next >= 0 && next < cut.end()) {
-        wide = wide.wider(cut.start(), next, 1.2 * width(cut.words(timeline), view));
+        wide = wide.wider(cut.start(), next, 1.2 * width(cut.words(timeline, lane -> true), view));
       }
     }
     return wide;

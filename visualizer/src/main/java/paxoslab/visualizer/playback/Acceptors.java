@@ -84,8 +84,7 @@ public final class Acceptors {
     TraceEvent event = timeline.event(index);
     if (event instanceof TraceEvent.Result r && r.op().equals("status")) {
       return r.seq();
-    }
-    if (event instanceof TraceEvent.Reply
+    } else if (event instanceof TraceEvent.Reply
         && handling != null
         && (handling.isPrepare() || handling.isAccept())) {
       int instance = Messages.seq(handling.send.msg());

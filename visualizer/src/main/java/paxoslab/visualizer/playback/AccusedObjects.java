@@ -35,9 +35,7 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
   static AccusedObjects of(Timeline timeline) {
     Operations operations = timeline.operations();
     Set<ClientOperation> accused = new HashSet<>();
-    for (Finding finding : timeline.trace().findings()) {
-      accused(finding, timeline).ifPresent(accused::add);
-    }
+    timeline.trace().findings().forEach(one -> accused(one, timeline).ifPresent(accused::add));
     String main =
         Evidence.main(timeline.trace())
             .flatMap(finding -> accused(finding, timeline))

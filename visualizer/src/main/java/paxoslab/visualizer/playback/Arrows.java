@@ -65,17 +65,11 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
   private Arrow arrow(int start, int end, Outcome outcome, boolean copy) {
     TraceEvent event = timeline.event(start);
     Record message = Objects.requireNonNull(timeline.carries(start));
-    boolean reply = event instanceof TraceEvent.Reply;
-    return new Arrow(
-        reply ? Kind.REPLY : Kind.REQUEST,
-        Phase.of(message),
-        reply && !Wording.ok(message),
-        timeline.lane(start),
-        event instanceof TraceEvent.Send send ? send.to() : ((TraceEvent.Reply) event).to(),
-        start,
-        end,
-        outcome,
-        copy);
+    Kind kind = event instanceof TraceEvent.Reply ? Kind.REPLY : Kind.REQUEST;
+    boolean rejected = kind == Kind.REPLY && !Wording.ok(message);
+    int from = timeline.lane(start);
+    int to = event instanceof TraceEvent.Send send ? send.to() : ((TraceEvent.Reply) event).to();
+    return new Arrow(kind, Phase.of(message), rejected, from, to, start, end, outcome, copy);
   }
 
   private static Outcome outcome(TraceEvent event) {

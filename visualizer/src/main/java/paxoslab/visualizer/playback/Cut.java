@@ -1,6 +1,5 @@
 package paxoslab.visualizer.playback;
 
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
@@ -73,12 +72,10 @@ public record Cut(int start, int end, String text) {
     List<Long> sizes = groups.stream().map(side -> servers(side, timeline)).toList();
     int largest = sizes.isEmpty() ? 0 : sizes.indexOf(Collections.max(sizes));
     int[] sides = new int[timeline.laneNames().size()];
-    Arrays.setAll(sides, lane -> timeline.isClient(lane) ? largest : groups.size() + lane);
-    for (int side = 0; side < groups.size(); side++) {
-      for (int lane : groups.get(side)) {
-        if (lane < sides.length) {
-          sides[lane] = side;
-        }
+    for (int lane = 0; lane < sides.length; lane++) {
+      sides[lane] = timeline.isClient(lane) ? largest : groups.size() + lane;
+      for (int side = 0; side < groups.size(); side++) {
+        sides[lane] = groups.get(side).contains(lane) ? side : sides[lane];
       }
     }
     return sides;
@@ -89,12 +86,10 @@ public record Cut(int start, int end, String text) {
     return text.matches("\\d{1,6} > \\d{1,6}");
   }
 
-  /** Who is cut off: {@code s1 and c1 are cut off}, or {@code s2 can't reach s0}. */
-  public String words(Timeline timeline) {
-    return words(timeline, lane -> true);
-  }
-
-  /** The same without the lanes that a picture lacks, unless they alone are cut off. */
+  /**
+   * Who is cut off: {@code s1 and c1 are cut off}, or {@code s2 can't reach s0}. Lanes that aren't
+   * drawn are left out, unless they alone are cut off.
+   */
   public String words(Timeline timeline, Predicate<Integer> drawn) {
     if (isOneWay()) {
       return timeline.run().groups(text).replace(" > ", " can't reach ");

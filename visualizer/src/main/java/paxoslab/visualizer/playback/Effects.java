@@ -4,13 +4,14 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.PrepareReply;
 import paxoslab.trace.TraceEvent;
 
 /** Finds the events of a run that have an effect; {@link Selection} adds what led to them. */
 record Effects(Timeline timeline) {
+  /** So many messages of a run in which nothing goes wrong can be read together. */
+  private static final int READABLE = 40;
 
   /** Their indexes. */
   BitSet all() {
@@ -18,7 +19,8 @@ record Effects(Timeline timeline) {
     effects.or(timeline.acceptors().changes());
     effects.or(timeline.acceptors().forgetting().changes());
     effects.or(timeline.roles().changes(timeline));
-    Stream.of(refusals(), losses(), new LabMessages(timeline).ofProtocol()).forEach(effects::or);
+    effects.or(refusals());
+    effects.or(timeline.arrows().events(this::isTelling));
     return effects;
   }
 
@@ -40,11 +42,14 @@ record Effects(Timeline timeline) {
     return refusals;
   }
 
-  /** The messages for which a client of a store waited in vain. */
-  private BitSet losses() {
-    return timeline
-        .arrows()
-        .events(a -> timeline.isPaxos() && a.isLost() && a.isOfClient(timeline));
+  /**
+   * True for a message for which a client of a store waited in vain. In another lab for all of a
+   * short run that breaks no rule: how the protocol works is what it can show.
+   */
+  private boolean isTelling(Arrow arrow) {
+    return timeline.isPaxos()
+        ? arrow.isLost() && arrow.isOfClient(timeline)
+        : timeline.trace().findings().isEmpty() && timeline.arrows().size() <= READABLE;
   }
 
   static boolean asksForVote(Arrow arrow) {

@@ -95,7 +95,7 @@ public record EventQuery(Timeline timeline, BitSet found) {
     } else if (lower.equals("dropped")) {
       return i -> timeline.event(i) instanceof TraceEvent.Drop;
     } else if (lower.equals("finding")) {
-      return timeline.trace().findings().stream().map(timeline::indexOf).toList()::contains;
+      return timeline.findingIndexes()::contains;
     }
     return i -> new Captions(timeline).at(i).toLowerCase(Locale.ROOT).contains(lower);
   }

@@ -6,17 +6,9 @@ import paxoslab.trace.Finding;
 
 /** The messages between a lab's servers that a picture shows although they changed nothing. */
 record LabMessages(Timeline timeline) {
-  /** So many messages of a run in which nothing goes wrong can be read together. */
-  private static final int READABLE = 40;
 
   /** More lost messages are the network's habit, and not why a rule broke. */
   private static final int FEW = 3;
-
-  /** All of a short run that breaks no rule: how the protocol works is what it can show. */
-  BitSet ofProtocol() {
-    boolean passes = !timeline.isPaxos() && timeline.trace().findings().isEmpty();
-    return timeline.arrows().events(any -> passes && timeline.arrows().size() <= READABLE);
-  }
 
   /**
    * The messages that prove what broke, with their ends, and the answers to them that are lost. A

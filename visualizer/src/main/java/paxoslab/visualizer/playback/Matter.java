@@ -15,11 +15,10 @@ public record Matter(Timeline timeline) {
   /** The instance that is called, reported on or spoken of; or -1. */
   public int instance(int index) {
     Request<?> request = asked(index);
+    TraceEvent event = timeline.event(index);
     if (request != null) {
       return Messages.seq(request);
-    }
-    TraceEvent event = timeline.event(index);
-    if (event instanceof TraceEvent.Call call) {
+    } else if (event instanceof TraceEvent.Call call) {
       return call.isStores() ? -1 : call.seq();
     }
     return event instanceof TraceEvent.Result result && result.fate() != null ? result.seq() : -1;
@@ -27,8 +26,7 @@ public record Matter(Timeline timeline) {
 
   /** The ballot that is asked for; or -1. */
   public int ballot(int index) {
-    Request<?> request = asked(index);
-    return request == null ? -1 : Messages.ballot(request);
+    return request(index).map(Send::msg).map(Messages::ballot).orElse(-1);
   }
 
   /** The value that is proposed, accepted, reported or chosen; or null. */
@@ -39,14 +37,10 @@ public record Matter(Timeline timeline) {
     } else if (event instanceof TraceEvent.Result result) {
       return result.value();
     }
-    if (answer(index) instanceof PrepareReply promise) {
-      return promise.va();
-    }
-    Request<?> request = asked(index);
-    return request == null ? null : valueOf(request);
+    return answer(index) instanceof PrepareReply promise ? promise.va() : valueOf(asked(index));
   }
 
-  static @Nullable Object valueOf(Request<?> request) {
+  static @Nullable Object valueOf(@Nullable Request<?> request) {
     if (request instanceof AcceptArgs accept) {
       return accept.v();
     }
@@ -64,7 +58,7 @@ public record Matter(Timeline timeline) {
   }
 
   /** The index of the send of the request that an event is about; or -1. */
-  int sentAt(int index) {
+  public int sentAt(int index) {
     return request(index).map(sent -> timeline.indexOf(sent.id())).orElse(-1);
   }
 

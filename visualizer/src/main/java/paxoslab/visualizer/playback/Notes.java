@@ -247,11 +247,7 @@ public final class Notes {
    * @param note null removes it
    */
   public void put(int event, @Nullable Note note) throws IOException {
-    if (note == null) {
-      notes.remove(event);
-    } else {
-      notes.put(event, note);
-    }
+    notes.compute(event, (any, before) -> note);
     if (notes.isEmpty()) {
       Files.deleteIfExists(file);
       return;

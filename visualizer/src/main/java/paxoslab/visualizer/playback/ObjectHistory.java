@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,7 @@ public record ObjectHistory(String name, List<Held> values) {
   /** That of the object which the run is about. */
   static ObjectHistory of(Timeline timeline) {
     Operations operations = timeline.operations();
-    List<Integer> wrong = timeline.trace().findings().stream().map(timeline::indexOf).toList();
+    Set<Integer> wrong = timeline.findingIndexes();
     String key = AccusedObjects.of(timeline).main();
     // What no instance of a store has chosen has no effect, whatever its client was told.
     boolean proposed = operations.on(key).stream().anyMatch(one -> operations.chosenAt(one) >= 0);
@@ -110,10 +111,7 @@ public record ObjectHistory(String name, List<Held> values) {
    * so when that server answered first, even if the reply was lost.
    */
   private static int answered(Timeline timeline, ClientOperation operation) {
-    if (operation.isPending()) {
-      return -1;
-    }
-    int heard = timeline.cause(operation.result());
+    int heard = operation.isPending() ? -1 : timeline.cause(operation.result());
     int sent = heard < 0 ? -1 : timeline.sent(heard);
     return sent < 0
         ? operation.result()
@@ -131,11 +129,9 @@ public record ObjectHistory(String name, List<Held> values) {
 
   /** The value that a client was told, in words; "–" for none. */
   public static String answer(Timeline timeline, ClientOperation operation) {
-    if (operation.isPending()
-        || !(timeline.event(operation.result()) instanceof TraceEvent.Result result)) {
-      return "–";
-    }
-    return Wording.value(result.value(), Integer.MAX_VALUE);
+    TraceEvent end = operation.isPending() ? null : timeline.event(operation.result());
+    Value told = end instanceof TraceEvent.Result result ? result.value() : null;
+    return Wording.value(told, Integer.MAX_VALUE);
   }
 
   /** The operations that made the value which another one was told, and that ended it. */

@@ -245,17 +245,13 @@ public final class PartHistory {
   private void await(int index, TraceEvent.Reply reply, LabRequest request) {
     List<String> texts = Records.texts(request.body());
     int from = groupOf(reply.to());
-    ClientOperation operation =
-        Asked.id(request.body()).flatMap(timeline.operations()::named).orElse(null);
-    if (from >= 0
-        && from != groupOf(reply.from())
-        && operation != null
-        && operation.isPending()
-        && !texts.isEmpty()
-        && objects().contains(texts.get(0))
-        && waits.stream().noneMatch(wait -> wait.operation().equals(operation))) {
-      waits.add(new Wait(operation, from, groupOf(reply.from()), index, texts.get(0)));
-    }
+    int to = groupOf(reply.from());
+    boolean needs = from >= 0 && from != to && !texts.isEmpty() && objects().contains(texts.get(0));
+    Asked.id(request.body())
+        .flatMap(timeline.operations()::named)
+        .filter(one -> needs && one.isPending())
+        .filter(one -> waits.stream().noneMatch(wait -> wait.operation().equals(one)))
+        .ifPresent(one -> waits.add(new Wait(one, from, to, index, texts.get(0))));
   }
 
   // ---- what was found ----

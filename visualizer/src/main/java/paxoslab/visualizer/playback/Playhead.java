@@ -55,20 +55,16 @@ public final class Playhead {
 
   /** Goes to the next finding after the present event, if there is one. */
   public void nextFinding() {
-    findings().filter(place -> place > index).min().ifPresent(this::seek);
+    Optional.ofNullable(timeline.findingIndexes().higher(index)).ifPresent(this::seek);
   }
 
   /** Goes to the finding before the present event, if there is one. */
   public void previousFinding() {
-    findings().filter(place -> place < index).max().ifPresent(this::seek);
+    Optional.ofNullable(timeline.findingIndexes().lower(index)).ifPresent(this::seek);
   }
 
   /** Goes to where the run fails, or else to its first finding, if it has any. */
   public void mainFinding() {
     Evidence.main(timeline.trace()).map(timeline::indexOf).ifPresent(this::seek);
-  }
-
-  private IntStream findings() {
-    return timeline.trace().findings().stream().mapToInt(timeline::indexOf);
   }
 }

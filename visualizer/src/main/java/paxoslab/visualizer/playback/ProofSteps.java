@@ -50,17 +50,17 @@ public record ProofSteps(Finding finding, Timeline timeline) {
       ids.add(finding.at());
     }
     finding.evidence().stream()
-        .filter(id -> timeline.message(id).filter(this::isBlamed).isPresent())
+        .filter(id -> timeline.run().event(id).filter(this::isBlamed).isPresent())
         .reduce((earlier, later) -> later)
         .ifPresent(ids::add);
     if (finding.rule().equals(LabRules.ONCE.id()) && finding.evidence().size() <= 2 * MOST) {
       // Each answer shows what its request did.
       finding.evidence().stream()
-          .filter(id -> timeline.message(id).orElse(null) instanceof TraceEvent.Reply)
+          .filter(id -> timeline.run().event(id).orElse(null) instanceof TraceEvent.Reply)
           .forEach(ids::add);
     }
     for (int id : List.copyOf(ids)) {
-      if (timeline.message(id).orElse(null) instanceof TraceEvent.Reply reply) {
+      if (timeline.run().event(id).orElse(null) instanceof TraceEvent.Reply reply) {
         ids.add(reply.cause());
       }
     }

@@ -13,7 +13,7 @@ final class Records {
   private Records() {}
 
   /** The record in a message of a lab; null for one of Paxos. */
-  static @Nullable Value body(@Nullable Record message) {
+  static Value.@Nullable Struct body(@Nullable Record message) {
     return message instanceof LabRequest request
         ? request.body()
         : message instanceof LabReply reply ? reply.body() : null;

@@ -32,11 +32,10 @@ record Replicated(Timeline timeline) {
     BitSet votes = new BitSet();
     for (Arrow arrow : timeline.arrows()) {
       boolean grants = arrow.kind() == Arrow.Kind.REPLY && !arrow.rejected() && !arrow.loopback();
-      if (grants && arrow.start() <= last && timeline.table().isOfElection(arrow.start())) {
-        boolean underway = arrow.isUnderWay(last);
-        if (underway || topic.contains(arrow.start())) {
-          votes.set(underway ? arrow.start() : arrow.end());
-        }
+      boolean underway = arrow.isUnderWay(last);
+      boolean told = underway || (arrow.start() <= last && topic.contains(arrow.start()));
+      if (grants && told && timeline.table().isOfElection(arrow.start())) {
+        votes.set(underway ? arrow.start() : arrow.end());
       }
     }
     return votes;

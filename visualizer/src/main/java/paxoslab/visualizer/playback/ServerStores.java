@@ -10,12 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import paxoslab.api.GetReply;
 import paxoslab.api.KvResult;
 import paxoslab.rules.StoreRules;
 import paxoslab.trace.Finding;
-import paxoslab.trace.TraceEvent.Reply;
 
 /**
  * Each server's store, computed from the instances that its peer knows without a hole. Where a
@@ -54,9 +52,7 @@ public final class ServerStores {
     }
     learned.sort(Comparator.comparingInt(Known::instance));
     for (int i = 0; i < timeline.size() && timeline.hasClients(); i++) {
-      if (timeline.event(i) instanceof Reply reply
-          && reply.msg() instanceof GetReply answer
-          && answer.result() == KvResult.DONE) {
+      if (timeline.carries(i) instanceof GetReply answer && answer.result() == KvResult.DONE) {
         read(i, answer.value());
       }
     }
@@ -87,11 +83,6 @@ public final class ServerStores {
         reads.add(new Read(lane, read.key(), value, computed));
       }
     }
-  }
-
-  /** The same of all operations. */
-  IntStream repeated() {
-    return repeated.stream().flatMapToInt(one -> repeated(one).stream().mapToInt(index -> index));
   }
 
   /**

@@ -84,9 +84,8 @@ public final class ServerTable {
     declared.entrySet().stream()
         .sorted(Map.Entry.comparingByValue())
         .forEach(column -> column(column.getKey().getSimpleName(), column.getValue(), time));
-    if (!columns.isEmpty()) {
-      Disks disks = new Disks(timeline);
-      IntStream.range(0, timeline.size()).forEach(i -> see(i, timeline.event(i), disks));
+    for (int i = 0; i < timeline.size() && !columns.isEmpty(); i++) {
+      see(i, timeline.event(i));
     }
   }
 
@@ -111,7 +110,7 @@ public final class ServerTable {
     }
   }
 
-  private void see(int index, TraceEvent event, Disks disks) {
+  private void see(int index, TraceEvent event) {
     if (event instanceof TraceEvent.Send send) {
       tell(index, send.from(), send.from(), (Record) send.msg());
     } else if (event instanceof TraceEvent.Deliver got && !isRefused(index)) {
@@ -139,6 +138,7 @@ public final class ServerTable {
       for (int place = 0; place < heads.size(); place++) {
         cells.set(index, List.of(kill.peer(), place), Cell.EMPTY);
       }
+      Disks disks = timeline.acceptors().disks();
       if (disks.forgets(index) && timeline.run().comesBack(kill)) {
         List<Disks.Entry> disk = disks.at(index, kill.peer());
         disk.stream()
@@ -161,10 +161,11 @@ public final class ServerTable {
   /** The entries in a message; null unless it continues a log. */
   private @Nullable Span span(@Nullable Record message) {
     Column column = column(message);
-    return column != null
-            && column.place() < 0
-            && Records.body(message) instanceof Value.Struct told
-            && Records.part(told, column.part()) instanceof Value.Sequence entries
+    Value.Struct told = Records.body(message);
+    if (told == null || column == null || column.place() >= 0) {
+      return null;
+    }
+    return Records.part(told, column.part()) instanceof Value.Sequence entries
         ? new Span(Math.max(0, Records.number(told, column.with()).orElse(0)), entries.items())
         : null;
   }
@@ -209,16 +210,14 @@ public final class ServerTable {
   }
 
   private @Nullable Column column(@Nullable Record message) {
-    return Records.body(message) instanceof Value.Struct record
-        ? columns.get(Value.shortType(record.type()))
-        : null;
+    Value.Struct record = Records.body(message);
+    return record == null ? null : columns.get(Value.shortType(record.type()));
   }
 
   private void tell(int index, int lane, int source, @Nullable Record message) {
     Column column = column(message);
-    if (column == null
-        || timeline.isClient(lane)
-        || !(Records.body(message) instanceof Value.Struct record)) {
+    Value.Struct record = Records.body(message);
+    if (record == null || column == null || timeline.isClient(lane)) {
       return;
     }
     Value told = Records.part(record, column.part());
@@ -256,17 +255,15 @@ public final class ServerTable {
 
   /** The words for a server's answer to a client, such as {@code answers 5}. */
   private String answered(int index) {
-    if (!(timeline.event(index) instanceof TraceEvent.Reply reply)
-        || !(reply.msg() instanceof LabReply)
-        || !timeline.isClient(reply.to())) {
+    if (!timeline.answersClient(index) || !(timeline.carries(index) instanceof LabReply reply)) {
       return "";
-    } else if (StoreText.isRefusal(reply.msg())) {
+    } else if (StoreText.isRefusal(reply)) {
       // A group with parts has one lane for all of its servers.
-      return (timeline.parts().isPresent() ? timeline.laneName(reply.from()) + " " : "")
-          + "refuses";
+      String server = timeline.laneName(timeline.lane(index));
+      return timeline.parts().isPresent() ? server + " refuses" : "refuses";
     }
     // Parts that move show what their objects hold.
-    return timeline.parts().isPresent() ? "" : "answers " + StoreText.outcome(reply.msg());
+    return timeline.parts().isPresent() ? "" : "answers " + StoreText.outcome(reply);
   }
 
   /** False for the column of terms or views, which all messages tell. */

@@ -145,27 +145,23 @@ public record Snippet(List<Row> rows) {
   }
 
   private static Snippet rows(List<Statement> all, Line line, int own, TreeSet<Integer> shown) {
-    if (all.get(own).text().matches("if\\b.*\\{") && own < all.size() - 1) {
+    String text = all.get(own).text();
+    if (text.matches("if\\b.*\\{") && own < all.size() - 1) {
       // A condition says little without what it leads to.
       shown.add(own + 1);
     }
-    Matcher set = own == 0 ? null : SET.matcher(all.get(own - 1).text());
+    Matcher set = SET.matcher(shown.contains(own - 1) ? all.get(own - 1).text() : "");
     // What a line returns is wrong if the line before computed it wrongly.
     boolean computed =
-        set != null
-            && set.matches()
-            && shown.contains(own - 1)
-            && all.get(own).text().startsWith("return ")
-            && names(all.get(own).text()).contains(set.group(1));
+        set.matches() && text.startsWith("return ") && names(text).contains(set.group(1));
     int least = shown.stream().mapToInt(i -> all.get(i).indent()).min().orElse(0);
     List<Row> rows = new ArrayList<>();
-    int before = shown.first() - 1;
     for (int i : shown) {
       Statement one = all.get(i);
       int number = i == own ? line.number() : one.first();
       boolean marked = i == own || (computed && i == own - 1);
-      rows.add(new Row(number, one.indent() - least, one.text(), marked, i > before + 1));
-      before = i;
+      boolean gap = i > shown.first() && !shown.contains(i - 1);
+      rows.add(new Row(number, one.indent() - least, one.text(), marked, gap));
     }
     return new Snippet(List.copyOf(rows));
   }

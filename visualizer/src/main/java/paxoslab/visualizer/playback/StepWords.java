@@ -1,6 +1,5 @@
 package paxoslab.visualizer.playback;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -58,10 +57,8 @@ record StepWords(Finding finding, String sentence, Timeline timeline) {
 
   /** Where the rule breaks comes first, since the sentence begins with it; then the latest. */
   private static List<List<Integer>> inOrder(List<List<Integer>> steps, int broken) {
-    List<List<Integer>> order = new ArrayList<>(steps);
-    Collections.reverse(order);
-    order.sort(Comparator.comparing(step -> !step.contains(broken)));
-    return order;
+    Comparator<List<Integer>> brokenFirst = Comparator.comparing(step -> !step.contains(broken));
+    return steps.stream().sorted(brokenFirst.thenComparing(step -> -step.get(0))).toList();
   }
 
   /** A missing event is no fault of whoever did something last. */

@@ -69,17 +69,13 @@ public record Stops(NavigableMap<Integer, Note> noted, NavigableMap<Integer, Not
 
   /** All that a class reads at the stops, before and after each answer. */
   public List<Slide> slides(Timeline run) {
-    return notes.entrySet().stream()
-        .flatMap(
-            stop ->
-                Stream.of(true, false)
-                    .map(waits -> Slide.at(run, stop.getKey(), stop.getValue(), waits)))
+    return notes.keySet().stream()
+        .flatMap(i -> Stream.of(true, false).map(waits -> Slide.at(run, i, notes.get(i), waits)))
         .toList();
   }
 
   /** True if a rule breaks where a note stands. */
   public boolean breaks(Note note, Timeline run) {
-    return run.trace().findings().stream()
-        .anyMatch(finding -> note.equals(notes.get(run.indexOf(finding))));
+    return run.findingIndexes().stream().map(notes::get).anyMatch(note::equals);
   }
 }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -360,9 +361,9 @@ public final class Timeline {
     return index >= 0 ? index : Math.max(0, size() - 1);
   }
 
-  /** The Send or Reply with this id; empty if the trace lacks it. */
-  public Optional<TraceEvent> message(int id) {
-    return lookUp.event(id);
+  /** The indexes at which the findings show. */
+  public TreeSet<Integer> findingIndexes() {
+    return new TreeSet<>(trace.findings().stream().map(this::indexOf).toList());
   }
 
   /** The answer to the request that arrives at the event with this index, if there is one. */
@@ -376,7 +377,7 @@ public final class Timeline {
   }
 
   private int laneOf(TraceEvent e) {
-    return isOnTheWay(e) ? message(e.send()).map(this::laneOf).orElse(TraceEvent.NONE) : e.peer();
+    return isOnTheWay(e) ? lookUp.event(e.send()).map(this::laneOf).orElse(-1) : e.peer();
   }
 
   /** True if an event is what the network does to a message: it stands at its sender. */
@@ -387,14 +388,11 @@ public final class Timeline {
   private boolean continuesStep(int i, TraceEvent e) {
     int left = isOnTheWay(e) ? sent(i) : -1;
     boolean effect =
-        e instanceof TraceEvent.Send
-            || e instanceof TraceEvent.Reply
+        carries(i) != null
             || e instanceof TraceEvent.Result
             || e instanceof TraceEvent.Log
             || (left >= 0 && left < i && columns[left] == columns[i - 1]);
-    return effect
-        && lanes[i] != TraceEvent.NONE
-        && lanes[i] == lanes[i - 1]
-        && e.t() == time(i - 1);
+    boolean sameLane = lanes[i] != TraceEvent.NONE && lanes[i] == lanes[i - 1];
+    return effect && sameLane && e.t() == time(i - 1);
   }
 }

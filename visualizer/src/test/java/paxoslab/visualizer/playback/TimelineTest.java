@@ -108,7 +108,7 @@ class TimelineTest {
     assertThat(timeline.cuts().get(0).groups()).containsExactly(List.of(0), List.of(1, 2));
     assertThat(timeline.cuts().get(1).groups()).isEmpty();
     assertThat(timeline.cuts())
-        .extracting(cut -> cut.words(timeline))
+        .extracting(cut -> cut.words(timeline, lane -> true))
         .containsExactly("p0 is cut off", "p0 can't reach p1", "p2 is cut off");
   }
 
