@@ -167,9 +167,9 @@ public final class GalleryCommand implements Callable<Integer> {
         event.add(one.show);
       }
       if (!(one.text + one.ask).isBlank()) {
-        stops.add(
-            new Stop(event, new Note(one.text, one.ask, List.of(), 0, one.answer), List.of()));
-        event.clear();
+        Note note = new Note(one.text, one.ask, List.of(), 0, one.answer);
+        stops.add(new Stop(event, note, List.of()));
+        event = new ArrayList<>();
       }
     }
     if (stops.isEmpty() || !event.isEmpty()) {

@@ -32,12 +32,11 @@ public final class GalleryRuns {
     }
     Exhibit exhibit =
         Exhibit.ALL.stream()
-            .filter(one -> Recorder.isPossible(root))
             .filter(one -> one.name().startsWith(header.scenario() + "-"))
             .filter(one -> one.title().equals(header.title()))
             .findFirst()
             .orElse(null);
-    if (exhibit == null || solution != null) {
+    if (exhibit == null || solution != null || !Recorder.isPossible(root)) {
       return WhatIf.of(trace, solution, root);
     }
     Solution peers = new Recorder(root).solution(exhibit);

@@ -60,8 +60,7 @@ record OwnExhibits(Path root, Consumer<String> warnings) {
     int at = played.failure().map(finding -> finding.at()).orElse(last);
     if (ask.isEmpty() && !text.isEmpty()) {
       words.merge(at, new Note(text), (there, more) -> more.and(there));
-    }
-    if (!ask.isEmpty()) {
+    } else if (!ask.isEmpty()) {
       Note there = words.getOrDefault(at, new Note(""));
       if (!there.equals(new Note(there.text()))) {
         throw new UserError(

@@ -137,15 +137,8 @@ record Recorder(Path root) {
   /** A header that doesn't tell which code played the run. */
   private static Header header(
       Header played, String scenario, String title, Map<String, String> params) {
-    return new Header(
-        scenario,
-        title,
-        played.seed(),
-        params,
-        played.nodes(),
-        null,
-        null,
-        played.rpcTimeoutMicros());
+    long timeout = played.rpcTimeoutMicros();
+    return new Header(scenario, title, played.seed(), params, played.nodes(), null, null, timeout);
   }
 
   /** The event without the line of the code. */

@@ -20,12 +20,9 @@ import paxoslab.junit.Store;
 /** The scenes of the exhibits that are no duels, by their names. */
 final class Scenes {
 
-  static List<LessonMethod> all() {
-    return LessonMethod.in(List.of(Scenes.class));
-  }
-
   static LessonMethod of(Exhibit exhibit) {
-    return all().stream().filter(one -> one.id().equals(exhibit.name())).findFirst().orElseThrow();
+    List<LessonMethod> all = LessonMethod.in(List.of(Scenes.class));
+    return all.stream().filter(one -> one.id().equals(exhibit.name())).findFirst().orElseThrow();
   }
 
   @Lesson(id = "01-one-proposer")

@@ -40,10 +40,6 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
    * @param marks the moments that an answer points to
    */
   record Stop(List<String> event, Note said, List<String> marks) {
-    Stop {
-      event = List.copyOf(event);
-      marks = List.copyOf(marks);
-    }
 
     /** The note for a run in which the marks are these events. */
     Note marking(List<Integer> events) {

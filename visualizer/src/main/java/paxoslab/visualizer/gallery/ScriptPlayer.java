@@ -87,15 +87,12 @@ record ScriptPlayer(Path root, Consumer<String> progress) {
     }
     Path file = OutputFolder.of(root).resolve(lesson.id() + "-nearest.jsonl");
     TraceWriter.write(file, nearest.trace());
+    String after = nearest.notes().isEmpty() ? "" : " after the moments before it";
+    String sentences = String.join("\n  ", nearest.nearest(NEAREST));
+    Path all = file.startsWith(root) ? root.relativize(file) : file;
     return new UserError(
         "no run of %s under %d seeds shows \"%s\"%s. The nearest sentences are\n  %s\nSee all of them: ./lab view %s"
-            .formatted(
-                lesson.id(),
-                seeds,
-                nearest.missing(),
-                nearest.notes().isEmpty() ? "" : " after the moments before it",
-                String.join("\n  ", nearest.nearest(NEAREST)),
-                file.startsWith(root) ? root.relativize(file) : file));
+            .formatted(lesson.id(), seeds, nearest.missing(), after, sentences, all));
   }
 
   /** The staff's solution, with a fault unless its name is empty. */

@@ -116,7 +116,7 @@ class GalleryTest {
 
   @Test
   void everySceneIsAnExhibit() {
-    assertThat(Scenes.all())
+    assertThat(LessonMethod.in(List.of(Scenes.class)))
         .extracting(LessonMethod::id)
         .isSubsetOf(Exhibit.ALL.stream().map(Exhibit::name).toList())
         .hasSize((int) Exhibit.ALL.stream().filter(e -> e.duel() == null).count());
