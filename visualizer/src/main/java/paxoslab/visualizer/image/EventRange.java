@@ -36,13 +36,9 @@ public record EventRange(int from, int until) {
     int first = from == TraceEvent.NONE ? 0 : timeline.run().atOrBefore(from - 1) + 1;
     int end = until == TraceEvent.NONE ? timeline.size() : timeline.run().atOrBefore(until) + 1;
     if (first >= end) {
-      throw new IllegalArgumentException(
-          "no event is from %s until %s; events are %d to %d"
-              .formatted(
-                  words(from, "the first"),
-                  words(until, "the last"),
-                  timeline.event(0).id(),
-                  timeline.event(timeline.size() - 1).id()));
+      String asked = "from " + words(from, "the first") + " until " + words(until, "the last");
+      String all = timeline.event(0).id() + " to " + timeline.event(timeline.size() - 1).id();
+      throw new IllegalArgumentException("no event is " + asked + "; events are " + all);
     }
     if (end - first <= most) {
       return new Excerpt(first, end, first, Optional.empty());
@@ -53,16 +49,9 @@ public record EventRange(int from, int until) {
     int centred = place.first - spare / 2;
     int cut = place.last + 1 + (int) (most * AFTER) - most;
     int begin = Math.max(first, Math.min(spare >= 0 ? centred : cut, end - most));
-    String note =
-        String.format(
-            Locale.ROOT,
-            "events %d to %d of %,d are shown, %s: %s takes %,d; --from and --until choose others",
-            timeline.event(begin).id(),
-            timeline.event(begin + most - 1).id(),
-            timeline.size(),
-            place.why,
-            what,
-            most);
+    String ids = timeline.event(begin).id() + " to " + timeline.event(begin + most - 1).id();
+    String form = "events %s of %,d are shown, %s: %s takes %,d; --from and --until choose others";
+    String note = String.format(Locale.ROOT, form, ids, timeline.size(), place.why, what, most);
     return new Excerpt(begin, begin + most, place.last, Optional.of(note));
   }
 

@@ -119,36 +119,27 @@ final class HtmlExporter {
     Map<String, Integer> words = new LinkedHashMap<>();
     List<Integer> heads = new ArrayList<>();
     List<Integer> sides = new ArrayList<>();
+    boolean lecture = !stops.notes().isEmpty();
     for (int step = 0; step < indexes.size(); step++) {
       int index = indexes.get(step);
       Note note = stops.notes().get(index);
       boolean waits = asks.contains(step);
       int present = waits ? index : Stops.shown(note, index, timeline);
       // A lecture shows nothing that comes later, as that would answer its questions.
-      Look look =
-          stops.notes().isEmpty()
-              ? Look.ALL
-              : Look.ALL.asking(waits).lecture(stops, note, timeline);
+      Look look = lecture ? Look.ALL.asking(waits).lecture(stops, note, timeline) : Look.ALL;
       lanes.add(numbers(width, height, frame -> diagram.drawLanes(frame, present, look)));
       columns.add(numbers(NARROW, TALL, frame -> diagram.drawColumns(frame, present, look)));
       Slide slide = Slide.at(timeline, index, note, waits);
       String head = PageWords.head(slide);
-      String side =
-          slide.kind() == Slide.Kind.TELLS
-              ? PageWords.side(timeline, code, index)
-              : PageWords.choices(slide);
+      boolean tells = slide.kind() == Slide.Kind.TELLS;
+      String side = tells ? PageWords.side(timeline, code, index) : PageWords.choices(slide);
       heads.add(words.computeIfAbsent(head, any -> words.size()));
       sides.add(words.computeIfAbsent(side, any -> words.size()));
       percent.accept(100 * heads.size() / indexes.size());
     }
     List<Integer> ids = indexes.stream().map(i -> timeline.event(i).id()).toList();
     List<Integer> findings =
-        timeline.trace().findings().stream()
-            .map(f -> indexes.indexOf(timeline.indexOf(f)))
-            .filter(step -> step >= 0)
-            .distinct()
-            .sorted()
-            .toList();
+        timeline.findingIndexes().stream().map(indexes::indexOf).filter(i -> i >= 0).toList();
     IntPredicate isStop = step -> stops.notes().containsKey(indexes.get(step));
     // The data for the page's script, most of it by step. Marks and words that many steps share
     // stand once, and steps, heads and sides have their numbers.
@@ -176,7 +167,7 @@ final class HtmlExporter {
             Map.entry("@HEIGHT@", String.valueOf(Math.round(height))),
             Map.entry("@NARROW@", String.valueOf(Math.round(NARROW))),
             Map.entry("@TALL@", String.valueOf(Math.round(TALL))),
-            Map.entry("@KIND@", stops.notes().isEmpty() ? "run" : "lecture"),
+            Map.entry("@KIND@", lecture ? "lecture" : "run"),
             Map.entry("@FACES@", SvgText.FACES),
             Map.entry("@INKS@", inks.style(".dark{%s}.light{%s}\n")),
             Map.entry("@PART@", shown.leftOut().map(HtmlExporter::part).orElse("")),
@@ -203,9 +194,8 @@ final class HtmlExporter {
   /** By step: the numbers of what proves the finding that the run is about. */
   private Map<Integer, Integer> proof() {
     Map<Integer, Integer> proof = new LinkedHashMap<>();
-    Evidence.of(timeline)
-        .numbers()
-        .forEach((index, number) -> proof.put(indexes.indexOf(index), number));
+    Map<Integer, Integer> numbers = Evidence.of(timeline).numbers();
+    numbers.forEach((index, number) -> proof.put(indexes.indexOf(index), number));
     proof.entrySet().removeIf(step -> step.getKey() < 0 || step.getValue() == 0);
     return proof;
   }
@@ -220,9 +210,8 @@ final class HtmlExporter {
   }
 
   private static String part(String leftOut) {
-    return "<p class=\"part\">Events"
-        + SvgPainter.escaped(leftOut.substring("events".length()))
-        + "</p>";
+    String rest = SvgPainter.escaped(leftOut.substring("events".length()));
+    return "<p class=\"part\">Events" + rest + "</p>";
   }
 
   /** A page with its texts, all at once: a text of the run may hold the name of another place. */

@@ -33,7 +33,7 @@ final class MermaidExporter {
    * @param shown the events that it tells
    */
   String text(Excerpt shown) {
-    for (int node = 0; node < timeline.trace().header().nodes().size(); node++) {
+    for (int node = 0; node < timeline.laneNames().size(); node++) {
       String who = timeline.isClient(node) ? "actor" : "participant";
       line("%s n%d as %s".formatted(who, node, safe(timeline.laneName(node))));
     }
@@ -62,9 +62,8 @@ final class MermaidExporter {
 
   private void message(Arrow arrow) {
     String sign = (arrow.kind() == Arrow.Kind.REPLY ? "--" : "-") + (arrow.isHeard() ? ">>" : "x");
-    line(
-        "n%d%sn%d: %s"
-            .formatted(arrow.from(), sign, arrow.to(), safe(Wording.label(arrow, timeline))));
+    String label = safe(Wording.label(arrow, timeline));
+    line("n%d%sn%d: %s".formatted(arrow.from(), sign, arrow.to(), label));
   }
 
   private void finding(Finding finding) {

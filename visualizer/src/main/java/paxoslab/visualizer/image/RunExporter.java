@@ -152,10 +152,8 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       boolean crowded = timeline.parts().isEmpty() && high < LANE;
       return diagram.drawStop(crowded ? size : size.scaled(FOR_A_CLASS), stops, stop, asked);
     }
-    int usual =
-        Evidence.main(timeline.trace())
-            .map(timeline::indexOf)
-            .orElse(Math.max(0, timeline.size() - 1));
+    int end = Math.max(0, timeline.size() - 1);
+    int usual = Evidence.main(timeline.trace()).map(timeline::indexOf).orElse(end);
     return diagram.draw(size, asked ? timeline.indexAtOrBefore(options.at()) : usual);
   }
 

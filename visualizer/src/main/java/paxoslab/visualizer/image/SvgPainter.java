@@ -77,10 +77,8 @@ public final class SvgPainter {
     } else if (mark instanceof Mark.Disc d) {
       return circle(d.centre(), d.radius()) + inks.attribute(FILL, d.ink()) + "/>";
     } else if (mark instanceof Mark.Ring r) {
-      return circle(r.centre(), r.radius())
-          + " fill=\"none\""
-          + pen(r.width(), r.ink(), inks)
-          + "/>";
+      String pen = pen(r.width(), r.ink(), inks);
+      return circle(r.centre(), r.radius()) + " fill=\"none\"" + pen + "/>";
     }
     Mark.Cross cross = (Mark.Cross) mark;
     String strokes = cross.strokes().stream().map(SvgPainter::way).collect(Collectors.joining());

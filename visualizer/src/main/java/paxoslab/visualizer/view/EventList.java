@@ -75,10 +75,8 @@ final class EventList extends BorderPane {
 
   private void filter(@Nullable EventQuery query) {
     following = true;
-    List<Integer> shown =
-        query == null
-            ? IntStream.range(0, run.timeline().size()).boxed().toList()
-            : query.matches();
+    IntStream all = IntStream.range(0, run.timeline().size());
+    List<Integer> shown = query == null ? all.boxed().toList() : query.matches();
     list.setItems(FXCollections.observableList(shown));
     following = false;
     follow();

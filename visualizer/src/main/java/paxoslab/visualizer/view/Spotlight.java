@@ -28,10 +28,8 @@ record Spotlight(LabPane window, LanesView lanes, SlideView slide) {
    */
   void toggleCauses() {
     RunScreen run = window.run();
-    on(
-        lit() != null || run.timeline().size() == 0
-            ? null
-            : new HappenedBefore(run.timeline()).around(run.index()));
+    boolean off = lit() != null || run.timeline().size() == 0;
+    on(off ? null : new HappenedBefore(run.timeline()).around(run.index()));
   }
 
   /** Dims all that is not about the same as the present event; or nothing, if that is so. */
