@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveRun;
 import paxoslab.sim.Choices;
@@ -135,6 +136,15 @@ public final class Branch {
     BitSet led = needed;
     return (inner || timeline.peerLanes().size() == 1)
         && timeline.arrows().leaving(sent).anyMatch(a -> a.isHeard() && led.get(a.end()));
+  }
+
+  /** The indexes of the events at which messages leave that somebody put off, the last first. */
+  public List<Integer> delayed() {
+    return Stream.iterate(this, run -> run.change != null, run -> run.parent().orElseThrow())
+        .flatMap(run -> Stream.ofNullable(run.change))
+        .filter(one -> one.kind() == Change.Kind.DELAY)
+        .map(one -> timeline.indexOf(one.message()))
+        .toList();
   }
 
   /** True if a link is cut at its end. */

@@ -35,6 +35,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   private static final int NEAR = 8;
 
   private static final String EARLY = "The mistake is made before your choice makes a difference.";
+  private static final String SOON = "The rule breaks, and the run ends, before anything differs.";
   private static final String ANYWAY = "Your choice doesn't prevent the mistake.";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
@@ -64,7 +65,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     List<ProofPoint> cause = cause(noted, parting);
     WayWords told = new WayWords(after, before);
     Tale upper = new WayWords(before, after).tale(title, cause);
-    Tale lower = told.tale(change.title(), cause).below(upper, parting);
+    Tale own = told.tale(change.title(), cause);
+    Tale lower = first.same() ? own : own.below(upper, parting);
 
     String result;
     String detail;
@@ -81,7 +83,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         detail = cause.isEmpty() ? LIGHT : EARLY;
       } else {
         String now = again && !same ? " This time " + verdict + "." : "";
-        detail = (first.same() || !cause.isEmpty() ? EARLY : told.despite()) + now;
+        String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : EARLY;
+        detail = why + now;
         detail = !detail.isEmpty() ? detail : again ? ANYWAY : LIGHT;
       }
     } else if (broke != null) {
@@ -161,7 +164,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     String why =
         chosen != null && chosen.isHeard() && led.get(chosen.end())
             ? "It was this message to " + run.laneName(chosen.to()) + " that brought it to light."
-            : "Only some orders of messages show it.";
+            : "With your choice, no message brings it to light.";
     // Where two values are reported, no line is to blame.
     String where =
         Line.of(broke.where())

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.branch;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,19 +18,18 @@ public record HandWords(String heading, String detail) {
    */
   public static HandWords of(Branch run, String question) {
     if (run.number() == 0) {
-      String ballots = "Each peer counts ballots of its own, so no two proposals have the same.";
-      return new HandWords(
-          "Propose a value: then you decide what becomes of each message", ballots);
+      String heading = "Propose a value: then you decide what becomes of each message";
+      return new HandWords(heading, "Only what a peer sends to itself arrives at once.");
     }
     Timeline timeline = run.timeline();
     int first = run.parent().map(before -> before.timeline().size()).orElse(0);
     Optional<Milestone> chosen =
         Milestone.decisions(timeline, 0).stream().reduce((earlier, later) -> later);
+    String last = LastStep.of(run);
     if (question.isEmpty()) {
-      String idle = "Nothing happens until time passes, or a peer proposes";
-      return chosen
-          .map(one -> new HandWords(one.words(), learned(timeline)))
-          .orElse(new HandWords(idle, LastStep.of(run)));
+      String idle = chosen.map(one -> learned(timeline, one)).orElse("No message is due now");
+      boolean all = learners(timeline).size() == timeline.peerLanes().size();
+      return new HandWords(idle, all ? "A peer that has learned a value proposes no other." : last);
     } else if (chosen.isPresent() && chosen.get().index() >= first) {
       return new HandWords(chosen.get().words() + "! " + question, chosen.get().step() + ".");
     }
@@ -39,19 +39,19 @@ public record HandWords(String heading, String detail) {
       return new HandWords(who + " " + turn.getValue() + "! " + question, why);
     }
     // Below a question, the line could be taken for its explanation.
-    String last = LastStep.of(run);
     String now = "Just now: " + Character.toLowerCase(last.charAt(0)) + last.substring(1);
     return new HandWords(question, chosen.map(one -> one.words() + ". ").orElse("") + now);
   }
 
-  private static String learned(Timeline run) {
-    List<String> peers =
-        run.where(e -> e instanceof Result result && result.isChosen()).stream()
-            .mapToObj(i -> run.laneName(run.lane(i)))
-            .distinct()
-            .sorted()
-            .toList();
-    String who = peers.isEmpty() ? "No peer" : Names.listed(peers);
-    return who + (peers.size() > 1 ? " know" : " knows") + " that. Can a new proposal change it?";
+  /** The lanes of the peers that have learned a value. */
+  public static List<Integer> learners(Timeline run) {
+    BitSet learns = run.where(e -> e instanceof Result one && one.isChosen() && one.seq() == 0);
+    return learns.stream().map(run::lane).distinct().sorted().boxed().toList();
+  }
+
+  private static String learned(Timeline run, Milestone chosen) {
+    List<String> peers = learners(run).stream().map(run::laneName).toList();
+    String who = peers.isEmpty() ? "but no peer" : "and " + Names.listed(peers);
+    return chosen.words() + ", " + who + (peers.size() > 1 ? " know it" : " knows it");
   }
 }

@@ -14,6 +14,16 @@ import java.util.Optional;
  * @param ends it arrives now, is lost, comes later, or twice: each at most once, in this order
  */
 public record InFlight(String text, int message, int from, int to, long due, List<Change> ends) {
+  /** True if one of its ends has these words. */
+  public boolean has(String step) {
+    return ends.stream().anyMatch(end -> end.text().equals(step));
+  }
+
+  /** False if somebody has put it off, or if nothing depends on it. */
+  public boolean isUrgent() {
+    return due == 0 && !isPolite();
+  }
+
   /** True for a reply that only says that its request has arrived. */
   public boolean isPolite() {
     return text.startsWith("the reply \"ok\"");

@@ -29,8 +29,7 @@ public final class LastStep {
     // The first of many messages doesn't tell what came of all.
     Change change = run.change();
     if (change != null && change.words().startsWith("all ")) {
-      boolean more = !run.at(run.lastStep()).waiting().isEmpty();
-      return "All messages have arrived" + (more ? ", and led to new ones." : ".") + adopted;
+      return change.words().substring("all ".length()) + " have arrived." + adopted;
     }
     return IntStream.range(first, timeline.size())
         .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))

@@ -70,7 +70,8 @@ public record Tale(
       int at = chosen.index();
       Predicate<Integer> same = index -> index < run.size() && run.column(index) == run.column(at);
       int step = steps.keySet().stream().filter(same).findFirst().orElse(at);
-      String so = run.event(at) instanceof TraceEvent.Reply ? ", so " + chosen.words() : "";
+      String by = chosen.step().replaceFirst(": (.*) accepted it at .*", " by $1");
+      String so = run.event(at) instanceof TraceEvent.Reply ? ", so " + by : "";
       steps.merge(step, chosen.step(), (words, own) -> step < parting ? own : words + so);
     }
   }

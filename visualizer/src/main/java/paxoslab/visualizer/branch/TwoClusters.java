@@ -16,6 +16,8 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
@@ -101,6 +103,11 @@ public final class TwoClusters {
         .filter(i -> !LastStep.adopts(kept, i).isEmpty())
         .findFirst()
         .ifPresent(i -> steps.put(i, LastStep.adopts(kept, i).strip()));
+    for (Arrow one : kept.arrows()) {
+      if (one.rejected() && !one.loopback() && one.start() > at) {
+        steps.put(one.start(), new Captions(kept).at(one.start()));
+      }
+    }
     steps.putAll(proof(run).headMap(at));
     String chosen = Milestone.chosen(kept).map("Only "::concat).orElse("Nothing is chosen");
     String verdict = run.trace().failure().isEmpty() ? "No rule breaks" : chosen;

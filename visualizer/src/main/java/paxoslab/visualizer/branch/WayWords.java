@@ -209,7 +209,10 @@ final class WayWords {
     boolean answers = sibling.kind() == Arrow.Kind.REPLY;
     String who =
         answers ? run.laneName(sibling.from()) + " sends " : run.laneName(sibling.to()) + " gets ";
-    add(steps, answers ? sibling.start() : sibling.end(), who + Offers.label(sibling, run));
+    int index = answers ? sibling.start() : sibling.end();
+    if (index >= way.parting()) {
+      add(steps, index, who + Offers.label(sibling, run));
+    }
   }
 
   /** A new leader says more than the election that a timeout begins. */

@@ -104,9 +104,8 @@ final class ArrowWords extends Marks {
    * While somebody chooses, the requests and values that led there are named where there is room.
    */
   boolean isRecalled(Arrow arrow) {
-    Strip strip = look.strip();
-    return strip != null
-        && strip.open()
+    return look.strip() != null
+        && (look.strip().open() || arrow.start() < look.strip().parting())
         && (arrow.kind() == Kind.REQUEST || timeline.bringsValue(arrow.start()))
         && !arrow.loopback();
   }

@@ -27,10 +27,8 @@ public final class Axis {
   /** Before a run that begins with a call there is room for its word. */
   private static final double LEAD = 1;
 
-  /** A run by hand has so many columns, and so many of its last steps get a whole one. */
+  /** Of a run by hand so many steps are in sight. */
   private static final int HAND = 11;
-
-  static final int RECENT = 8;
 
   final Timeline timeline;
 
@@ -94,22 +92,22 @@ public final class Axis {
   }
 
   /**
-   * Of a run by hand: the last steps have room for their words, older ones move closer together,
-   * and the oldest out of sight. What a peer sends itself takes no room.
+   * Of a run by hand: each step has room for its words, and what a peer sends itself takes none.
+   *
+   * @param marked the events that have a number; without any, the oldest steps move out of sight
    */
-  public static Axis byHand(Timeline timeline, BitSet kept) {
-    BitSet loops = timeline.arrows().events(Arrow::loopback);
-    int[] steps =
-        kept.stream().filter(i -> i == timeline.firstOfStep(i) && !loops.get(i)).toArray();
-    int old = steps.length - RECENT;
-    double narrow = Math.max(IDLE, Math.min(1, (double) (HAND - RECENT) / Math.max(1, old)));
+  public static Axis byHand(Timeline timeline, BitSet kept, Set<Integer> marked) {
+    BitSet steps = (BitSet) kept.clone();
+    steps.andNot(timeline.arrows().events(Arrow::loopback));
+    int[] firsts = steps.stream().filter(i -> i == timeline.firstOfStep(i)).toArray();
     double[] middles = new double[timeline.columnCount()];
-    double place = Math.min(0.5, HAND + 0.5 - RECENT - narrow * old);
-    for (int step = 0; step < steps.length; step++) {
-      place += step < old ? narrow : 1;
-      Arrays.fill(middles, timeline.column(steps[step]), middles.length, place - 0.5);
+    double place = marked.isEmpty() ? Math.min(0, HAND - firsts.length) : 0;
+    for (int first : firsts) {
+      double wide = marked.stream().anyMatch(i -> timeline.firstOfStep(i) == first) ? 2 : 1;
+      Arrays.fill(middles, timeline.column(first), middles.length, place + wide / 2);
+      place += wide;
     }
-    double end = Math.max(RECENT, Math.min(HAND, steps.length)) + 2.5;
+    double end = marked.isEmpty() ? Math.max(HAND - 3, place) + 3 : place - 0.5;
     return new Axis(timeline, middles, end, Pause.among(kept, timeline, true));
   }
 

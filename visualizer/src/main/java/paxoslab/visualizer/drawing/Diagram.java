@@ -274,7 +274,9 @@ public final class Diagram {
   /** True where words or code take the table's place, or logs have no room between its rows. */
   private boolean lacksTable(Sketch sketch, Look look) {
     boolean low = sketch.frame().height() < sketch.px(ROW_WITH_LOG) * timeline.peerLanes().size();
-    return look.parts() || LaneHeads.isNarrow(sketch) || (low && !timeline.table().log().isEmpty());
+    return (look.parts() && !look.isByHand())
+        || LaneHeads.isNarrow(sketch)
+        || (low && !timeline.table().log().isEmpty());
   }
 
   private Box lanes(Sketch sketch, double above, double below) {
@@ -362,7 +364,7 @@ public final class Diagram {
       }
       new OperationMarks(plan).draw();
     }
-    if (strip != null && strip.open()) {
+    if (strip != null && strip.open() && !plan.look().parts()) {
       new EndMarks(plan, strip).drawDecisions();
     }
     if (strip != null && !plan.look().isByHand()) {

@@ -1,28 +1,34 @@
 package paxoslab.visualizer.drawing;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
 
 /**
- * The messages of a run by hand. They arrive one at a time and in any order, so slanted ways would
- * all cross: here each waits beside its sender's lane, and goes straight over in a column of its
- * own.
+ * The messages of a run by hand. They arrive one at a time and in any order, so straight ways would
+ * all cross: here each waits beside its sender's lane, and goes over in a column of its own.
  */
 final class HandMarks extends Marks {
-  /** So many columns after the present one the message stands that is asked about. */
-  private static final double AHEAD = 1.1;
+  /** A message that has waited takes so much of its column. */
+  private static final double SLANT = 0.6;
 
-  /** Of their ink, older messages keep so much. */
-  private static final double OLD = 0.6;
+  /** The first message waits so far from its lane, and each further one so much farther. */
+  private static final double BESIDE = 8;
 
-  private static final double NEWEST = Labels.PROOF - 3;
-  private static final double BESIDE = 9;
+  private static final double TRACK = 5;
   private static final double CROSS = 7;
+  private static final double RANK = Labels.PROOF - 3;
 
   private final Strip strip;
   private final Strip.Choice choice;
+  private final List<Wait> waits = new ArrayList<>();
+
+  /** The dotted line of what leaves a place, at a height and up to a place. */
+  private record Wait(Point start, double y, double until) {}
 
   HandMarks(Plan plan, Strip strip, Strip.Choice choice) {
     super(plan);
@@ -31,27 +37,38 @@ final class HandMarks extends Marks {
   }
 
   void draw() {
-    double now = view.x(plan.present());
+    double next = view.x(plan.present()) + view.columnWidth();
+    // Of the late ones only the last is drawn: the window lists them all.
+    int putOff =
+        choice.late().stream()
+            .filter(sent -> timeline.arrows().leaving(sent).anyMatch(a -> a.end() < 0))
+            .filter(sent -> sent != strip.asked())
+            .findFirst()
+            .orElse(-1);
+    double asked = next + (putOff < 0 ? 0.3 : 1.3) * view.columnWidth();
+    int gone = 0;
     for (Arrow arrow : timeline.arrows()) {
       boolean over = arrow.end() >= 0 && !plan.isHidden(arrow.end());
       if (arrow.loopback() || plan.isHidden(arrow.start())) {
         continue;
       } else if (arrow.start() == strip.asked()) {
-        Point turn = waits(arrow, now + AHEAD * view.columnWidth(), theme.text());
-        new EndMarks(plan, strip)
-            .question(name(arrow), turn, new Point(turn.x(), view.y(arrow.to())));
-      } else if (over && view.shows(arrow.end())) {
-        goesOver(arrow);
-      } else if (!over && choice.late().contains(arrow.start())) {
-        Point end = waits(arrow, now + view.columnWidth() / 2, theme.second());
-        sketch.add(new Mark.Ring(end, sketch.px(4), sketch.px(2), theme.text()));
-        EndMarks.say(
-            plan,
-            end,
-            view.at(arrow.start(), arrow.to()),
-            name(arrow) + ", late",
-            2 * Labels.PROOF);
+        Point to = new Point(asked, view.y(arrow.to()));
+        new EndMarks(plan, strip).question(name(arrow), waits(arrow, asked, theme.text()), to);
+      } else if (over && view.x(arrow.end()) > view.area().x() + view.columnWidth() / 2) {
+        goesOver(arrow, view.x(arrow.end()));
+      } else if (over) {
+        gone++;
+      } else if (arrow.start() == putOff) {
+        goesOver(arrow, next);
       }
+    }
+    if (gone > 0) {
+      String words = "◂ " + gone + (gone == 1 ? " earlier message" : " earlier messages");
+      Font font = sketch.font(14, false);
+      Point corner = new Point(view.area().x(), view.area().bottom() + sketch.px(10));
+      sketch.words(corner.x(), corner.y(), words, font, theme.second());
+      labels.reserve(
+          new Box(corner.x(), corner.y() - font.size(), sketch.width(words, font), font.size()));
     }
     choice.turns().forEach(this::turn);
   }
@@ -59,60 +76,77 @@ final class HandMarks extends Marks {
   private void turn(int index, String words) {
     if (view.shows(index) && !plan.isHidden(index)) {
       Point at = view.at(index, timeline.lane(index));
-      EndMarks.say(
-          plan,
-          at,
-          new Point(at.x(), view.area().y() + view.area().height() / 2),
-          words,
-          2 * Labels.PROOF);
+      Point middle = new Point(at.x(), view.area().y() + view.area().height() / 2);
+      EndMarks.say(plan, at, middle, words, 2 * Labels.PROOF);
     }
   }
 
-  /** Draws a message's wait up to a place, and returns where that ends. */
-  private Point waits(Arrow arrow, double until, int ink) {
-    double side = Math.signum(view.y(arrow.to()) - view.y(arrow.from()));
+  /** Draws the wait of a message that ends in a column, and returns where it sets out. */
+  private Point waits(Arrow arrow, double column, int ink) {
     Point start = new Point(view.clamp(view.x(arrow.start())), view.y(arrow.from()));
-    Point bend = start.plus(sketch.px(BESIDE), side * sketch.px(BESIDE));
-    Point end = new Point(Math.max(until, bend.x()), bend.y());
-    List<Point> way = view.shows(arrow.start()) ? List.of(start, bend, end) : List.of(bend, end);
-    sketch.add(new Mark.Path(way, sketch.px(1.5), sketch.px(2), ink));
+    double until = column - SLANT * view.columnWidth();
+    if (until - start.x() < view.columnWidth()) {
+      return start;
+    }
+    Set<Double> taken =
+        waits.stream()
+            .filter(other -> other.until() > start.x() && !other.start().equals(start))
+            .map(Wait::y)
+            .collect(Collectors.toSet());
+    double side = Math.signum(view.y(arrow.to()) - start.y());
+    double y = start.y() + side * sketch.px(BESIDE);
+    while (taken.contains(y)) {
+      y += side * sketch.px(TRACK);
+    }
+    waits.add(new Wait(start, y, until));
+    Point bend = new Point(start.x() + sketch.px(BESIDE), y);
+    List<Point> way = List.of(view.shows(arrow.start()) ? start : bend, bend, new Point(until, y));
+    sketch.add(new Mark.Path(way, sketch.px(2), sketch.px(2), ink));
     labels.line(way);
-    return end;
+    return way.get(2);
   }
 
-  private void goesOver(Arrow arrow) {
-    double ago = (view.x(plan.present()) - view.x(arrow.end())) / view.columnWidth();
-    int ink = theme.faint(theme.message(arrow, timeline), ago < Axis.RECENT - 0.5 ? 1 : OLD);
-    Point from = waits(arrow, view.x(arrow.end()), theme.muted());
-    double side = Math.signum(view.y(arrow.to()) - from.y());
-    double missing = arrow.isHeard() ? sketch.px(4) : view.laneHeight() / 4;
-    Point to = new Point(from.x(), view.y(arrow.to()) - side * missing);
-    sketch.line(from, to, arrow.kind() == Kind.REQUEST ? 2.5 : 1.5, ink);
+  private void goesOver(Arrow arrow, double column) {
+    int ink = theme.message(arrow, timeline);
+    boolean late = arrow.end() < 0;
+    Point from = waits(arrow, column, ink);
+    Point lane = new Point(column, view.y(arrow.to()));
+    double angle = Math.atan2(lane.y() - from.y(), lane.x() - from.x());
+    double sign = sketch.px(plan.isNumbered(arrow.end()) ? FindingMarks.DISC : 4);
+    Point to = Sketch.back(lane, angle, arrow.isHeard() ? sign : view.laneHeight() / 3);
+    sketch.dashed(from, to, arrow.kind() == Kind.REQUEST ? 2.5 : 2, late ? 6 : 0, ink);
+    labels.reserve(Box.around(to, sketch.px(2 * CROSS), sketch.px(3 * CROSS)));
     Font font = sketch.font(14, false);
     if (arrow.isHeard()) {
-      sketch.head(to, side * Math.PI / 2, sketch.px(13), arrow.kind(), ink);
+      sketch.head(to, angle, sketch.px(13), arrow.kind(), ink);
     } else {
-      sketch.add(new Mark.Cross(to, sketch.px(CROSS), sketch.px(3), theme.text()));
-      String fate = arrow.isLost() ? "lost" : "unheard";
-      labels.at(to, sketch.px(CROSS), Side.AFTER, fate, font, theme.text(), NEWEST);
+      double size = sketch.px(CROSS);
+      sketch.add(
+          late
+              ? new Mark.Ring(to, size, size / 3, theme.text())
+              : new Mark.Cross(to, size, size / 2, theme.text()));
+      String fate = late ? "late" : arrow.isLost() ? "lost" : "unheard";
+      labels.at(to, size, Side.AFTER, fate, font, theme.text(), RANK);
     }
 
-    labels.reserve(Box.around(to, sketch.px(2 * CROSS), sketch.px(3 * CROSS)));
     // Neighbours have their words at different heights, and the newest one chooses first.
-    double share = Math.round(ago) % 2 == 0 ? 0.38 : 0.62;
-    double y = Math.max(view.y(arrow.from()), view.y(arrow.to())) - share * view.laneHeight();
-    double rank = NEWEST - 1 - ago;
-    labels.upright(
-        labels.line(List.of(from, to)),
-        y,
-        arrow.copy() ? "a copy" : name(arrow),
-        font,
-        theme.text(),
-        rank);
+    double place = column / view.columnWidth();
+    double share = Math.round(place) % 2 == 0 ? 0.38 : 0.62;
+    double y = Math.max(view.y(arrow.from()), lane.y()) - share * view.laneHeight();
+    double rank = late || timeline.bringsValue(arrow.start()) ? 2 * Labels.PROOF : place;
+    String name = name(arrow) + (!late && choice.late().contains(arrow.start()) ? ", late" : "");
+    Line line = labels.line(List.of(from, to));
+    if (look.parts() && plan.isNumbered(arrow.start()) && !plan.inShort(arrow.start()).isEmpty()) {
+      return; // Its word stands at its number.
+    } else if (look.parts() && timeline.bringsValue(arrow.start())) {
+      EndMarks.say(plan, from, to, name.replaceFirst(".*, had", "had"), rank);
+    } else {
+      labels.upright(line, y, name, font, theme.text(), rank);
+    }
   }
 
   /** The table has the ballot that a refusal reports. */
   private String name(Arrow arrow) {
-    return plan.label(arrow).replaceFirst("^refused,.*", "refused");
+    return arrow.copy() ? "a copy" : plan.label(arrow).replaceFirst("^refused,.*", "refused");
   }
 }

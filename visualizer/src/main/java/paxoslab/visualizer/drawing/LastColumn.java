@@ -31,8 +31,12 @@ final class LastColumn extends Marks {
         servers.stream().anyMatch(lane -> !timeline.table().log().at(now, lane).isEmpty());
     String head = logs ? timeline.table().log().head() : holdings.heads().get(column);
     double left = view.area().right() + sketch.px(APART);
+    // Two pictures may end at different times.
+    int parting = look.strip() == null ? 0 : look.strip().parting();
+    long later = parting > 0 ? timeline.time(now) - timeline.time(parting - 1) : 0;
+    String when = later >= Pause.LEAST ? "after " + Times.about(later) + ":" : "";
     List<String> heads =
-        logs && look.strip() == null ? List.of("filled: committed", head) : List.of(head);
+        logs && look.strip() == null ? List.of("filled: committed", head) : List.of(head, when);
     for (int row = 0; row < heads.size(); row++) {
       double above = view.y(servers.get(0)) - sketch.px(18 + 16 * row);
       sketch.fitted(

@@ -89,7 +89,7 @@ public record Look(
     return strip == null ? -1 : strip.message();
   }
 
-  /** True if it is drawn alone, and somebody decides about every message. */
+  /** True if somebody decides about every message. */
   boolean isByHand() {
     return strip != null && strip.choice() != null && strip.choice().byHand();
   }

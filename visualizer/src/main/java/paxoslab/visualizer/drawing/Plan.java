@@ -84,7 +84,7 @@ record Plan(
   }
 
   /** That message, or its copy, if it ends at an event. */
-  private Optional<Arrow> ending(int index) {
+  Optional<Arrow> ending(int index) {
     return timeline.arrows().stream().filter(a -> a.end() == index && isChosen(a)).findFirst();
   }
 

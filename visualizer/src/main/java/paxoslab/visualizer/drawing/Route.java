@@ -222,7 +222,8 @@ record Route(Arrow arrow, List<Point> points) {
             i -> {
               TraceEvent event = timeline.event(i);
               boolean wide = event instanceof TraceEvent.Call || event instanceof TraceEvent.Result;
-              boolean disc = plan.look().parts() && plan.isNumbered(i);
+              boolean disc =
+                  plan.look().parts() && (plan.isNumbered(i) || plan.ending(i).isPresent());
               double near =
                   plan.sketch().px(room + (disc ? 2 * FindingMarks.DISC : wide ? WIDER : 0));
               Point at = plan.view().at(i, timeline.lane(i));

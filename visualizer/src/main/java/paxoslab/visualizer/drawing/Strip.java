@@ -1,5 +1,6 @@
 package paxoslab.visualizer.drawing;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +32,12 @@ public record Strip(
    *
    * @param asks true if the end of the message is still to be chosen
    * @param byHand true if they decide about every message
-   * @param late the indexes of the events at which messages leave that they have put off
+   * @param late the indexes of the events at which messages leave that they have put off, the last
+   *     first
    * @param turns by their indexes, words for the events at which a run by hand takes a turn
    */
   public record Choice(
-      boolean asks, boolean byHand, Set<Integer> late, Map<Integer, String> turns) {}
+      boolean asks, boolean byHand, List<Integer> late, Map<Integer, String> turns) {}
 
   /** One without words beside it. */
   public Strip(Axis axis, double middle, int message, @Nullable Choice choice) {

@@ -2,14 +2,13 @@ package paxoslab.visualizer.view;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyCode;
@@ -59,6 +58,9 @@ final class Asking {
   /** True if somebody wants to choose, although a next step is prepared. */
   private boolean decides;
 
+  /** True if somebody wants to let a peer propose, although a message waits. */
+  private boolean proposes;
+
   /** True while the run goes on as it was recorded, because somebody has chosen that. */
   private boolean followed;
 
@@ -80,13 +82,14 @@ final class Asking {
       asked = now.first(moment.waiting()).message();
     }
     decides &= of == shown;
+    proposes &= of == shown;
     of = shown;
 
     Finding broken = end ? shown.trace().failure().orElse(null) : null;
-    String next = decides || broken != null ? "" : now.upcoming();
-    // By hand nobody wants to be asked about a reply that changes nothing.
-    Predicate<InFlight> matters = one -> decides || !(now.isByHand() && one.isPolite());
-    InFlight message = asked().filter(one -> next.isEmpty() && matters.test(one)).orElse(null);
+    String next = decides || proposes || broken != null ? "" : now.upcoming();
+    // By hand nobody wants to be asked about a reply that changes nothing, or asked again.
+    Predicate<InFlight> due = one -> decides || !now.isByHand() || one.isUrgent();
+    InFlight message = asked().filter(due).filter(any -> next.isEmpty() && !proposes).orElse(null);
     Words words = words(now, run, message, broken);
     boolean both = !words.lower().equals(Tale.NONE);
     List<Node> boxes = new ArrayList<>();
@@ -106,30 +109,59 @@ final class Asking {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));
       boxes.addAll(Boxes.of(slide, branches.window, false));
     } else if (end && broken == null && now.isByHand()) {
-      for (LiveStep step : HandTools.proposals(shown)) {
-        boxes.add(offer(boxes.size() + 1, LastStep.plain(step.text()), () -> branches.play(step)));
-      }
+      idle(shown).forEach((text, action) -> boxes.add(offer(boxes.size() + 1, text, action)));
     }
-    view.tell(words, broken, boxes);
+    // A rule that only one of two clusters breaks doesn't end the run.
+    Finding wrong = words.lower().broken() ? shown.trace().findings().get(0) : broken;
+    view.tell(words, wrong, boxes);
     branches.tools.show(shown, moment, message);
-    int sent = run.timeline().indexOf(message == null ? decided(now) : asked);
-    if (both) {
-      view.drawBoth(sent);
+    int decided = shown.change() == null ? TraceEvent.NONE : shown.change().message();
+    // A prepared step shows its message like one that is asked about.
+    boolean ahead = message != null || (!both && asked().filter(one -> one.has(next)).isPresent());
+    int sent = run.timeline().indexOf(ahead ? asked : decided);
+    boolean byHand = now.isByHand();
+    Map<Integer, String> turns = byHand && !both ? LastStep.turns(run.timeline()) : Map.of();
+    Strip.Choice choice = new Strip.Choice(ahead, byHand, shown.delayed(), turns);
+    if (!both) {
+      view.draw(sent, choice);
+    } else if (byHand) {
+      view.drawClusters(choice);
     } else {
-      // Prepared steps lead to two pictures, and look like these.
-      boolean byHand = now.isByHand() && next.isEmpty();
-      Map<Integer, String> turns = byHand ? LastStep.turns(run.timeline()) : Map.of();
-      view.draw(sent, new Strip.Choice(message != null, byHand, late(run), turns));
+      view.drawBoth(sent);
     }
     branches.tools.legend.paint(frame -> view.lower.legend(frame, both ? view.upper : view.lower));
   }
 
-  /** The indexes of the events at which the messages leave that somebody has put off. */
-  private Set<Integer> late(RunScreen run) {
-    return moment.waiting().stream()
-        .filter(one -> one.due() > 0)
-        .map(one -> run.timeline().indexOf(one.message()))
-        .collect(Collectors.toSet());
+  /** What can be done in a run by hand where no message is asked about. */
+  private Map<String, Runnable> idle(Branch run) {
+    Map<String, Runnable> actions = new LinkedHashMap<>();
+    boolean begins = proposes || run.number() == 0;
+    List<LiveStep> proposals = HandTools.proposals(run);
+    if (!begins) {
+      moment.waiting().stream()
+          .filter(one -> !one.isPolite())
+          .findFirst()
+          .flatMap(one -> one.end(Kind.DELIVER))
+          .ifPresent(late -> actions.put("The late message arrives", () -> branches.play(late)));
+    }
+    if (proposals.isEmpty()) {
+      actions.put("Start again", branches::restart);
+    } else if (!begins) {
+      actions.put("Time passes", branches::passToNextTimeout);
+    }
+    for (LiveStep step : proposals.subList(0, Math.min(proposals.size(), 4 - actions.size()))) {
+      actions.put(LastStep.plain(step.text()), () -> branches.play(step));
+    }
+    if (proposes) {
+      actions.put("Something else…", branches.tools::ask);
+    }
+    return actions;
+  }
+
+  /** Offers proposals in the place of a message's ends, or those ends again. */
+  void toggleProposals() {
+    proposes = !proposes;
+    branches.moved();
   }
 
   private void choose(Change change) {
@@ -148,13 +180,6 @@ final class Asking {
     return moment.waiting().stream().filter(message -> message.message() == asked).findFirst();
   }
 
-  /** The message whose fate led to the run that is shown; of two clusters the captions tell. */
-  private static int decided(Session now) {
-    Change change = now.shown().change();
-    boolean parted = now.two() != null && now.two().part(now.shown());
-    return change == null || parted ? TraceEvent.NONE : change.message();
-  }
-
   // ---- words ----
 
   private Words words(
@@ -166,7 +191,9 @@ final class Asking {
     String question =
         message == null ? "" : "What becomes of " + LastStep.plain(message.text()) + late + "?";
     String verdict = broken == null ? "" : Evidence.of(broken, run.timeline()).verdict();
-    if (two != null && two.part(shown) && message == null) {
+    if (proposes) {
+      return new Words("Which peer proposes a value?", "The messages under way wait meanwhile.");
+    } else if (two != null && two.part(shown) && message == null) {
       Tale without = two.without(shown);
       String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
       return new Words(without.broken() ? heading : PARTED, two.rule(), two.with(shown), without);
@@ -218,6 +245,7 @@ final class Asking {
       case UP, DOWN -> () -> view.prefer(key.getCode() == KeyCode.UP);
       case TAB -> () -> next(key.isShiftDown() ? -1 : 1);
       case ENTER, A -> key.getTarget() instanceof ButtonBase ? null : branches::deliverAll;
+      case ESCAPE -> proposes ? this::toggleProposals : null;
       case J -> branches.isByHand() ? branches::passToNextTimeout : null;
       case S -> branches.isByHand() ? branches.tools::ask : null;
       default -> null;
@@ -226,8 +254,7 @@ final class Asking {
 
   /** Goes to where an earlier or a later message is under way. */
   private void move(int by) {
-    Optional<Integer> next =
-        branches.now().nearest(branches.window.index(), by, one -> one.message() != asked);
+    Optional<Integer> next = branches.now().other(branches.window.index(), by, asked);
     branches.window.say(
         next.isPresent() ? "" : "There is no " + (by < 0 ? "earlier" : "later") + " message.");
     asked = next.isPresent() ? TraceEvent.NONE : asked;
@@ -236,6 +263,7 @@ final class Asking {
 
   void about(InFlight message) {
     decides = true;
+    proposes = false;
     asked = message.message();
     branches.moved();
     branches.window.focus();

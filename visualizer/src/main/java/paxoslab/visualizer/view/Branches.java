@@ -286,6 +286,10 @@ final class Branches {
     return true;
   }
 
+  void restart() {
+    show(now(), now().tree().original(), 0);
+  }
+
   void undo() {
     now().shown().parent().ifPresent(before -> show(now(), before, now().back()));
   }

@@ -3,6 +3,7 @@ package paxoslab.visualizer.view;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import javafx.scene.Node;
@@ -31,9 +32,6 @@ import paxoslab.visualizer.playback.Timeline;
  * each other, or with many lanes one at a time.
  */
 final class CompareView extends BorderPane {
-  /** With fewer columns a prepared run would move with each step. */
-  private static final double LEAST = 14;
-
   /** Beside the pictures, letters are at most this share of the width, and at least so large. */
   private static final double LARGEST = 1 / 60.0;
 
@@ -200,19 +198,46 @@ final class CompareView extends BorderPane {
   void draw(int message, Strip.Choice choice) {
     Timeline timeline = run.timeline();
     Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), Tale.NONE);
-    BitSet kept = excerpt.before(run.index());
+    BitSet kept =
+        choice.byHand() ? played(timeline).get(0, run.index() + 1) : excerpt.before(run.index());
     Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
-    Axis axis = choice.byHand() ? Axis.byHand(timeline, kept) : new Axis(timeline, kept, proof);
+    Axis axis =
+        choice.byHand() ? Axis.byHand(timeline, kept, proof) : new Axis(timeline, kept, proof);
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
-    double free = choice.asks() ? place + Math.max(3, place / 3) : LEAST;
-    double length = choice.byHand() ? axis.length() : Math.max(axis.length(), free);
+    double free = choice.byHand() ? 0 : place + Math.max(3, place / 3);
+    double length = Math.max(axis.length(), free);
 
     // Numbers in the picture need words that speak of them.
     boolean proves = timeline.trace().failure().isPresent() && !choice.asks();
     Look look = (proves ? Look.ALL : Look.ALL.marking(List.of())).keeping(kept);
-    BitSet lit = message >= 0 && !excerpt.isByHand() ? excerpt.lit() : null;
+    BitSet lit = message >= 0 && !choice.byHand() ? excerpt.lit() : null;
     Strip strip = new Strip(axis.until(length), place, message, choice);
     lower.strip(run, run.index(), look.dimming(lit).in(strip));
+  }
+
+  /** By hand every message is somebody's choice, so all are drawn. */
+  private static BitSet played(Timeline timeline) {
+    BitSet all = timeline.selection().all();
+    all.or(timeline.arrows().events(arrow -> !arrow.loopback()));
+    return all;
+  }
+
+  /** Draws two clusters that get the same messages, with the steps that are told of each. */
+  void drawClusters(Strip.Choice choice) {
+    Timeline own = run.timeline();
+    Timeline their = compared().timeline();
+    Axis axis = Axis.byHand(own, played(own), marked(said.lower(), said.upper(), List.of()));
+    Axis theirs = Axis.byHand(their, played(their), marked(said.upper(), said.lower(), List.of()));
+    double length = Math.max(axis.length(), theirs.length());
+    lower.strip(run, own.size() - 1, look(own, said.lower(), axis.until(length), choice));
+    upper.strip(
+        compared(), their.size() - 1, look(their, said.upper(), theirs.until(length), choice));
+  }
+
+  private Look look(Timeline cluster, Tale tale, Axis axis, Strip.Choice choice) {
+    Strip.Steps steps = new Strip.Steps(tale.signs(), tale.wrong(), Map.of());
+    Strip strip = new Strip(axis, 0, -1, choice, fork(), steps);
+    return Look.ALL.marking(tale.events()).keeping(played(cluster)).in(strip);
   }
 
   /**
@@ -240,10 +265,13 @@ final class CompareView extends BorderPane {
   }
 
   private Look look(Excerpt excerpt, BitSet kept, Axis axis) {
-    int fork = other == null ? 0 : Math.min(shared(run), shared(other));
     Strip.Steps steps = excerpt.steps(compared().timeline());
-    Strip strip = new Strip(axis, 0, excerpt.message(), null, fork, steps);
+    Strip strip = new Strip(axis, 0, excerpt.message(), null, fork(), steps);
     return Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit()).in(strip);
+  }
+
+  private int fork() {
+    return other == null ? 0 : Math.min(shared(run), shared(other));
   }
 
   /** The index of the first event of the step in which a run parts from the other. */
@@ -265,16 +293,15 @@ final class CompareView extends BorderPane {
     Timeline their = compared().timeline();
     kept.or(others.get(0, parting.index()));
     others.or(kept.get(0, parting.index()));
-    List<Integer> ours = together ? List.of() : scripted(own, kept);
-    List<Integer> same = together ? List.of() : scripted(their, others);
-    Axis axis =
-        new Axis(own, kept, marked(said.lower(), said.upper(), ours, message), wide).pausing();
-    Axis theirs =
-        new Axis(their, others, marked(said.upper(), said.lower(), same, message), wide).pausing();
+    List<Integer> ours = together ? List.of() : scripted(own, kept, message);
+    List<Integer> same = together ? List.of() : scripted(their, others, message);
+    Axis axis = new Axis(own, kept, marked(said.lower(), said.upper(), ours), wide).pausing();
+    Axis theirs = new Axis(their, others, marked(said.upper(), said.lower(), same), wide).pausing();
     for (int one : ours) {
       for (int twin : same) {
         long apart = Math.abs(own.time(one) - their.time(twin));
-        if (own.lane(one) == their.lane(twin) && apart < Milestone.AT_ONCE) {
+        boolean alike = own.event(one).getClass() == their.event(twin).getClass();
+        if (alike && own.lane(one) == their.lane(twin) && apart < Milestone.AT_ONCE) {
           axis = axis.from(one, theirs.at(twin));
           theirs = theirs.from(twin, axis.at(one));
           break;
@@ -285,17 +312,19 @@ final class CompareView extends BorderPane {
     return new Both(kept, axis.until(length), others, theirs.until(length));
   }
 
-  /** The crashes, timeouts and proposals after the parting: both runs may have them alike. */
-  private List<Integer> scripted(Timeline timeline, BitSet kept) {
+  /** The chosen message, and later crashes, timeouts and proposals: both runs may have them. */
+  private List<Integer> scripted(Timeline timeline, BitSet kept, int message) {
     BitSet done = timeline.where(e -> e instanceof TraceEvent.Kill || Origins.endsWait(e));
     done.or(timeline.where(e -> e instanceof TraceEvent.Call && timeline.isPaxosAlone()));
-    return kept.stream().filter(i -> i >= parting.index() && done.get(i)).boxed().toList();
+    return kept.stream()
+        .filter(i -> i == message || (i >= parting.index() && done.get(i)))
+        .boxed()
+        .toList();
   }
 
   /** The events with a number or a sign; before the runs part, those of either run. */
-  private Set<Integer> marked(Tale tale, Tale other, List<Integer> signs, int message) {
+  private Set<Integer> marked(Tale tale, Tale other, List<Integer> signs) {
     Set<Integer> marked = new HashSet<>(tale.events());
-    marked.add(message);
     marked.addAll(signs);
     other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);
     return marked;

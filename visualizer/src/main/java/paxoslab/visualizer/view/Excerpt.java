@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import paxoslab.explore.LiveRun;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Look;
@@ -61,21 +60,15 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return chosen.filter(arrow -> arrow.isDelayed(run)).map(Arrow::end).findFirst().orElse(-1);
   }
 
-  boolean isByHand() {
-    return run.trace().header().scenario().equals(LiveRun.SCENARIO);
-  }
-
   /** All that matters up to an event. */
   private BitSet until(int now) {
     BitSet kept = run.selection().all();
     kept.clear(Math.min(now + 1, run.size()), run.size());
     for (Arrow arrow : run.arrows()) {
       boolean underway = arrow.isUnderWay(now);
-      // By hand every step is somebody's choice.
-      if (arrow.start() == message
-          || ((isByHand() || (isBeside(arrow) && !underway)) && !arrow.loopback())) {
+      if (arrow.start() == message || (isBeside(arrow) && !underway && !arrow.loopback())) {
         arrow.addTo(kept);
-      } else if (underway && !isByHand()) {
+      } else if (underway) {
         kept.clear(arrow.start()); // No other loose end competes with the choice.
       }
     }
@@ -122,10 +115,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     kept.or(origins(waits && !run.isPaxos() ? List.of() : also));
     kept.clear(0, first); // Votes, terms and logs beside the picture tell the rest of the past.
     kept.or(run.selection().needed(told()));
-    BitSet all = isByHand() ? until(run.size()) : run.selection().all();
+    BitSet all = run.selection().all();
     int bound = late() == kept.length() - 1 ? late() - 1 : run.size();
-    int end =
-        isByHand() ? run.size() : Math.max(parting, kept.previousSetBit(Math.max(0, bound)) + 1);
+    int end = Math.max(parting, kept.previousSetBit(Math.max(0, bound)) + 1);
     // A crash or an answer that follows closely is seen in both runs.
     int last =
         all.stream()
@@ -136,7 +128,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
             .reduce(end, (any, i) -> i + 1);
     // A server's term or log would change without a cause, so there all that matters is drawn.
     long steps = all.get(parting, last).stream().map(run::column).distinct().count();
-    boolean whole = steps * run.laneNames().size() <= ROOM && (isByHand() || !run.isPaxos());
+    boolean whole = steps * run.laneNames().size() <= ROOM && !run.isPaxos();
     int busy = last > end && isAnswer(last - 1) ? last : end; // Nothing leads to a crash.
     also.forEach(kept::set);
     int length = Math.max(last, kept.length());
@@ -151,8 +143,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && a.isHeard() && a.end() < length;
     kept.or(run.arrows().events(a -> isChosen(a) || (asks.test(a) && told().contains(a.start()))));
     kept.or(
-        run.arrows()
-            .events(a -> isBeside(a) && (a.isLost() || (a.isHeard() && kept.get(a.end())))));
+        run.arrows().events(a -> isBeside(a) && (a.isLost() || (a.isHeard() && a.end() < length))));
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     for (Arrow a : run.arrows()) {
       boolean beside = isBeside(a) && run.killedAt(a.to()) > a.start() && tale.wrong().isEmpty();
@@ -208,14 +199,14 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return kept;
   }
 
-  /** The last steps up to an event; by hand all of them. */
+  /** The last steps up to an event. */
   BitSet before(int now) {
     BitSet kept = needsClients() ? until(now) : withoutClients(until(now));
     int steps = run.isPaxos() ? 12 : 4;
     kept.clear(0, message < 0 ? 0 : Math.min(first(kept, steps), run.firstOfStep(message)));
     // Earlier losses, and what a lab's server sends itself, would compete with the question.
     run.arrows().stream()
-        .filter(a -> a.loopback() ? !run.isPaxos() : a.isLost() && !isBeside(a) && !isByHand())
+        .filter(a -> a.loopback() ? !run.isPaxos() : a.isLost() && !isBeside(a))
         .filter(a -> a.end() >= 0)
         .forEach(a -> kept.clear(a.end()));
     addRequest(kept, message);
@@ -226,14 +217,13 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** The index of the event with which the last steps among some begin. */
   private int first(BitSet events, int steps) {
     int[] all = events.stream().map(run::firstOfStep).distinct().toArray();
-    return all.length > steps && !isByHand() ? all[all.length - steps] : 0;
+    return all.length > steps ? all[all.length - steps] : 0;
   }
 
   /** The events that lead to some that are told. */
   private BitSet origins(List<Integer> events) {
     BitSet few = events.isEmpty() ? new BitSet() : run.selection().only(events);
-    BitSet way =
-        run.trace().failure().isEmpty() || isByHand() ? Origins.withReplies(run, events) : few;
+    BitSet way = run.trace().failure().isEmpty() ? Origins.withReplies(run, events) : few;
     // A Paxos peer's messages to itself need no arrows, nor does a store's agreement.
     way.and(run.isPaxos() ? few : way);
     return way;
@@ -244,7 +234,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     BitSet lit = new BitSet();
     if (parting < run.size()) {
       lit.set(run.firstOfStep(parting), run.size());
-      lit.and(isByHand() ? lit : origins(told()));
+      lit.and(origins(told()));
     }
     told().forEach(index -> lit.set(run.firstOfStep(index), index + 1));
     Predicate<Arrow> leads = a -> a.isHeard() && lit.get(a.end()) && !a.loopback();

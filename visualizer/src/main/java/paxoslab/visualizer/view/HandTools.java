@@ -22,8 +22,8 @@ import paxoslab.explore.LiveStep;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.rules.Rules;
 import paxoslab.visualizer.branch.Branch;
+import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.InFlight;
-import paxoslab.visualizer.branch.LastStep;
 import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.branch.WithoutRule;
 import paxoslab.visualizer.playback.Timeline;
@@ -43,7 +43,7 @@ final class HandTools extends VBox {
   private final Button undo;
   private final Button another;
   private final UnderWay underWay;
-  private final MenuButton propose = Styles.styled(new MenuButton("Another proposal…"), "framed");
+  private final Button propose;
   private final Button pass;
   private final MenuButton rules = Styles.styled(new MenuButton("Another rule…"), "framed");
 
@@ -64,7 +64,8 @@ final class HandTools extends VBox {
     undo = button("Undo", "Ctrl+Z", branches::undo);
     another = button("Another message", "Tab", () -> branches.asking.next(1));
     underWay = new UnderWay(branches);
-    openUpwards(propose);
+    propose =
+        button("Another proposal…", "S for any value", () -> branches.asking.toggleProposals());
     pass = button("Let time pass", "J", branches::passToNextTimeout);
     fillWhenOpened(rules, this::otherRules);
     MenuButton more = new MenuButton("More");
@@ -94,9 +95,15 @@ final class HandTools extends VBox {
   }
 
   private static void fillWhenOpened(MenuButton button, Supplier<List<MenuItem>> items) {
-    openUpwards(button);
+    button.setPopupSide(Side.TOP);
     button.setOnShowing(e -> button.getItems().setAll(items.get()));
     button.getItems().add(new MenuItem());
+    // JavaFX places a menu before it knows its height, and so over its button.
+    button.setOnShown(
+        e -> {
+          ContextMenu menu = button.getItems().get(0).getParentPopup();
+          menu.setY(button.localToScreen(0, 0).getY() - menu.getHeight());
+        });
   }
 
   private List<MenuItem> otherRules() {
@@ -104,16 +111,6 @@ final class HandTools extends VBox {
         .map(one -> Rules.find(one.rule()).orElseThrow())
         .map(rule -> Styles.item(rule.title(), () -> branches.without(rule.id())))
         .toList();
-  }
-
-  /** JavaFX places a menu before it knows its height, and so over its button. */
-  private static void openUpwards(MenuButton button) {
-    button.setPopupSide(Side.TOP);
-    button.setOnShown(
-        e -> {
-          ContextMenu menu = button.getItems().get(0).getParentPopup();
-          menu.setY(button.localToScreen(0, 0).getY() - menu.getHeight());
-        });
   }
 
   static Button button(String text, String key, Runnable action) {
@@ -142,19 +139,18 @@ final class HandTools extends VBox {
 
     Styles.shown(row, row.isVisible() && goesOn && run == opened);
     Styles.shown(propose, goesOn && run.number() > 0);
-    propose.getItems().clear();
-    for (LiveStep step : goesOn ? proposals(run) : List.<LiveStep>of()) {
-      String words = LastStep.plain(step.text());
-      propose.getItems().add(Styles.plainItem(words, () -> branches.play(step)));
-    }
-    propose.getItems().add(Styles.item("Another value, instance or call… (S)", this::ask));
     Styles.shown(pass, goesOn && run.number() > 0);
   }
 
-  /** For each of the first living peers, the step with which it proposes the next value. */
+  /** For each of the first living peers that have learned nothing, its proposal of a new value. */
   static List<LiveStep> proposals(Branch run) {
     String value = nextValue(run);
-    return living(run).limit(PROPOSERS).map(lane -> LiveStep.start(lane, 0, value)).toList();
+    List<Integer> learned = HandWords.learners(run.timeline());
+    return living(run)
+        .filter(lane -> !learned.contains(lane))
+        .limit(PROPOSERS)
+        .map(lane -> LiveStep.start(lane, 0, value))
+        .toList();
   }
 
   private static Stream<Integer> living(Branch run) {

@@ -72,26 +72,25 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     // off.
     Comparator<InFlight> order =
         isByHand()
-            ? Comparator.<InFlight, Boolean>comparing(message -> !message.isPolite())
-                .thenComparingLong(message -> -message.due())
+            ? Comparator.comparing(InFlight::isUrgent)
                 .thenComparing(message -> run.indexOf(message.message()) >= proposed)
             : Comparator.<InFlight, Boolean>comparing(message -> matters(run, message))
                 .thenComparing(message -> message.ends().get(0).asItRan())
                 .thenComparing(shown::needs)
                 .thenComparingInt(one -> run.column(run.indexOf(one.message())));
     return waiting.stream()
-        .filter(message -> message.ends().stream().anyMatch(end -> end.text().equals(next)))
+        .filter(message -> message.has(next))
         .findFirst()
         .orElseGet(() -> Collections.max(waiting, order));
   }
 
-  /**
-   * True for what was heard, and was more than a polite answer; of a lab, a reply with an effect.
-   */
+  /** True for what was heard, and was more than a polite answer; of a lab, what has an effect. */
   private static boolean matters(Timeline run, InFlight message) {
     int sent = run.indexOf(message.message());
     Predicate<Arrow> effect = a -> !a.rejected() && run.selection().all().get(sent);
-    Predicate<Arrow> tells = a -> run.isPaxos() || a.kind() == Arrow.Kind.REQUEST || effect.test(a);
+    Predicate<Arrow> asks =
+        a -> a.kind() == Arrow.Kind.REQUEST && run.selection().all().get(a.end());
+    Predicate<Arrow> tells = asks.or(effect).or(any -> run.isPaxos());
     return !message.isPolite() && run.arrows().leaving(sent).filter(Arrow::isHeard).anyMatch(tells);
   }
 
@@ -109,9 +108,7 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
             && got.from() != got.to();
     int breaks = run.trace().failure().map(run::indexOf).map(run::firstOfStep).orElse(run.size());
     int last = Math.max(0, Math.min(arrives ? index - 1 : index, breaks - 1));
-    // At a stop, what servers say to each other teaches more than what a client is told.
-    boolean logs = stop && !run.table().log().isEmpty();
-    Predicate<InFlight> inner = one -> logs && !run.isClient(one.from()) && !run.isClient(one.to());
+    Predicate<InFlight> inner = one -> stop && isAboutLogs(one);
     int any = nearest(last, -1, inner).or(() -> nearest(last, -1, one -> true)).orElse(index);
     long recent = run.time(Math.min(any, last)) - RECENT;
     IntPredicate seen = sent -> index >= breaks || (stop && run.time(sent) > recent);
@@ -119,8 +116,20 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
         .orElse(any);
   }
 
+  /** The end of the next step, backwards if negative, that asks about another message. */
+  Optional<Integer> other(int from, int by, int message) {
+    Predicate<InFlight> other = one -> one.message() != message;
+    return nearest(from, by, other.and(this::isAboutLogs)).or(() -> nearest(from, by, other));
+  }
+
+  /** What servers say to each other about logs teaches more than what a client is told. */
+  private boolean isAboutLogs(InFlight one) {
+    Timeline run = shown.timeline();
+    return !run.table().log().isEmpty() && !run.isClient(one.from()) && !run.isClient(one.to());
+  }
+
   /** The end of the next step, backwards if negative, that asks about a message that matters. */
-  Optional<Integer> nearest(int from, int by, Predicate<InFlight> wanted) {
+  private Optional<Integer> nearest(int from, int by, Predicate<InFlight> wanted) {
     Timeline run = shown.timeline();
     return Stream.iterate(from, i -> i >= 0 && i < run.size(), i -> i + by)
         .map(run::lastOfStep)

@@ -30,8 +30,7 @@ final class TaleView extends VBox {
   }
 
   void tell(Tale tale) {
-    String kept = tale.verdict().equals(Tale.HIDDEN) ? "lucky" : "kept";
-    getStyleClass().setAll("tale", "above", tale.broken() ? "wrong" : kept);
+    getStyleClass().setAll("tale", "above", tale.broken() ? "wrong" : "kept");
     Label given = Styles.text(tale.given(), "second");
     Styles.shown(given, !tale.given().isEmpty());
     getChildren().setAll(Styles.text(tale.title(), "heading"), given);
@@ -41,7 +40,8 @@ final class TaleView extends VBox {
             !tale.broken() && !tale.verdict().isEmpty() && step.words().contains(tale.verdict());
     if (!tale.verdict().isEmpty() && tale.steps().stream().noneMatch(ends)) {
       Label verdict = Styles.text(tale.verdict(), "verdict");
-      verdict.setGraphic(tale.broken() ? Icon.WRONG.node() : null);
+      Icon sign = tale.broken() ? Icon.WRONG : Icon.RIGHT;
+      verdict.setGraphic(tale.verdict().equals(Tale.HIDDEN) ? null : sign.node());
       getChildren().add(verdict);
     }
     int shared = Math.max(0, tale.shared());

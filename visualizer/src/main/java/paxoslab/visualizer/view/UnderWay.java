@@ -36,7 +36,7 @@ final class UnderWay extends HBox {
     }
     if (moment.all() != null) {
       boolean some = waiting.stream().anyMatch(one -> one.due() > 0);
-      String text = some ? "Deliver all but late ones" : "Deliver all";
+      String text = some ? "Deliver all on time" : "Deliver all";
       Button all = HandTools.button(text, "Enter", branches::deliverAll);
       getChildren().addAll(Styles.space(), all);
     }

@@ -197,6 +197,6 @@ class ConsequenceTest {
   void aMistakeThatFollowsTheChoiceIsNotSaidToComeBeforeIt() throws Exception {
     String copy = "deliver \"vote in term 1?\" from s0 to s1 twice";
     assertThat(of("labs/raft/gallery/forgotten-vote", copy).detail())
-        .isEqualTo("The mistake is made before your choice makes a difference.");
+        .startsWith("The rule breaks, and the run ends, before");
   }
 }
