@@ -47,8 +47,7 @@ final class EventList extends BorderPane {
               }
             });
     setCenter(list);
-    setStyle("-fx-padding: 4 16 4 16;");
-    setMinSize(0, 0);
+    getStyleClass().addAll("above", "events");
     setPrefHeight(FOUND * ROW + EDGE);
   }
 
@@ -98,11 +97,6 @@ final class EventList extends BorderPane {
 
   private final class EventCell extends ListCell<Integer> {
     private final Label id = Styles.label("", "quiet");
-
-    EventCell() {
-      id.setMinWidth(48);
-      setGraphicTextGap(8);
-    }
 
     @Override
     protected void updateItem(@Nullable Integer index, boolean empty) {

@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
@@ -41,14 +40,13 @@ final class HandPages {
     String does = "Start with new peers, and deliver each message yourself";
     Button start = Styles.button(null, "Start ▸", does, begin, "primary");
     start.setId("start-live");
-    HBox row = new HBox(10, new Label("Play with"), peers, new Label("peers that run"), solution);
-    row.getChildren().add(start);
-    row.setAlignment(Pos.CENTER_LEFT);
+    HBox row =
+        new HBox(new Label("Play with"), peers, new Label("peers that run"), solution, start);
     VBox steps = Styles.styled(new VBox(), "how");
     for (String step : STEPS) {
       steps.getChildren().add(Styles.step(String.valueOf(steps.getChildren().size() + 1), step));
     }
-    steps.getChildren().add(row);
+    steps.getChildren().add(Styles.styled(row, "begin"));
     return Cards.page("Play Paxos by hand", "You are the network between real peers.", steps);
   }
 

@@ -2,7 +2,6 @@ package paxoslab.visualizer.view;
 
 import java.util.List;
 import java.util.Locale;
-import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
@@ -30,7 +29,6 @@ final class HelpPane extends StackPane {
     columns.getChildren().addAll(left, right);
     columns.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     getChildren().add(columns);
-    setAlignment(Pos.CENTER);
     setVisible(false);
     setOnMouseClicked(e -> setVisible(false));
     // All keys are to be seen, in a small window too.

@@ -1,7 +1,6 @@
 package paxoslab.visualizer.view;
 
 import javafx.application.Platform;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -21,10 +20,8 @@ final class NoteBar extends HBox {
   private Note before = new Note("");
 
   NoteBar(LabPane window) {
-    super(8);
     this.window = window;
-    setAlignment(Pos.CENTER_LEFT);
-    setStyle("-fx-padding: 8 24 8 24;");
+    getStyleClass().addAll("bar", "note-bar");
     Keys.on(this, KeyCode.ESCAPE, this::leave);
     about.setMinWidth(USE_PREF_SIZE);
     Button keep = Styles.button(null, "Keep", "Keep the note (Enter)", () -> keep(written()));
@@ -39,7 +36,6 @@ final class NoteBar extends HBox {
     field.setId(id);
     field.setPromptText(prompt);
     field.setAccessibleText("Note on the present event: " + prompt);
-    field.setMinWidth(60);
     Keys.on(field, KeyCode.ENTER, () -> keep(written()));
     return Styles.growing(field);
   }

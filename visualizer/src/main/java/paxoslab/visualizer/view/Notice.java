@@ -19,12 +19,8 @@ final class Notice extends HBox {
   private final PauseTransition time = new PauseTransition();
 
   Notice() {
-    super(8);
-    label.setWrapText(true);
-    label.setMaxWidth(520);
     getChildren().addAll(label, Styles.button(Icon.CLOSE, "", "Close this notice", () -> say("")));
-    getStyleClass().add("notice");
-    setAlignment(Pos.CENTER_LEFT);
+    getStyleClass().addAll("bar", "notice");
     setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     StackPane.setAlignment(this, Pos.BOTTOM_RIGHT);
     time.setOnFinished(e -> say(""));

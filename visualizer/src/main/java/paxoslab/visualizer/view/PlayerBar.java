@@ -2,7 +2,6 @@ package paxoslab.visualizer.view;
 
 import java.util.List;
 import java.util.Set;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -20,18 +19,11 @@ final class PlayerBar extends HBox {
   private final LabPane window;
 
   PlayerBar(LabPane window) {
-    super(8);
     this.window = window;
     Transport player = window.player;
-    setAlignment(Pos.CENTER_LEFT);
-    getStyleClass().addAll("above", "player-bar");
-    setStyle("-fx-padding: 8 16 8 16;");
-    setMinWidth(0);
+    getStyleClass().addAll("above", "bar", "player-bar");
     play = button(Icon.PLAY, "Play", "Play or pause (Space)", player::playOrPause);
     play.getStyleClass().add("now");
-    play.setMinWidth(92);
-    track.setPrefHeight(32);
-    track.setMinWidth(40);
     track.setOnMousePressed(
         e -> player.goTo(window.run().overview().indexAt(track.frame(), e.getX())));
     track.setOnMouseDragged(track.getOnMousePressed());

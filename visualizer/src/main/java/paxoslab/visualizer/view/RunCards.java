@@ -59,7 +59,6 @@ record RunCards(Consumer<Path> open, Executor background) {
     HBox card = Styles.styled(new HBox(words, Styles.growing(picture)), "banner");
     words.getChildren().add(Styles.label("Open ▸", "primary"));
     words.minWidthProperty().bind(card.widthProperty().multiply(HIGH));
-    words.setPrefWidth(0);
     picture.prefHeightProperty().bind(words.minWidthProperty());
     return card;
   }
@@ -73,7 +72,6 @@ record RunCards(Consumer<Path> open, Executor background) {
     Label go = Styles.label("See why ▸", "primary");
     go.setMinWidth(Region.USE_PREF_SIZE);
     HBox card = Styles.growing(new HBox(picture, Styles.growing(words), go));
-    card.setPrefWidth(0);
     background.execute(() -> read(mistake.trace(), picture, verdict, false));
     String name = "See what went wrong in " + mistake.lesson();
     return Styles.clickable(card, name, () -> open.accept(mistake.trace()), "card", "mistake");

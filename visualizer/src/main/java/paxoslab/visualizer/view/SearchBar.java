@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import javafx.application.Platform;
-import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -56,13 +55,11 @@ final class SearchBar extends HBox {
    */
   SearchBar(
       IntConsumer goTo, Runnable end, Settings settings, Consumer<@Nullable EventQuery> filter) {
-    super(8);
     this.goTo = goTo;
     this.end = end;
     this.settings = settings;
     this.filter = filter;
-    setAlignment(Pos.CENTER_LEFT);
-    setStyle("-fx-padding: 8 16 4 16;");
+    getStyleClass().addAll("bar", "search-bar");
     field.setId("search");
     field.setPromptText("peer:p2 kind:promise n>=20 dropped, or words");
     field.setAccessibleText("Search events");

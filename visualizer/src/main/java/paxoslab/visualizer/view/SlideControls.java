@@ -12,9 +12,7 @@ final class SlideControls extends HBox {
   private final PauseTransition time = new PauseTransition(Duration.seconds(3));
 
   SlideControls(LabPane window, Runnable leave) {
-    super(4);
-    getStyleClass().add("notice");
-    setAlignment(Pos.CENTER);
+    getStyleClass().addAll("bar", "notice", "slide-controls");
     setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     // A lecture begins on the left: there they would hide it.
     StackPane.setAlignment(this, Pos.BOTTOM_RIGHT);

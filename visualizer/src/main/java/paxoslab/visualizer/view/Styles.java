@@ -8,7 +8,6 @@ import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
-import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
@@ -116,14 +115,7 @@ final class Styles {
    */
   static Button button(
       @Nullable Icon icon, String text, String name, Runnable action, String... styles) {
-    Button button = styled(new Button(text), styles);
-    if (icon != null) {
-      button.setGraphic(icon.node());
-      button.setGraphicTextGap(8);
-    }
-    if (text.isEmpty()) {
-      button.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
-    }
+    Button button = styled(new Button(text, icon == null ? null : icon.node()), styles);
     button.setAccessibleText(name);
     button.setTooltip(new Tooltip(name));
     button.setOnAction(e -> action.run());

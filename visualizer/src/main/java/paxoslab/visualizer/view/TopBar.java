@@ -1,7 +1,6 @@
 package paxoslab.visualizer.view;
 
 import java.util.List;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
@@ -27,7 +26,6 @@ final class TopBar extends HBox {
 
   /** Names the course while no run is shown. */
   TopBar(LabPane window, String course) {
-    super(8);
     this.course = course;
     Controls controls = window.controls;
     Screens screens = window.screens();
@@ -36,18 +34,12 @@ final class TopBar extends HBox {
     present = Styles.button(Icon.PRESENT, "Present", forClass, screens::togglePresent);
     String another = "What if another message came next? (W)";
     whatIf = Styles.button(Icon.BRANCH, "What if…", another, controls::toggleWhatIf);
-    title.setMinWidth(0);
-    about.setMinWidth(0);
     String gallery = "The gallery, and the runs opened last (G)";
     Button home = Styles.button(Icon.HOME, "", gallery, window::toggleStart);
     Button theme = Styles.button(Icon.THEME, "", "Dark or light (T)", window::otherTheme);
     MenuButton more = more(window, controls, screens);
     getChildren().addAll(home, title, about, Styles.space(), open, whatIf, present, theme, more);
-    setAlignment(Pos.CENTER_LEFT);
-    getStyleClass().add("below");
-    setStyle("-fx-padding: 6 16 6 16;");
-    setMinHeight(48);
-    setMinWidth(0);
+    getStyleClass().addAll("below", "bar", "top-bar");
     widthProperty().addListener((o, was, is) -> fit(is.doubleValue() >= NARROW, open));
   }
 
