@@ -17,11 +17,13 @@ class CanvasView extends StackPane {
 
   CanvasView(String accessibleName) {
     canvas.setManaged(false);
+    canvas.widthProperty().bind(widthProperty());
+    canvas.heightProperty().bind(heightProperty());
+    layoutBoundsProperty().addListener((o, was, is) -> repaint());
     getChildren().add(canvas);
     getStyleClass().add("picture");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setAccessibleText(accessibleName);
-    setMinSize(0, 0);
     // The colours may be others by now.
     sceneProperty().addListener((o, was, is) -> repaint());
   }
@@ -52,11 +54,6 @@ class CanvasView extends StackPane {
   @Override
   protected void layoutChildren() {
     super.layoutChildren();
-    if (canvas.getWidth() != getWidth() || canvas.getHeight() != getHeight()) {
-      canvas.setWidth(getWidth());
-      canvas.setHeight(getHeight());
-      stale = true;
-    }
     if (stale && painter != null && getWidth() > 0 && getHeight() > 0) {
       stale = false;
       CanvasPainter.paint(painter.apply(frame()), canvas.getGraphicsContext2D());

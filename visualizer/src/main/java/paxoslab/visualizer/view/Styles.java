@@ -52,26 +52,21 @@ final class Styles {
     root.getStyleClass().add("lab");
   }
 
+  /** The colours by the names that the style sheet uses. */
   static String of(Theme theme) {
-    return """
-    -ground: %s; -side: %s; -line: %s; -now: %s; -ink: %s; -second: %s; -third: %s; \
-    -broken: %s; -kept: %s; -fx-base: -side; -fx-background: -ground; -fx-control-inner-background: -ground; \
-    -fx-accent: -now; -fx-focus-color: -ink; -fx-faint-focus-color: transparent;\
-    """
-        .formatted(
-            web(theme.ground()),
-            web(theme.panel()),
-            web(theme.border()),
-            web(theme.now()),
-            web(theme.text()),
-            web(theme.second()),
-            web(theme.muted()),
-            web(theme.violation()),
-            web(theme.decided()));
+    return colour("-ground", theme.ground())
+        + colour("-side", theme.panel())
+        + colour("-line", theme.border())
+        + colour("-now", theme.now())
+        + colour("-ink", theme.text())
+        + colour("-second", theme.second())
+        + colour("-third", theme.muted())
+        + colour("-broken", theme.violation())
+        + colour("-kept", theme.decided());
   }
 
-  private static String web(int argb) {
-    return String.format("#%06x", argb & 0xffffff);
+  private static String colour(String name, int argb) {
+    return "%s: #%06x; ".formatted(name, argb & 0xffffff);
   }
 
   /** Gives a node classes of the style sheet. */
