@@ -78,26 +78,22 @@ public record EventQuery(Timeline timeline, BitSet found) {
   private IntPredicate term(String term) {
     String lower = term.toLowerCase(Locale.ROOT);
     Matcher comparison = COMPARISON.matcher(lower);
-    if (lower.startsWith("peer:")) {
-      return peer(term.substring("peer:".length()));
-    } else if (lower.startsWith("kind:")) {
-      return kind(lower.substring("kind:".length()));
-    } else if (lower.startsWith("client:")) {
-      return client(term.substring("client:".length()));
-    } else if (lower.startsWith("key:")) {
-      String key = term.substring("key:".length());
-      return operation(o -> o.key().equals(key));
-    } else if (comparison.matches()) {
+    if (comparison.matches()) {
       return number(comparison);
     } else if (LOOKS_LIKE_ONE.matcher(lower).matches()) {
       throw new IllegalArgumentException(
           term + ": write n, seq or t, then =, <, >= …, then a number");
-    } else if (lower.equals("dropped")) {
-      return i -> timeline.event(i) instanceof TraceEvent.Drop;
-    } else if (lower.equals("finding")) {
-      return timeline.findingIndexes()::contains;
     }
-    return i -> new Captions(timeline).at(i).toLowerCase(Locale.ROOT).contains(lower);
+    String name = term.substring(term.indexOf(':') + 1);
+    return switch (lower.replaceFirst("(?s):.*", ":")) {
+      case "peer:" -> peer(name);
+      case "kind:" -> kind(name.toLowerCase(Locale.ROOT));
+      case "client:" -> client(name);
+      case "key:" -> operation(o -> o.key().equals(name));
+      case "dropped" -> i -> timeline.event(i) instanceof TraceEvent.Drop;
+      case "finding" -> timeline.findingIndexes()::contains;
+      default -> i -> new Captions(timeline).at(i).toLowerCase(Locale.ROOT).contains(lower);
+    };
   }
 
   private IntPredicate peer(String name) {

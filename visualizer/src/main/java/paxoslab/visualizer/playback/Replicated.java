@@ -3,10 +3,9 @@ package paxoslab.visualizer.playback;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
@@ -16,7 +15,6 @@ import paxoslab.trace.Finding;
  * and the messages that changed something.
  */
 record Replicated(Timeline timeline) {
-  private static final Pattern ENTRY = Pattern.compile("\"([^\"]+)\"");
 
   /** True for a run whose servers have logs, unless the topic is how they vote. */
   boolean isAbout(Collection<Integer> topic) {
@@ -52,9 +50,9 @@ record Replicated(Timeline timeline) {
       int at = timeline.indexOf(finding);
       boolean lesson = finding.rule().equals(Rules.LESSON.id());
       String got = timeline.operations().at(at).map(ClientOperation::words).orElse("");
-      Matcher entry = ENTRY.matcher(lesson ? got : finding.text());
-      while (topic.contains(at) && entry.find()) {
-        named.add(entry.group());
+      List<String> entries = Wording.quotedIn(lesson ? got : finding.text());
+      if (topic.contains(at) && !entries.isEmpty()) {
+        entries.forEach(entry -> named.add("adds \"" + entry + '"'));
         last = Math.max(last, at);
       }
     }
@@ -62,8 +60,7 @@ record Replicated(Timeline timeline) {
     Set<String> written = new HashSet<>();
     for (int i = 0; i < last && !named.isEmpty(); i++) {
       String told = timeline.table().log().told(i, timeline.lane(i));
-      String entry = told.startsWith("adds ") ? told.substring("adds ".length()) : "";
-      writes.set(i, named.contains(entry) && written.add(timeline.lane(i) + entry));
+      writes.set(i, named.contains(told) && written.add(timeline.lane(i) + told));
     }
     return writes;
   }

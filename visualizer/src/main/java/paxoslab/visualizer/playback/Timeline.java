@@ -287,7 +287,7 @@ public final class Timeline {
 
   /** A label for a request or reply, with its value in such words. */
   public String label(Record message) {
-    return Wording.label(message, this::words);
+    return Wording.label(message, value -> words(value, Wording.LABEL_VALUE));
   }
 
   /** The names of peers and clients, in lane order. */
