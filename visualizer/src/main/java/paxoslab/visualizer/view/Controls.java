@@ -61,7 +61,7 @@ record Controls(LabPane window, RunFiles files) {
     if (window.screens().compares()) {
       window.screens().back();
     } else if (window.watches()) {
-      files.ask("Compare with another run").ifPresent(window::compareWith);
+      files.ask("Compare with another run").ifPresent(window.opener::openBeside);
     }
   }
 

@@ -101,14 +101,9 @@ final class EventList extends BorderPane {
     @Override
     protected void updateItem(@Nullable Integer index, boolean empty) {
       super.updateItem(index, empty);
-      if (empty || index == null) {
-        setText(null);
-        setGraphic(null);
-        return;
-      }
-      id.setText(String.valueOf(run.timeline().event(index).id()));
+      id.setText(index == null ? "" : String.valueOf(run.timeline().event(index).id()));
       setGraphic(id);
-      setText(run.captions().at(index));
+      setText(index == null ? "" : run.captions().at(index));
     }
   }
 }

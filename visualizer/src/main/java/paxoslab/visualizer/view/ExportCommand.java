@@ -184,7 +184,6 @@ final class ExportCommand implements Callable<Integer> {
       throw new UserError("can't write " + to + " (" + e + "); name a place that can be written");
     }
     spec.commandLine().getOut().println("wrote " + to);
-    spec.commandLine().getOut().flush();
     return 0;
   }
 
@@ -198,6 +197,5 @@ final class ExportCommand implements Callable<Integer> {
 
   private void warn(String line) {
     spec.commandLine().getErr().println("lab export: " + line);
-    spec.commandLine().getErr().flush();
   }
 }

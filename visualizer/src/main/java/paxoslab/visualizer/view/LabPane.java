@@ -31,7 +31,7 @@ final class LabPane extends BorderPane implements Opener.Window {
   final Notice notice = new Notice();
   final Controls controls;
   private final TopBar top;
-  private final Opener opener;
+  final Opener opener;
   private final Branches branches;
   private final Screens screens;
   final PlayerBar bar;
@@ -217,10 +217,6 @@ final class LabPane extends BorderPane implements Opener.Window {
   /** True while a run is on the screen, whichever that is. */
   boolean watches() {
     return run != RunScreen.NONE && !starts();
-  }
-
-  void compareWith(Path path) {
-    opener.openBeside(path);
   }
 
   @Override

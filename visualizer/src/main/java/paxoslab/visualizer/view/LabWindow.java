@@ -4,6 +4,7 @@ import java.awt.GraphicsEnvironment;
 import java.awt.SplashScreen;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import javafx.application.Application;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
@@ -29,10 +30,7 @@ public final class LabWindow extends Application {
   /** The picture that the launcher had Java show while the toolkit was loaded. */
   private static void closeSplash() {
     if (Boolean.getBoolean("lab.splash") && !GraphicsEnvironment.isHeadless()) {
-      SplashScreen splash = SplashScreen.getSplashScreen();
-      if (splash != null) {
-        splash.close();
-      }
+      Optional.ofNullable(SplashScreen.getSplashScreen()).ifPresent(SplashScreen::close);
     }
   }
 

@@ -4,7 +4,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,9 +21,9 @@ record Mistake(String lesson, String text, Path trace) {
   /** Reads results, in the order of the lessons; what can't be read holds no mistakes. */
   static List<Mistake> in(Path results) {
     List<Mistake> mistakes = new ArrayList<>();
-    try (Reader in = Files.newBufferedReader(results)) {
+    try {
       Set<String> rules = new HashSet<>();
-      JsonObject all = JsonParser.parseReader(in).getAsJsonObject();
+      JsonObject all = JsonParser.parseString(Files.readString(results)).getAsJsonObject();
       for (JsonElement one : all.getAsJsonArray("lessons")) {
         JsonObject lesson = one.getAsJsonObject();
         JsonObject failure = lesson.getAsJsonObject("failure");

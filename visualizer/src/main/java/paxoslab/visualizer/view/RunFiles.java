@@ -66,14 +66,12 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
           if (drag.getDragboard().hasFiles()) {
             drag.acceptTransferModes(TransferMode.COPY);
           }
-          drag.consume();
         });
     window.setOnDragDropped(
         drag -> {
           List<File> files = drag.getDragboard().getFiles();
           files.stream().findFirst().map(File::toPath).ifPresent(window::open);
           drag.setDropCompleted(!files.isEmpty());
-          drag.consume();
         });
   }
 

@@ -64,7 +64,7 @@ final class Screens extends StackPane {
 
   /** Shows one of them, or what there is to open. */
   void put(Node screen) {
-    controls.hide();
+    controls.setVisible(false);
     getChildren().set(0, screen);
     window.switched();
   }
@@ -162,7 +162,7 @@ final class Screens extends StackPane {
       compare.moved();
     } else if (presents) {
       if (!controls.isHover()) {
-        controls.hide(); // Whoever walks with a key needs to see what is below them.
+        controls.setVisible(false); // Whoever walks with a key needs to see what is below them.
       }
       slide.repaint();
     } else {

@@ -39,9 +39,4 @@ final class SlideControls extends HBox {
     setVisible(true);
     time.playFromStart();
   }
-
-  void hide() {
-    time.stop();
-    setVisible(false);
-  }
 }

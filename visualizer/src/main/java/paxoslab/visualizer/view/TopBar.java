@@ -52,8 +52,7 @@ final class TopBar extends HBox {
 
   /** The keys' commands, for those who don't know the keys. */
   private MenuButton more(LabPane window, Controls controls, Screens screens) {
-    MenuButton menu = new MenuButton();
-    menu.setGraphic(Icon.MORE.node());
+    MenuButton menu = new MenuButton("", Icon.MORE.node());
     menu.setAccessibleText("More");
     menu.setTooltip(new Tooltip("More"));
     MenuItem story = Styles.item("Tell it as a page", controls.files()::tellStory);

@@ -6,12 +6,12 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import javafx.application.Application;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.UserError;
@@ -23,8 +23,10 @@ import paxoslab.visualizer.branch.NoWhatIfException;
 import paxoslab.visualizer.branch.WithoutRule;
 import paxoslab.visualizer.playback.TraceFile;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code lab view}: opens the window. */
 @Command(
@@ -45,6 +47,8 @@ import picocli.CommandLine.Parameters;
       "  ./lab view --live --without promise-kept"
     })
 final class ViewCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
   @Parameters(
       arity = "0..1",
       paramLabel = "TRACE",
@@ -155,18 +159,13 @@ final class ViewCommand implements Callable<Integer> {
     return !needsDisplay || !environment.getOrDefault("DISPLAY", "").isEmpty();
   }
 
+  /** The window gets each option that has a value, under the same name. */
   private String[] arguments(@Nullable Path run) {
-    Map<String, @Nullable Object> named = new HashMap<>();
-    named.put("trace", run);
-    named.put("at", at);
-    named.put("solution", solution);
-    named.put("without", without);
-    named.put("live", live);
-    named.put("peers", peers);
-    named.put("present", present);
-    return named.entrySet().stream()
-        .filter(parameter -> parameter.getValue() != null)
-        .map(parameter -> "--" + parameter.getKey() + "=" + parameter.getValue())
+    Stream<String> options =
+        spec.options().stream()
+            .filter(option -> option.getValue() != null)
+            .map(option -> option.longestName() + "=" + option.getValue());
+    return Stream.concat(Stream.ofNullable(run).map(file -> "--trace=" + file), options)
         .toArray(String[]::new);
   }
 
