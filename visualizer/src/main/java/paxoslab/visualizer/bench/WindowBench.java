@@ -43,20 +43,17 @@ public final class WindowBench implements Workload {
     int events = quick ? EVENTS_QUICK : EVENTS;
     try {
       Path trace = Files.createTempFile("long", ".jsonl");
-      try {
-        Files.write(trace, repeated(ProjectRoot.ofProcess().resolve(RUN), events));
-        Stopwatch opening = new Stopwatch();
-        Timeline run = new Timeline(TraceFile.open(trace).trace());
-        Diagram diagram = new Diagram(run, ImagePainter.measure());
-        Overview overview = new Overview(run);
-        String what = String.format("opening %,d events", events);
-        return List.of(
-            opening.figure(what, opening.cpuSeconds(), "CPU-s", "2"),
-            frames(run, diagram, overview, NEAR, "a frame"),
-            frames(run, diagram, overview, NEAR.zoomed(0), "a frame with the whole run"));
-      } finally {
-        Files.delete(trace);
-      }
+      trace.toFile().deleteOnExit();
+      Files.write(trace, repeated(ProjectRoot.ofProcess().resolve(RUN), events));
+      Stopwatch opening = new Stopwatch();
+      Timeline run = new Timeline(TraceFile.open(trace).trace());
+      Diagram diagram = new Diagram(run, ImagePainter.measure());
+      Overview overview = new Overview(run);
+      String what = String.format("opening %,d events", events);
+      return List.of(
+          opening.figure(what, opening.cpuSeconds(), "CPU-s", "2"),
+          frames(run, diagram, overview, NEAR, "a frame"),
+          frames(run, diagram, overview, NEAR.zoomed(0), "a frame with the whole run"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

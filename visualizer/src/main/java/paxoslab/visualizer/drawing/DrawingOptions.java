@@ -34,8 +34,7 @@ public record DrawingOptions(
   /** A frame whose texts grow with the picture. */
   public static DrawingOptions of(double width, double height, Theme theme) {
     double scale = Math.min(1.3, Math.max(1.0, height / DESK));
-    return new DrawingOptions(
-        Math.max(MIN_WIDTH, width), Math.max(MIN_HEIGHT, height), theme, scale);
+    return new DrawingOptions(width, height, theme, scale);
   }
 
   public DrawingOptions byTime(boolean other) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.playback.Arrows;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.PartHistory;
 import paxoslab.visualizer.playback.Timeline;
@@ -132,10 +133,8 @@ final class Framing {
   private BitSet alone(Set<Integer> events) {
     BitSet kept = timeline.selection().needed(events);
     events.forEach(index -> kept.set(timeline.firstOfStep(index), index + 1));
-    timeline.arrows().stream()
-        .filter(a -> events.contains(a.start()) || (a.isHeard() && kept.get(a.end())))
-        .toList()
-        .forEach(arrow -> arrow.addTo(kept));
+    Arrows all = timeline.arrows();
+    kept.or(all.events(a -> events.contains(a.start()) || (a.isHeard() && kept.get(a.end()))));
     return kept;
   }
 

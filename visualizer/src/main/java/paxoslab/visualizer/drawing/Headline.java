@@ -12,7 +12,6 @@ import paxoslab.visualizer.playback.Slide;
  * happens now. Below it a box for each step that proves it, or for each answer to a question.
  */
 final class Headline extends Marks {
-  private static final double INSET = 24;
   private static final double TITLE = 30;
   private static final double SENTENCE = 72;
   private static final double LARGE = 28;
@@ -44,7 +43,7 @@ final class Headline extends Marks {
 
   void draw(Slide slide) {
     double width = sketch.frame().width();
-    double left = sketch.px(INSET);
+    double left = sketch.px(LaneHeads.INSET);
     Font small = sketch.font(14, false);
     String place = place();
     double right = width - left - sketch.width(place, small);
@@ -100,7 +99,7 @@ final class Headline extends Marks {
 
   private static double wide(Sketch sketch, int boxes) {
     int row = inRow(boxes);
-    return (sketch.frame().width() - sketch.px(2 * INSET + GAP * (row - 1))) / row;
+    return (sketch.frame().width() - sketch.px(2 * LaneHeads.INSET + GAP * (row - 1))) / row;
   }
 
   private static List<String> wrapped(Sketch sketch, String text, double wide) {
@@ -126,7 +125,7 @@ final class Headline extends Marks {
     int row = inRow(slide.boxes().size());
     double wide = wide(sketch, slide.boxes().size());
     double high = sketch.px(high(sketch, slide.boxes()));
-    double x = sketch.px(INSET) + place % row * (wide + sketch.px(GAP));
+    double x = sketch.px(LaneHeads.INSET) + place % row * (wide + sketch.px(GAP));
     double y = sketch.px(SENTENCE + GAP + 4) + place / row * (high + sketch.px(GAP));
     boolean right = slide.right() == place + 1;
     sketch.frame(

@@ -71,8 +71,7 @@ final class IdleClients {
       return "";
     }
     String clients = all + (all == 1 ? " more client, " : " more clients, ");
-    return waiting == 0
-        ? clients + "idle here"
-        : waiting == all ? clients + "waiting here" : clients + waiting + " of them waiting here";
+    String some = waiting == all ? "" : waiting + " of them ";
+    return clients + (waiting == 0 ? "idle here" : some + "waiting here");
   }
 }

@@ -14,17 +14,9 @@ public sealed interface Mark {
   record Line(Point from, Point to, double width, double dash, int ink) implements Mark {}
 
   /** A path of straight pieces, drawn as a line. */
-  record Path(List<Point> points, double width, double dash, int ink) implements Mark {
-    public Path {
-      points = List.copyOf(points);
-    }
-  }
+  record Path(List<Point> points, double width, double dash, int ink) implements Mark {}
 
-  record Area(List<Point> points, int ink) implements Mark {
-    public Area {
-      points = List.copyOf(points);
-    }
-  }
+  record Area(List<Point> points, int ink) implements Mark {}
 
   record Disc(Point centre, double radius, int ink) implements Mark {}
 

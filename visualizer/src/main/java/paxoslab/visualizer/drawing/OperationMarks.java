@@ -23,7 +23,6 @@ final class OperationMarks extends Marks {
   static final double BESIDE = BAR / 2 + 4;
 
   private static final double BAND = 40;
-  private static final double INSET = 24;
   private static final double PAD = 10;
 
   /** Longer words are cut. */
@@ -140,9 +139,7 @@ final class OperationMarks extends Marks {
     String told = answer.equals("–") || !whole ? "" : fit(answer, strong, rest);
     double taken = told.isEmpty() ? 0 : sketch.width(told, strong) + sketch.px(2 * PAD);
     sketch.fitted(left, baseline, room - taken, words, font, theme.text());
-    if (taken > 0) {
-      sketch.words(right - taken + sketch.px(PAD), baseline, told, strong, theme.text());
-    }
+    sketch.words(right - taken + sketch.px(PAD), baseline, told, strong, theme.text());
   }
 
   /** Of a long value the end tells most, unless it holds something twice. */
@@ -173,9 +170,10 @@ final class OperationMarks extends Marks {
     List<Held> values = object.values();
     Font name = sketch.font(20, true);
     double middle = top + sketch.px(BAND) / 2;
-    double heads = view.area().x() - sketch.px(INSET + 8);
+    double heads = view.area().x() - sketch.px(LaneHeads.INSET + 8);
     String head = !object.name().isEmpty() ? object.name() : endsWrong() ? "should be" : "value";
-    sketch.fitted(sketch.px(INSET), middle + sketch.px(7), heads, head, name, theme.text());
+    sketch.fitted(
+        sketch.px(LaneHeads.INSET), middle + sketch.px(7), heads, head, name, theme.text());
     for (int i = 0; i < values.size(); i++) {
       if (values.get(i).from() <= plan.present()) {
         value(values.get(i), piece(i, top));

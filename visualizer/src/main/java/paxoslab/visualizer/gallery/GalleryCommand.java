@@ -139,7 +139,6 @@ public final class GalleryCommand implements Callable<Integer> {
 
   private void tell(Path file, Trace run, PrintWriter out) {
     out.printf("%-50s %4d events%n", root.relativize(file), run.events().size());
-    out.flush();
   }
 
   /** Adds a run of a lesson. */
@@ -203,7 +202,6 @@ public final class GalleryCommand implements Callable<Integer> {
       out.printf(
           "share it  git add %s%s   (a bundle has what git tracks)%n", script, run.getParent());
     }
-    out.flush();
     return 0;
   }
 }
