@@ -66,6 +66,9 @@ final class Legend extends Marks {
     if (plain.anyMatch(a -> a.isLost() || a.outcome() == Arrow.Outcome.UNHEARD)) {
       sign("lost", at -> sketch.add(new Mark.Cross(at, 5 * unit, 2 * unit, theme.second())));
     }
+    if (all.stream().anyMatch(one -> !one.view().axis().pauses().isEmpty())) {
+      sign("time passes", at -> PauseMarks.sign(sketch, at));
+    }
     if (look.strip() != null) {
       addSigns(all);
       return;
@@ -105,9 +108,6 @@ final class Legend extends Marks {
   private void addSigns(List<Plan> all) {
     if (look.isByHand() && !entries.isEmpty()) {
       line("waits", theme.second(), 2);
-    }
-    if (all.stream().anyMatch(one -> !one.view().axis().pauses().isEmpty())) {
-      sign("time passes", at -> PauseMarks.sign(sketch, at));
     }
     if (!timeline.table().log().isEmpty()) {
       int ink = theme.term(1);
