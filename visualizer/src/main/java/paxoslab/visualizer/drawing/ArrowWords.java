@@ -13,13 +13,9 @@ import paxoslab.visualizer.playback.Wording;
 
 /** Which messages need a word in a picture, and which word. */
 final class ArrowWords extends Marks {
+  /** All messages of the picture: what is slow among these isn't among others. */
   private final List<Arrow> drawn;
 
-  /**
-   * For the messages of a picture.
-   *
-   * @param drawn all of them: what is slow among these isn't among others
-   */
   ArrowWords(Plan plan, List<Arrow> drawn) {
     super(plan);
     this.drawn = drawn;
@@ -92,22 +88,20 @@ final class ArrowWords extends Marks {
     boolean idle = arrow.end() >= 0 && timeline.isIdle(arrow.end());
     boolean decided = arrow.phase() == Phase.DECIDE;
     boolean learned = decided && arrow.isHeard();
-    return (idle && !arrow.rejected())
-        || (learned && isChosen(arrow.end()))
-        || (decided && isNamed(arrow))
-        || text.equals("ok")
-        || text.endsWith(" ok")
-        || !(explains(arrow) || plan.inShort(arrow.start()).isEmpty());
+    boolean named = (learned && isChosen(arrow.end())) || (decided && isNamed(arrow));
+    boolean polite = text.equals("ok") || text.endsWith(" ok");
+    boolean signed = !explains(arrow) && !plan.inShort(arrow.start()).isEmpty();
+    return (idle && !arrow.rejected()) || named || polite || signed;
   }
 
   /**
    * While somebody chooses, the requests and values that led there are named where there is room.
    */
   boolean isRecalled(Arrow arrow) {
-    return look.strip() != null
-        && (look.strip().open() || arrow.start() < look.strip().parting())
-        && (arrow.kind() == Kind.REQUEST || timeline.bringsValue(arrow.start()))
-        && !arrow.loopback();
+    Strip strip = look.strip();
+    boolean before = strip != null && (strip.open() || arrow.start() < strip.parting());
+    boolean tells = arrow.kind() == Kind.REQUEST || timeline.bringsValue(arrow.start());
+    return before && tells && !arrow.loopback();
   }
 
   /** True for a message that is decided about, or told, and the same to others: it has its word. */
@@ -123,9 +117,8 @@ final class ArrowWords extends Marks {
   private boolean isNamed(Arrow arrow) {
     // In a store's run without a lecture there may be no room for words at its signs.
     boolean told = !timeline.foldsPaxos() || look.stops() != null;
-    return told
-        && IntStream.rangeClosed(timeline.firstOfStep(arrow.start()), arrow.start())
-            .anyMatch(this::isChosen);
+    IntStream step = IntStream.rangeClosed(timeline.firstOfStep(arrow.start()), arrow.start());
+    return told && step.anyMatch(this::isChosen);
   }
 
   /** True if a peer says in a step what is chosen: its sign has the word. */
@@ -140,9 +133,8 @@ final class ArrowWords extends Marks {
    * waits for.
    */
   boolean explains(Arrow arrow) {
-    return timeline.bringsValue(arrow.start())
-        || look.strip() != null
-        || (isMissed(arrow) && (timeline.hasClients() || look.isForClass()));
+    boolean missed = isMissed(arrow) && (timeline.hasClients() || look.isForClass());
+    return missed || timeline.bringsValue(arrow.start()) || look.strip() != null;
   }
 
   /** True for a lost message that needs a word: a cross says enough of what a peer asks others. */

@@ -127,17 +127,20 @@ public final class Axis {
 
   /** The same with free columns before the first one. */
   Axis leading(double columns) {
-    return moved(0, columns);
+    return moved(0, 1, columns);
   }
 
   /** The same, where an event lies no farther left than a place; what follows it moves along. */
   public Axis from(int index, double place) {
-    return moved(timeline.column(index), Math.max(0, place - at(index)));
+    return moved(timeline.column(index), 1, Math.max(0, place - at(index)));
   }
 
-  private Axis moved(int first, double columns) {
-    double[] moved = new double[middles.length];
-    Arrays.setAll(moved, c -> middles[c] + (c < first ? 0 : columns));
+  /** The same with more room from a column on, of which so many gaps get equal shares. */
+  private Axis moved(int first, double gaps, double columns) {
+    double[] moved = middles.clone();
+    for (int c = first; c < moved.length; c++) {
+      moved[c] += columns * Math.min(1, (c - first + 1) / gaps);
+    }
     return new Axis(timeline, moved, end + columns, pauses);
   }
 
@@ -147,13 +150,9 @@ public final class Axis {
     if (missing <= 0) {
       return this;
     }
-    double[] moved = middles.clone();
     int first = timeline.column(from);
     int last = to < timeline.size() ? timeline.column(to) : timeline.columnCount();
-    for (int c = first + 1; c < moved.length; c++) {
-      moved[c] += missing * Math.min(1, (double) (c - first) / Math.max(1, last - first));
-    }
-    return new Axis(timeline, moved, end + missing, pauses);
+    return moved(first + 1, Math.max(1, last - first), missing);
   }
 
   /** Steps stand as far apart as they are in virtual time, except that none covers another. */

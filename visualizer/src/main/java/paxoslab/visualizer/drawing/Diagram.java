@@ -160,7 +160,7 @@ public final class Diagram {
     double names = wordy ? LaneHeads.names(sketch, timeline) : 0;
     Box lanes = new Box(names, 0, frame.width() - names, frame.height()).grown(-BEFORE / 2);
     Viewport view = framing.view(frame, lanes, last, look);
-    Plan plan = new Plan(sketch, view, new Labels(sketch, lanes), last, look, look.kept());
+    Plan plan = Plan.of(sketch, view, new Labels(sketch, lanes), last, look, look.kept());
     drawMarks(plan, true);
     if (wordy) {
       new LaneHeads(plan, names).draw();
@@ -182,7 +182,7 @@ public final class Diagram {
     Sketch sketch = page.down();
     Labels labels = new Labels(sketch, lanes.grown(page.px(4)));
     Viewport view = framing.view(frame, lanes, present, look);
-    Plan plan = new Plan(sketch, view, labels, present, look, framing.shown(present, look));
+    Plan plan = Plan.of(sketch, view, labels, present, look, framing.shown(present, look));
     drawMarks(plan, false);
     new ColumnWords(plan, page).draw();
     labels.write();
@@ -217,7 +217,7 @@ public final class Diagram {
     Sketch sketch = page.down();
     Labels labels = new Labels(sketch, new Box(head, 0, high, width));
     Look look = Look.ALL.keeping(events).marking(List.of());
-    Plan plan = new Plan(sketch, view, labels, last, look, events);
+    Plan plan = Plan.of(sketch, view, labels, last, look, events);
     lanes.forEach(new LaneMarks(plan)::drawLane);
     new ArrowMarks(plan).draw();
     new EventMarks(plan).drawPoints();
@@ -274,9 +274,8 @@ public final class Diagram {
   /** True where words or code take the table's place, or logs have no room between its rows. */
   private boolean lacksTable(Sketch sketch, Look look) {
     boolean low = sketch.frame().height() < sketch.px(ROW_WITH_LOG) * timeline.peerLanes().size();
-    return (look.parts() && !look.isByHand())
-        || LaneHeads.isNarrow(sketch)
-        || (low && !timeline.table().log().isEmpty());
+    boolean told = look.parts() && !look.isByHand();
+    return told || LaneHeads.isNarrow(sketch) || (low && !timeline.table().log().isEmpty());
   }
 
   private Box lanes(Sketch sketch, double above, double below) {
@@ -303,7 +302,7 @@ public final class Diagram {
     Labels labels = new Labels(sketch, room);
     labels.leads = look.strip() == null;
     labels.edge(new Point(lanes.x(), lanes.y() - strip), new Point(lanes.x(), lanes.bottom()));
-    return new Plan(sketch, view, labels, present, near, framing.shown(present, near));
+    return Plan.of(sketch, view, labels, present, near, framing.shown(present, near));
   }
 
   private void drawRun(Plan plan) {
@@ -350,10 +349,8 @@ public final class Diagram {
       parts.drawGroups();
       events.drawPoints();
     } else if (!plan.view().dense()) {
-      ArrowMarks arrows = new ArrowMarks(plan);
-      arrows.draw();
+      routes = new ArrowMarks(plan).draw();
       events.drawPoints();
-      routes = arrows.routes();
     } else {
       new DenseMarks(plan).draw();
       events.drawRuler();
@@ -364,10 +361,7 @@ public final class Diagram {
       }
       new OperationMarks(plan).draw();
     }
-    if (strip != null && strip.open() && !plan.look().parts()) {
-      new EndMarks(plan, strip).drawDecisions();
-    }
-    if (strip != null && !plan.look().isByHand()) {
+    if (strip != null) {
       new EndMarks(plan, strip).draw(routes);
     }
     new FindingMarks(plan).draw();

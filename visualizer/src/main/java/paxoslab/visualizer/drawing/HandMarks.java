@@ -2,8 +2,8 @@ package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
@@ -39,12 +39,9 @@ final class HandMarks extends Marks {
   void draw() {
     double next = view.x(plan.present()) + view.columnWidth();
     // Of the late ones only the last is drawn: the window lists them all.
-    int putOff =
-        choice.late().stream()
-            .filter(sent -> timeline.arrows().leaving(sent).anyMatch(a -> a.end() < 0))
-            .filter(sent -> sent != strip.asked())
-            .findFirst()
-            .orElse(-1);
+    Predicate<Integer> open = sent -> timeline.arrows().leaving(sent).anyMatch(a -> a.end() < 0);
+    Stream<Integer> late = choice.late().stream().filter(sent -> sent != strip.asked());
+    int putOff = late.filter(open).findFirst().orElse(-1);
     double asked = next + (putOff < 0 ? 0.3 : 1.3) * view.columnWidth();
     int gone = 0;
     for (Arrow arrow : timeline.arrows()) {
@@ -88,11 +85,8 @@ final class HandMarks extends Marks {
     if (until - start.x() < view.columnWidth()) {
       return start;
     }
-    Set<Double> taken =
-        waits.stream()
-            .filter(other -> other.until() > start.x() && !other.start().equals(start))
-            .map(Wait::y)
-            .collect(Collectors.toSet());
+    Predicate<Wait> meets = other -> other.until() > start.x() && !other.start().equals(start);
+    List<Double> taken = waits.stream().filter(meets).map(Wait::y).toList();
     double side = Math.signum(view.y(arrow.to()) - start.y());
     double y = start.y() + side * sketch.px(BESIDE);
     while (taken.contains(y)) {

@@ -127,8 +127,8 @@ final class Legend extends Marks {
   void draw(Box place) {
     unit = sketch.px(1);
     double room = place.width() - 2 * INSET * unit;
-    unit *= Math.min(1, room / width(entries));
-    if (width(entries) <= room * 1.001) {
+    unit *= Math.min(1, room / width());
+    if (width() <= room * 1.001) {
       row(entries, place.x(), place.y() + place.height() / 2);
       return;
     }
@@ -153,8 +153,8 @@ final class Legend extends Marks {
     return new Font(TEXT * Math.max(1, unit), false);
   }
 
-  private double width(List<Entry> some) {
-    return some.stream()
+  private double width() {
+    return entries.stream()
         .mapToDouble(e -> sketch.width(e.text(), font()) + (e.symbolWidth() + GAP) * unit)
         .sum();
   }

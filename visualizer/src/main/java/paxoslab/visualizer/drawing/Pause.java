@@ -90,11 +90,9 @@ record Pause(int before, int after) {
         || (timeline.roles().at(before, next.peer()).leads() && !isSlow(timeline))) {
       return time + PASS;
     }
-    boolean tries =
-        IntStream.range(before + 1, after)
-            .filter(i -> timeline.column(i) != timeline.column(before))
-            .filter(i -> timeline.lane(i) == next.peer())
-            .anyMatch(i -> timeline.event(i) instanceof TraceEvent.Send);
+    IntStream between = IntStream.range(timeline.lastOfStep(before) + 1, after);
+    IntStream own = between.filter(i -> timeline.lane(i) == next.peer());
+    boolean tries = own.anyMatch(i -> timeline.event(i) instanceof TraceEvent.Send);
     return timeline.laneName(next.peer()) + (tries ? " keeps trying for " : " waits ") + time;
   }
 }

@@ -26,21 +26,20 @@ final class PauseMarks extends Marks {
     for (Pause pause : view.axis().pauses()) {
       if (view.shows(pause.before()) && view.shows(pause.after())) {
         // Also before it is seen: in a lecture no word moves.
-        view.lanes().forEach(lane -> labels.reserve(cut(pause, lane, 14)));
+        double middle = (view.x(pause.before()) + view.x(pause.after())) / 2;
+        view.lanes().forEach(lane -> labels.reserve(cut(middle, lane, 14)));
         if (!plan.isHidden(pause.after())) {
-          draw(pause);
+          draw(pause, middle);
         }
       }
     }
   }
 
-  private Box cut(Pause pause, int lane, double size) {
-    double middle = (view.x(pause.before()) + view.x(pause.after())) / 2;
+  private Box cut(double middle, int lane, double size) {
     return Box.around(new Point(middle, view.y(lane)), sketch.px(size), sketch.px(size));
   }
 
-  private void draw(Pause pause) {
-    double middle = (view.x(pause.before()) + view.x(pause.after())) / 2;
+  private void draw(Pause pause, double middle) {
     // A wait for an event that never came is the mistake itself.
     boolean last = pause.after() == timeline.size();
     Font font = sketch.font(last ? 16 : FONT, last);
@@ -52,7 +51,7 @@ final class PauseMarks extends Marks {
       if (look.strip() != null && timeline.killedAt(lane) <= pause.before()) {
         continue; // No time passes for a server that has stopped.
       }
-      sketch.box(cut(pause, lane, 8), 0, theme.ground());
+      sketch.box(cut(middle, lane, 8), 0, theme.ground());
       sign(sketch, new Point(middle, y));
       // On another lane words with a name would tell of the wrong peer.
       if (lane == waits || last || words.endsWith(Pause.PASS)) {

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,7 +30,9 @@ import paxoslab.visualizer.playback.Wording;
  * @param look what somebody wants to see
  * @param shown the indexes of the events that are drawn; null for all
  * @param manyInstances true if these are about more than one, so that words have to name it
- * @param proof of the finding to speak of; none while a class guesses
+ * @param focus the finding to speak of; none while a class guesses. While somebody shows a run
+ *     event by event, that is the last one that has shown so far
+ * @param proof of that finding
  * @param told by the index of an event, the words of the findings so far about it alone
  */
 record Plan(
@@ -43,26 +44,20 @@ record Plan(
     Look look,
     @Nullable BitSet shown,
     boolean manyInstances,
+    Optional<Finding> focus,
     Evidence proof,
     Map<Integer, String> told) {
-  Plan(
-      Sketch sketch, Viewport view, Labels labels, int present, Look look, @Nullable BitSet shown) {
-    // These take long to find, and each event asks for them.
-    this(
-        sketch,
-        view,
-        labels,
-        view.timeline(),
-        present,
-        look,
-        shown,
-        view.timeline().acceptors().manyInstances(shown),
-        focus(look, view.timeline(), present)
-            .map(f -> Evidence.of(f, view.timeline()))
-            .orElse(Evidence.NONE),
-        focus(look, view.timeline(), present)
-            .map(f -> Evidence.told(view.timeline(), Math.max(present, view.timeline().indexOf(f))))
-            .orElseGet(TreeMap::new));
+  /** Finds at once what takes long to find, and what each event asks for. */
+  static Plan of(
+      Sketch sketch, Viewport view, Labels labels, int now, Look look, @Nullable BitSet shown) {
+    Timeline run = view.timeline();
+    boolean many = run.acceptors().manyInstances(shown);
+    Optional<Finding> found = look.endsNow() ? Evidence.focus(run, now) : Evidence.about(run, now);
+    Optional<Finding> focus = found.filter(any -> !look.quiz());
+    Evidence proof = focus.map(one -> Evidence.of(one, run)).orElse(Evidence.NONE);
+    Optional<Integer> until = focus.map(one -> Math.max(now, run.indexOf(one)));
+    Map<Integer, String> told = until.isEmpty() ? Map.of() : Evidence.told(run, until.get());
+    return new Plan(sketch, view, labels, run, now, look, shown, many, focus, proof, told);
   }
 
   Acceptors acceptors() {
@@ -90,9 +85,8 @@ record Plan(
 
   /** The lane of an event's number: a message that nobody awaits has it at its receiver, too. */
   int lane(int index) {
-    return look.parts()
-        ? ending(index).map(Arrow::to).orElse(timeline.lane(index))
-        : timeline.lane(index);
+    Optional<Arrow> chosen = look.parts() ? ending(index) : Optional.empty();
+    return chosen.map(Arrow::to).orElse(timeline.lane(index));
   }
 
   /** True if two events are of one step; false if the first is none. */
@@ -111,11 +105,9 @@ record Plan(
    * A class sees where the lecture is in any case.
    */
   int playhead() {
-    IntStream step =
-        timeline.size() == 0
-            ? IntStream.empty()
-            : IntStream.rangeClosed(timeline.firstOfStep(present), present);
-    return step.filter(this::isKept).max().orElse(look.isForClass() ? present : -1);
+    IntStream back =
+        IntStream.iterate(present, i -> timeline.size() > 0 && isWith(i, present), i -> i - 1);
+    return back.filter(this::isKept).findFirst().orElse(look.isForClass() ? present : -1);
   }
 
   /** The place of what begins at an event and lasts: what began before the picture starts there. */
@@ -126,9 +118,8 @@ record Plan(
 
   /** The right end of what lasts: a class doesn't see that it goes on after the present event. */
   double until(double right) {
-    return look.endsNow() && !look.parts()
-        ? Math.min(right, view.x(present) + view.columnWidth() / 2)
-        : right;
+    boolean ends = look.endsNow() && !look.parts();
+    return ends ? Math.min(right, view.x(present) + view.columnWidth() / 2) : right;
   }
 
   /** True where clients' operations are bars; elsewhere their begins and ends are signs. */
@@ -148,9 +139,8 @@ record Plan(
 
   /** True for what goes from or to the bar of a client's operation. */
   boolean isOfBar(Arrow arrow) {
-    return hasBars()
-        && (timeline.isClient(arrow.from()) || timeline.isClient(arrow.to()))
-        && timeline.operations().at(arrow.start()).isPresent();
+    boolean ofClient = hasBars() && arrow.isOfClient(timeline);
+    return ofClient && timeline.operations().at(arrow.start()).isPresent();
   }
 
   /** True for what an operation's bar says: its request, and the answer with which it ends. */
@@ -190,9 +180,8 @@ record Plan(
     String words = shared.getOrDefault(index, own);
     // Of two pictures each has room for the point alone.
     boolean proves = proof.numbers().containsKey(index) || shared.containsKey(index);
-    return look.parts() && timeline.isPaxosAlone() && proves
-        ? words.replaceFirst("^promises \\d+, ", "")
-        : words;
+    boolean brief = look.parts() && timeline.isPaxosAlone() && proves;
+    return brief ? words.replaceFirst("^promises \\d+, ", "") : words;
   }
 
   private String ownWords(int index) {
@@ -228,14 +217,13 @@ record Plan(
     } else if (event instanceof TraceEvent.Result learned && learned.isChosen()) {
       return "learns " + timeline.words(learned.value(), Wording.LABEL_VALUE);
     } else if (event instanceof TraceEvent.Call
-        || (focus().isEmpty() && event instanceof TraceEvent.Result)) {
+        || (focus.isEmpty() && event instanceof TraceEvent.Result)) {
       return ""; // These have words of their own.
     }
     boolean leads = timeline.roles().begins(timeline).anyMatch(i -> i == index);
     boolean asks = event instanceof TraceEvent.Send && !timeline.isClient(timeline.lane(index));
     boolean differs = index >= Objects.requireNonNull(look.strip()).parting();
-    boolean tells =
-        (asks && !leads) || (focus().isEmpty() && timeline.bringsValue(index) && differs);
+    boolean tells = (asks && !leads) || (focus.isEmpty() && timeline.bringsValue(index) && differs);
     return Milestone.decisions(timeline, acceptors().instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
         .map(Milestone::words)
@@ -277,7 +265,7 @@ record Plan(
     if (asked >= 0) {
       return asked;
     }
-    int broken = focus().map(finding -> timeline.indexOf(finding.at())).orElse(-1);
+    int broken = focus.map(finding -> timeline.indexOf(finding.at())).orElse(-1);
     if (broken >= 0 && Silence.endsAt(present, timeline) && acceptors().instance(broken) >= 0) {
       return acceptors().instance(broken);
     }
@@ -289,34 +277,17 @@ record Plan(
 
   /** The colour of a value that is chosen: once that breaks a rule, it is red. */
   int chosenInk(int instance) {
+    Optional<Finding> unsafe = focus.filter(finding -> !finding.rule().endsWith("progress"));
     TraceEvent broken =
-        focus()
-            .filter(finding -> !finding.rule().endsWith("progress"))
-            .map(finding -> timeline.event(timeline.indexAtOrBefore(finding.at())))
-            .orElse(null);
+        unsafe.map(f -> timeline.event(timeline.indexAtOrBefore(f.at()))).orElse(null);
     boolean wrong = broken instanceof TraceEvent.Result r && r.isChosen() && r.seq() == instance;
     return wrong && !look.parts() ? sketch.theme().violation() : sketch.theme().decided();
   }
 
   /** The findings that are shown: none while a class guesses. */
   List<Finding> findings() {
-    return timeline.trace().findings().stream()
-        .filter(finding -> !look.quiz() && !isHidden(timeline.indexOf(finding)))
-        .toList();
-  }
-
-  /**
-   * The finding to speak of. While somebody shows a run event by event, that is the last one that
-   * has shown so far.
-   */
-  Optional<Finding> focus() {
-    return focus(look, timeline, present);
-  }
-
-  private static Optional<Finding> focus(Look look, Timeline timeline, int present) {
-    return look.quiz()
-        ? Optional.empty()
-        : look.endsNow() ? Evidence.focus(timeline, present) : Evidence.about(timeline, present);
+    List<Finding> all = look.quiz() ? List.of() : timeline.trace().findings();
+    return all.stream().filter(finding -> !isHidden(timeline.indexOf(finding))).toList();
   }
 
   /** The events that prove the finding in focus, by index, each with its number from 1. */
@@ -337,6 +308,6 @@ record Plan(
 
   /** Red is what breaks a rule, from the event on at which it breaks. */
   int markInk() {
-    return focus().isPresent() ? sketch.theme().violation() : sketch.theme().text();
+    return focus.isPresent() ? sketch.theme().violation() : sketch.theme().text();
   }
 }

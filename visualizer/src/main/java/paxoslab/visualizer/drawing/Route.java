@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Outcome;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 
 record Route(Arrow arrow, List<Point> points) {
@@ -135,12 +136,9 @@ record Route(Arrow arrow, List<Point> points) {
 
   /** On which side of the cut each lane is while a message is sent; null without one. */
   private static int @Nullable [] sides(Arrow arrow, Timeline timeline) {
-    return timeline.cuts().stream()
-        .filter(cut -> cut.start() <= arrow.start() && arrow.start() < cut.end())
-        .filter(cut -> cut.groups().size() > 1)
-        .findFirst()
-        .map(cut -> cut.sides(timeline))
-        .orElse(null);
+    Predicate<Cut> stands = cut -> cut.start() <= arrow.start() && arrow.start() < cut.end();
+    Stream<Cut> parting = timeline.cuts().stream().filter(cut -> cut.groups().size() > 1);
+    return parting.filter(stands).findFirst().map(cut -> cut.sides(timeline)).orElse(null);
   }
 
   /** The lanes between a message's sender and its receiver, in the order of its way. */
@@ -218,18 +216,18 @@ record Route(Arrow arrow, List<Point> points) {
         .filter(i -> plan.isKept(i) && timeline.lane(i) >= 0)
         .filter(i -> timeline.lane(i) != arrow.from() && timeline.lane(i) != arrow.to())
         .filter(i -> !plan.view().isFolded(timeline.lane(i)))
-        .anyMatch(
-            i -> {
-              TraceEvent event = timeline.event(i);
-              boolean wide = event instanceof TraceEvent.Call || event instanceof TraceEvent.Result;
-              boolean disc =
-                  plan.look().parts() && (plan.isNumbered(i) || plan.ending(i).isPresent());
-              double near =
-                  plan.sketch().px(room + (disc ? 2 * FindingMarks.DISC : wide ? WIDER : 0));
-              Point at = plan.view().at(i, timeline.lane(i));
-              double share = (at.y() - start().y()) / (end().y() - start().y());
-              return share > 0 && share < 1 && Math.abs(along(share).x() - at.x()) < near;
-            });
+        .anyMatch(i -> meetsSign(i, plan, room));
+  }
+
+  private boolean meetsSign(int index, Plan plan, double room) {
+    TraceEvent event = plan.timeline().event(index);
+    boolean wide = event instanceof TraceEvent.Call || event instanceof TraceEvent.Result;
+    boolean disc =
+        plan.look().parts() && (plan.isNumbered(index) || plan.ending(index).isPresent());
+    double near = plan.sketch().px(room + (disc ? 2 * FindingMarks.DISC : wide ? WIDER : 0));
+    Point at = plan.view().at(index, plan.timeline().lane(index));
+    double share = (at.y() - start().y()) / (end().y() - start().y());
+    return share > 0 && share < 1 && Math.abs(along(share).x() - at.x()) < near;
   }
 
   /** True if it ends at its receiver. */
