@@ -28,11 +28,7 @@ public final class Branch {
   private final Offers offers;
   private @Nullable BitSet needed;
 
-  /**
-   * A run of the tree.
-   *
-   * @param parent the run that it parts from by a change; both are null for the recorded one
-   */
+  /** One that parts from its parent by a change; both are null for the recorded one. */
   Branch(int number, @Nullable Branch parent, @Nullable Change change, Trace trace) {
     this.number = number;
     this.parent = parent;

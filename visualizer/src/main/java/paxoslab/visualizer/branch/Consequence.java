@@ -2,7 +2,6 @@ package paxoslab.visualizer.branch;
 
 import java.util.BitSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -73,7 +72,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     if (lower.broken()) {
       boolean same = upper.verdict().contains(lower.verdict());
       String verdict =
-          lower.verdict().substring(0, 1).toLowerCase(Locale.ROOT) + lower.verdict().substring(1);
+          Character.toLowerCase(lower.verdict().charAt(0)) + lower.verdict().substring(1);
       String another = broke == null ? "a rule breaks: " : "the mistake shows in another way: ";
       boolean again = same || rule(was).equals(rule(is));
       result = again ? "the mistake still shows" : another + verdict;
@@ -102,15 +101,13 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       detail = reason + (alike || reason.isEmpty() ? ballots(before, after) : "");
       detail += alike ? "" : unharmed(before, after, question);
     }
-    Set<String> seen =
-        Stream.concat(before.until(last(upper, before)), after.until(last(lower, after)))
-            .map(Milestone::question)
-            .collect(Collectors.toSet());
+    Stream<Milestone> seen =
+        Stream.concat(before.until(last(upper, before)), after.until(last(lower, after)));
+    Set<String> asked = seen.map(Milestone::question).collect(Collectors.toSet());
+    upper = upper.showing(answers(before, asked));
+    lower = lower.showing(answers(after, asked));
     return new Consequence(
-        Evidence.asHeadline(change.condition() + result),
-        detail.strip(),
-        upper.showing(answers(before, seen)),
-        lower.showing(answers(after, seen)));
+        Evidence.asHeadline(change.condition() + result), detail.strip(), upper, lower);
   }
 
   /** The mistake that a lecture points to, if it is made before two runs part. */
@@ -126,20 +123,14 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     int late = way.run().isPaxos() && way.chosen() != null ? way.chosen().end() : -1;
     int last = tale.events().stream().filter(i -> i != late).reduce(-1, Math::max);
     boolean proposes = last >= 0 && !tale.broken() && way.run().carries(last) instanceof AcceptArgs;
-    return way.until(proposes ? way.run().size() : -1)
-        .map(Milestone::index)
-        .filter(index -> index > last)
-        .findFirst()
-        .orElse(last);
+    Stream<Integer> effects = way.until(proposes ? way.run().size() : -1).map(Milestone::index);
+    return effects.filter(index -> index > last).findFirst().orElse(last);
   }
 
   /** The events at which a run answers some questions; of many the last. */
-  private static List<Integer> answers(Way way, Set<String> questions) {
-    List<Integer> all =
-        way.ahead().stream()
-            .filter(one -> questions.contains(one.question()))
-            .map(Milestone::index)
-            .toList();
+  private static List<Integer> answers(Way way, Set<String> asked) {
+    Stream<Milestone> found = way.ahead().stream().filter(one -> asked.contains(one.question()));
+    List<Integer> all = found.map(Milestone::index).toList();
     return all.subList(all.size() > NEAR ? all.size() - 1 : 0, all.size());
   }
 
@@ -161,16 +152,14 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     Arrow chosen = before.chosen();
     Timeline run = before.run();
     BitSet led = Origins.of(run, List.of(run.indexOf(broke)));
-    String why =
-        chosen != null && chosen.isHeard() && led.get(chosen.end())
-            ? "It was this message to " + run.laneName(chosen.to()) + " that brought it to light."
-            : "With your choice, no message brings it to light.";
+    String why = "With your choice, no message brings it to light.";
+    if (chosen != null && chosen.isHeard() && led.get(chosen.end())) {
+      why = "It was this message to " + run.laneName(chosen.to()) + " that brought it to light.";
+    }
     // Where two values are reported, no line is to blame.
-    String where =
-        Line.of(broke.where())
-            .filter(any -> !broke.rule().equals(Rules.AGREEMENT.id()))
-            .map(line -> ", at " + line.file() + ":" + line.number())
-            .orElse("");
+    boolean blames = !broke.rule().equals(Rules.AGREEMENT.id());
+    Optional<Line> line = Line.of(broke.where()).filter(any -> blames);
+    String where = line.map(at -> ", at " + at.file() + ":" + at.number()).orElse("");
     return why + " The code is still wrong" + where + ".";
   }
 
@@ -222,14 +211,9 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     Milestone goal = was.goal();
     // Where logs tell the story, the picture has no clients.
     boolean hidden = !run.table().log().isEmpty() && goal != null && !isAnswer(goal, run);
-    return was.ahead().stream()
-        .filter(one -> isAnswer(one, run))
-        .findFirst()
-        .filter(one -> is.to(one.question()).endsLike(was.to(one.question())))
-        .map(
-            any ->
-                (hidden ? " The entry is committed" : " The client gets its answer")
-                    + " as early as before.")
-        .orElse("");
+    String what = hidden ? " The entry is committed" : " The client gets its answer";
+    Stream<Milestone> first = was.ahead().stream().filter(one -> isAnswer(one, run)).limit(1);
+    boolean alike = first.anyMatch(one -> is.to(one.question()).endsLike(was.to(one.question())));
+    return alike ? what + " as early as before." : "";
   }
 }

@@ -48,10 +48,8 @@ final class Offers {
 
   /** The same at the end of a run by hand, at a virtual time in microseconds. */
   Moment hand(long now) {
-    if (timeline.size() == 0 || timeline.trace().failure().isPresent()) {
-      return Moment.NOTHING;
-    }
-    return new Step(timeline.size() - 1, now, true).moment();
+    boolean goesOn = timeline.size() > 0 && timeline.trace().failure().isEmpty();
+    return goesOn ? new Step(timeline.size() - 1, now, true).moment() : Moment.NOTHING;
   }
 
   /** A message without its way, such as {@code accept 4 "a"}. */
@@ -103,10 +101,8 @@ final class Offers {
 
     /** True for what is lost where it is sent, in this step. */
     private boolean isLostHere(Arrow arrow) {
-      return arrow.isLost()
-          && arrow.end() >= 0
-          && arrow.end() <= last
-          && timeline.column(arrow.start()) == timeline.column(last);
+      boolean lost = arrow.isLost() && arrow.end() >= 0 && arrow.end() <= last;
+      return lost && timeline.column(arrow.start()) == timeline.column(last);
     }
 
     /** False for what a peer sends to itself, for a copy, and for a reply that nobody waits for. */

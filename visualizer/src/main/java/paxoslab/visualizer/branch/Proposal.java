@@ -64,9 +64,8 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
   /** Its words where a mistake makes the peer that reports the value lose it. */
   String inTime() {
     String words = "%s's promise still reported %s, so %s proposes it";
-    return reporter()
-        .map(peer -> words.formatted(peer, value(), run.laneName(proposer())))
-        .orElse(words());
+    String who = run.laneName(proposer());
+    return reporter().map(peer -> words.formatted(peer, value(), who)).orElse(words());
   }
 
   String words() {

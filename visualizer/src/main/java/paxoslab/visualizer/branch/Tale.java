@@ -46,12 +46,8 @@ public record Tale(
 
   /** With the words for some events by their indexes. */
   static Tale of(
-      String title,
-      String verdict,
-      boolean broken,
-      Map<Integer, String> events,
-      Set<Integer> wrong) {
-    return new Tale(title, "", verdict, broken, numbered(events), List.of(), wrong, -1);
+      String title, String verdict, boolean broken, Map<Integer, String> words, Set<Integer> red) {
+    return new Tale(title, "", verdict, broken, numbered(words), List.of(), red, -1);
   }
 
   private static List<ProofPoint> numbered(Map<Integer, String> events) {

@@ -34,10 +34,7 @@ public final class TwoClusters {
   private final WithoutRule rule;
   private final WhatIf live;
   private final WhatIf right;
-  private final Map<Branch, Compared> played = new ConcurrentHashMap<>();
-
-  /** The run of the reference, and the place where the other run parts from it. */
-  private record Compared(Timeline timeline, FirstDifference parting) {}
+  private final Map<Branch, Timeline> played = new ConcurrentHashMap<>();
 
   private TwoClusters(WithoutRule rule, WhatIf live, WhatIf right) {
     this.rule = rule;
@@ -62,23 +59,18 @@ public final class TwoClusters {
     return live;
   }
 
-  private Compared compared(Branch run) {
-    return played.computeIfAbsent(
-        run,
-        any -> {
-          Timeline timeline = new Timeline(right.again(run.trace().choiceValues()));
-          return new Compared(timeline, FirstDifference.of(run.timeline(), timeline));
-        });
-  }
-
   /** The reference under the schedule of a run; played when it is first asked for. */
   public Timeline right(Branch run) {
-    return compared(run).timeline();
+    return played.computeIfAbsent(run, of -> new Timeline(right.again(of.trace().choiceValues())));
+  }
+
+  private FirstDifference parting(Branch run) {
+    return FirstDifference.of(run.timeline(), right(run));
   }
 
   /** True once the two clusters do different things. */
   public boolean part(Branch run) {
-    return !compared(run).parting().same();
+    return !parting(run).same();
   }
 
   /** The rule in a sentence. */
@@ -88,7 +80,7 @@ public final class TwoClusters {
 
   /** The cluster with the rule, once the two have parted. */
   public Tale with(Branch run) {
-    FirstDifference parting = compared(run).parting();
+    FirstDifference parting = parting(run);
     Timeline kept = right(run);
     int at = parting.index();
     // The rule may only hold a peer back: then the next event is somebody's next call.
@@ -97,12 +89,12 @@ public final class TwoClusters {
     if (waits) {
       steps.put(at - 1, kept.laneName(kept.lane(at - 1)) + " waits for a majority");
     } else {
-      steps.put(at, LastStep.told(parting.right()));
+      steps.put(at, HandWords.told(parting.right()));
     }
     IntStream.range(at, kept.size())
-        .filter(i -> !LastStep.adopts(kept, i).isEmpty())
+        .filter(i -> !HandWords.adopts(kept, i).isEmpty())
         .findFirst()
-        .ifPresent(i -> steps.put(i, LastStep.adopts(kept, i).strip()));
+        .ifPresent(i -> steps.put(i, HandWords.adopts(kept, i).strip()));
     for (Arrow one : kept.arrows()) {
       if (one.rejected() && !one.loopback() && one.start() > at) {
         steps.put(one.start(), new Captions(kept).at(one.start()));
@@ -117,10 +109,10 @@ public final class TwoClusters {
 
   /** The same for the cluster without the rule. */
   public Tale without(Branch run) {
-    FirstDifference parting = compared(run).parting();
+    FirstDifference parting = parting(run);
     TreeMap<Integer, String> steps = proof(run);
     if (steps.isEmpty()) {
-      steps.put(parting.index(), LastStep.told(parting.left()));
+      steps.put(parting.index(), HandWords.told(parting.left()));
     }
     Optional<Finding> broken = run.trace().failure().or(() -> broken(run));
     Timeline own = run.timeline();
@@ -146,9 +138,7 @@ public final class TwoClusters {
   }
 
   private Optional<Finding> broken(Branch run) {
-    return run.trace().findings().stream()
-        .filter(finding -> finding.rule().equals(rule.rule()))
-        .findFirst();
+    return run.trace().findings().stream().filter(f -> f.rule().equals(rule.rule())).findFirst();
   }
 
   /**

@@ -34,11 +34,7 @@ record Way(
     @Nullable Milestone goal) {
   private static final long MILLI = 1_000;
 
-  /**
-   * Without a goal yet.
-   *
-   * @param sent the index of the event at which the chosen message leaves; -1 for none
-   */
+  /** Without a goal yet; the chosen message leaves at the index {@code sent}, -1 for none. */
   static Way of(Timeline run, int parting, int sent, @Nullable Kind choice, int instance) {
     Arrow chosen = run.arrows().leaving(sent).filter(a -> !a.copy()).findFirst().orElse(null);
     List<Milestone> ahead =
@@ -48,9 +44,8 @@ record Way(
 
   /** The same to the milestone that answers a question. */
   Way to(String question) {
-    Optional<Milestone> answer =
-        ahead.stream().filter(one -> one.question().equals(question)).findFirst();
-    return new Way(run, parting, chosen, choice, instance, ahead, answer.orElse(null));
+    Stream<Milestone> answers = ahead.stream().filter(one -> one.question().equals(question));
+    return new Way(run, parting, chosen, choice, instance, ahead, answers.findFirst().orElse(null));
   }
 
   /** Its milestones up to an event; of Paxos those of its instance. */
@@ -83,9 +78,8 @@ record Way(
   /** The messages that lead to the milestone. */
   private List<Arrow> messages() {
     BitSet led = Origins.withReplies(run, goal == null ? List.of() : List.of(goal.index()));
-    return run.arrows().stream()
-        .filter(a -> a.isHeard() && !a.loopback() && led.get(a.end()))
-        .toList();
+    Stream<Arrow> heard = run.arrows().stream().filter(a -> a.isHeard() && !a.loopback());
+    return heard.filter(a -> led.get(a.end())).toList();
   }
 
   boolean needsChosen() {
@@ -94,21 +88,18 @@ record Way(
 
   /** The message with which it goes on after a wait, if it is slower than another way. */
   Optional<Arrow> retry(Way other) {
-    return chosen == null || needsChosen() || delay(other) <= 0
-        ? Optional.empty()
-        : messages().stream()
-            .filter(this::followsWait)
-            .reduce((earlier, later) -> earlier.from() == asker(chosen) ? earlier : later);
+    if (chosen == null || needsChosen() || delay(other) <= 0) {
+      return Optional.empty();
+    }
+    Stream<Arrow> tries = messages().stream().filter(this::followsWait);
+    return tries.reduce((earlier, later) -> earlier.from() == asker(chosen) ? earlier : later);
   }
 
   /** True if it gets to the same milestone by a new try, before a delayed message arrives. */
   boolean isOvertaken(Way other) {
-    return choice == Kind.DELAY
-        && goal != null
-        && chosen != null
-        && goal.isSameAs(other.goal)
-        && goal.index() < chosen.end()
-        && retry(other).isPresent();
+    boolean sooner = goal != null && chosen != null && goal.index() < chosen.end();
+    boolean same = goal != null && goal.isSameAs(other.goal);
+    return choice == Kind.DELAY && same && sooner && retry(other).isPresent();
   }
 
   /** Where the chosen message is lost or late: its request, as the asker sends it once more. */
@@ -160,10 +151,9 @@ record Way(
 
   /** True if the server that asks with the chosen message stops before the milestone. */
   boolean askerStops() {
-    return chosen != null
-        && goal != null
-        && IntStream.range(parting, goal.index())
-            .anyMatch(i -> run.event(i) instanceof TraceEvent.Kill && run.lane(i) == asker(chosen));
+    IntStream meanwhile = IntStream.range(parting, goal == null ? parting : goal.index());
+    IntStream stops = meanwhile.filter(i -> run.event(i) instanceof TraceEvent.Kill);
+    return chosen != null && stops.anyMatch(i -> run.lane(i) == asker(chosen));
   }
 
   /** The last server that takes charge on the way. */
@@ -175,10 +165,8 @@ record Way(
 
   /** In Paxos, the last proposal on the way. */
   Optional<Proposal> proposal() {
-    return messages().stream()
-        .filter(one -> run.isPaxosAlone())
-        .flatMap(one -> Proposal.at(one.start(), run).stream())
-        .reduce((earlier, later) -> later);
+    Stream<Arrow> all = run.isPaxosAlone() ? messages().stream() : Stream.empty();
+    return all.flatMap(one -> Proposal.at(one.start(), run).stream()).reduce((first, last) -> last);
   }
 
   /** The first one of a peer after the runs have parted. */

@@ -22,6 +22,8 @@ import paxoslab.visualizer.playback.Timeline;
 
 /** Tells a way by what sets it apart from the way of the other run. */
 final class WayWords {
+  private static final String TRIES_AGAIN = " waits, and tries again.";
+
   private final Way way;
   private final Way other;
   private final Timeline run;
@@ -58,7 +60,7 @@ final class WayWords {
     String asker = run.laneName(Way.asker(chosen));
     int next = way.successor().map(one -> run.lane(one.index())).orElse(-1);
     if (retry != null && (retry.from() == Way.asker(chosen) || run.isClient(retry.from()))) {
-      return run.laneName(retry.from()) + " waits, and tries again." + follows(retry, goal);
+      return run.laneName(retry.from()) + TRIES_AGAIN + follows(retry, goal);
     } else if (way.askerStops() && other.needsChosen()) {
       String then = next < 0 ? "." : "; " + run.laneName(next) + " takes over.";
       return asker + " stops before it can try again" + then;
@@ -81,19 +83,15 @@ final class WayWords {
     boolean retried =
         last != null && last.proposer() == chosen.from() && last.index() > way.parting();
     String to = run.laneName(chosen.to());
-    return retried
-        ? "As it ran, %s refused it, and %s tried again.".formatted(to, asker)
-        : to + " would have refused it anyway.";
+    String again = "As it ran, %s refused it, and %s tried again.".formatted(to, asker);
+    return retried ? again : to + " would have refused it anyway.";
   }
 
   /** Says how the run gets to its mistake without the message; "" if nothing stands in for it. */
   String despite() {
     boolean late = way.choice() == Kind.DELAY && chosen != null && chosen.end() < 0;
-    String instead =
-        way.repeat()
-            .map(again -> run.laneName(again.from()) + " waits, and tries again.")
-            .or(() -> way.sibling(other).map(this::enough))
-            .orElse("");
+    Optional<String> again = way.repeat().map(one -> run.laneName(one.from()) + TRIES_AGAIN);
+    String instead = again.or(() -> way.sibling(other).map(this::enough)).orElse("");
     return instead + (late ? " The rule breaks before the late message arrives." : "");
   }
 
@@ -105,10 +103,8 @@ final class WayWords {
 
   /** Why a server that doesn't lead can answer a client's second try; or "". */
   private String follows(Arrow retry, Milestone answer) {
-    boolean follows =
-        run.isClient(retry.from())
-            && !run.table().log().isEmpty()
-            && !run.roles().at(answer.index(), retry.to()).leads();
+    boolean asksForEntry = run.isClient(retry.from()) && !run.table().log().isEmpty();
+    boolean follows = asksForEntry && !run.roles().at(answer.index(), retry.to()).leads();
     String knows = " doesn't lead, but has applied that entry, and knows the result.";
     return follows ? " " + run.laneName(retry.to()) + knows : "";
   }
@@ -207,11 +203,10 @@ final class WayWords {
 
   private void addSibling(Map<Integer, String> steps, Arrow sibling) {
     boolean answers = sibling.kind() == Arrow.Kind.REPLY;
-    String who =
-        answers ? run.laneName(sibling.from()) + " sends " : run.laneName(sibling.to()) + " gets ";
     int index = answers ? sibling.start() : sibling.end();
     if (index >= way.parting()) {
-      add(steps, index, who + Offers.label(sibling, run));
+      String who = run.laneName(answers ? sibling.from() : sibling.to());
+      add(steps, index, who + (answers ? " sends " : " gets ") + Offers.label(sibling, run));
     }
   }
 
@@ -236,17 +231,15 @@ final class WayWords {
   private String end(Arrow message) {
     String to = run.laneName(message.to());
     boolean stopped = run.killedAt(message.to()) < message.end();
-    String end =
-        switch (message.outcome()) {
-          case DELIVERED ->
-              way.refusal(message).isPresent()
-                  ? "comes: " + to + " refuses it" + since(message)
-                  : "reaches " + to + (changes(message) ? "" : ", and changes nothing");
-          case LOST -> "can't reach " + to + " any more";
-          case UNHEARD, IN_FLIGHT ->
-              "comes when " + to + (stopped ? " has stopped" : " no longer waits for it");
-        };
-    return (message.copy() ? "The copy " : "The late message ") + end;
+    String which = message.copy() ? "The copy " : "The late message ";
+    if (message.isLost()) {
+      return which + "can't reach " + to + " any more";
+    } else if (!message.isHeard()) {
+      return which + "comes when " + to + (stopped ? " has stopped" : " no longer waits for it");
+    } else if (way.refusal(message).isPresent()) {
+      return which + "comes: " + to + " refuses it" + since(message);
+    }
+    return which + "reaches " + to + (changes(message) ? "" : ", and changes nothing");
   }
 
   /** Why a request is refused, as far as the table tells; or "". */

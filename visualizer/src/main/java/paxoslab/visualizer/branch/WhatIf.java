@@ -175,11 +175,9 @@ public final class WhatIf {
     // Not the longest at once: peers that try again and again do much in an hour.
     for (long wait = FIRST_WAIT; wait <= LONGEST_WAIT; wait *= 60) {
       Change change = Change.of(run, Kind.WAIT, "", Map.of()).until(now(run) + wait);
-      Optional<TraceEvent> next =
-          again(change.in(run.trace())).events().stream()
-              .skip(run.timeline().size())
-              .filter(event -> event.t() > now(run))
-              .findFirst();
+      Stream<TraceEvent> added =
+          again(change.in(run.trace())).events().stream().skip(run.timeline().size());
+      Optional<TraceEvent> next = added.filter(event -> event.t() > now(run)).findFirst();
       if (next.isPresent()) {
         return Optional.of(pass(run, next.get().t() - now(run)));
       }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyCode;
@@ -23,7 +24,6 @@ import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.InFlight;
-import paxoslab.visualizer.branch.LastStep;
 import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.branch.TwoClusters;
@@ -101,7 +101,8 @@ final class Asking {
         boxes.add(offer(change.kind().ordinal() + 1, "It " + fate, () -> choose(change)));
       }
     } else if (!next.isEmpty()) {
-      String step = Objects.requireNonNull(now.two()).progress(shown) + ": " + LastStep.plain(next);
+      String step =
+          Objects.requireNonNull(now.two()).progress(shown) + ": " + HandWords.plain(next);
       // Two clusters that have parted may propose different values.
       step = both ? step.replaceFirst("(accept \\d+) \"[^\"]*\"", "$1") : step;
       boxes.add(Boxes.choice("▸", step + " (Page Down)", () -> branches.walk(true), "open"));
@@ -120,7 +121,7 @@ final class Asking {
     boolean ahead = message != null || (!both && asked().filter(one -> one.has(next)).isPresent());
     int sent = run.timeline().indexOf(ahead ? asked : decided);
     boolean byHand = now.isByHand();
-    Map<Integer, String> turns = byHand && !both ? LastStep.turns(run.timeline()) : Map.of();
+    Map<Integer, String> turns = byHand && !both ? HandWords.turns(run.timeline()) : Map.of();
     Strip.Choice choice = new Strip.Choice(ahead, byHand, shown.delayed(), turns);
     if (!both) {
       view.draw(sent, choice);
@@ -138,11 +139,9 @@ final class Asking {
     boolean begins = proposes || run.number() == 0;
     List<LiveStep> proposals = HandTools.proposals(run);
     if (!begins) {
-      moment.waiting().stream()
-          .filter(one -> !one.isPolite())
-          .findFirst()
-          .flatMap(one -> one.end(Kind.DELIVER))
-          .ifPresent(late -> actions.put("The late message arrives", () -> branches.play(late)));
+      Stream<InFlight> putOff = moment.waiting().stream().filter(one -> !one.isPolite());
+      Optional<Change> arrival = putOff.findFirst().flatMap(one -> one.end(Kind.DELIVER));
+      arrival.ifPresent(late -> actions.put("The late message arrives", () -> branches.play(late)));
     }
     if (proposals.isEmpty()) {
       actions.put("Start again", branches::restart);
@@ -150,7 +149,7 @@ final class Asking {
       actions.put("Time passes", branches::passToNextTimeout);
     }
     for (LiveStep step : proposals.subList(0, Math.min(proposals.size(), 4 - actions.size()))) {
-      actions.put(LastStep.plain(step.text()), () -> branches.play(step));
+      actions.put(HandWords.plain(step.text()), () -> branches.play(step));
     }
     if (proposes) {
       actions.put("Something else…", branches.tools::ask);
@@ -189,7 +188,7 @@ final class Asking {
     boolean end = run.index() >= shown.lastStep();
     String late = message != null && message.due() > 0 ? ", which is late" : "";
     String question =
-        message == null ? "" : "What becomes of " + LastStep.plain(message.text()) + late + "?";
+        message == null ? "" : "What becomes of " + HandWords.plain(message.text()) + late + "?";
     String verdict = broken == null ? "" : Evidence.of(broken, run.timeline()).verdict();
     if (proposes) {
       return new Words("Which peer proposes a value?", "The messages under way wait meanwhile.");
@@ -197,11 +196,10 @@ final class Asking {
       Tale without = two.without(shown);
       String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
       return new Words(without.broken() ? heading : PARTED, two.rule(), two.with(shown), without);
+    } else if (two != null && shown.number() == 0) {
+      return new Words(two.rule().replaceFirst("\\.$", ""), OPENING + TOGETHER);
     } else if (two != null) {
-      if (shown.number() == 0) {
-        return new Words(two.rule().replaceFirst("\\.$", ""), OPENING + TOGETHER);
-      }
-      String told = LastStep.plain(LastStep.of(shown));
+      String told = HandWords.plain(HandWords.lastStep(shown));
       String which = two.part(shown) ? WITHOUT : TOGETHER;
       return new Words(message == null ? told : question, two.rule() + which);
     } else if (now.isByHand()) {
@@ -255,8 +253,8 @@ final class Asking {
   /** Goes to where an earlier or a later message is under way. */
   private void move(int by) {
     Optional<Integer> next = branches.now().other(branches.window.index(), by, asked);
-    branches.window.say(
-        next.isPresent() ? "" : "There is no " + (by < 0 ? "earlier" : "later") + " message.");
+    String none = by < 0 ? "There is no earlier message." : "There is no later message.";
+    branches.window.say(next.isPresent() ? "" : none);
     asked = next.isPresent() ? TraceEvent.NONE : asked;
     next.ifPresent(branches.window.player::goTo);
   }
@@ -274,8 +272,7 @@ final class Asking {
     // The first press leaves the prepared steps.
     int step = !branches.now().upcoming().isEmpty() && !decides ? 0 : by;
     List<InFlight> waiting = moment.waiting();
-    asked()
-        .map(message -> Math.floorMod(waiting.indexOf(message) + step, waiting.size()))
-        .ifPresent(place -> about(waiting.get(place)));
+    Optional<Integer> place = asked().map(message -> waiting.indexOf(message) + step);
+    place.ifPresent(next -> about(waiting.get(Math.floorMod(next, waiting.size()))));
   }
 }

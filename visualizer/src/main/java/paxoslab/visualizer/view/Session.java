@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
+import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.InFlight;
-import paxoslab.visualizer.branch.LastStep;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.playback.Arrow;
@@ -67,9 +67,9 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     Timeline run = shown.timeline();
     String next = upcoming();
     int called = run.where(TraceEvent.Call.class::isInstance).length();
-    int proposed = isByHand() ? LastStep.turns(run).keySet().stream().reduce(called, Math::max) : 0;
-    // By hand the oldest one since the last proposal or adoption comes first, unless it was put
-    // off.
+    int proposed =
+        isByHand() ? HandWords.turns(run).keySet().stream().reduce(called, Math::max) : 0;
+    // By hand the oldest since the last proposal or adoption comes first, unless it was put off.
     Comparator<InFlight> order =
         isByHand()
             ? Comparator.comparing(InFlight::isUrgent)
@@ -78,10 +78,8 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
                 .thenComparing(message -> message.ends().get(0).asItRan())
                 .thenComparing(shown::needs)
                 .thenComparingInt(one -> run.column(run.indexOf(one.message())));
-    return waiting.stream()
-        .filter(message -> message.has(next))
-        .findFirst()
-        .orElseGet(() -> Collections.max(waiting, order));
+    Optional<InFlight> prepared = waiting.stream().filter(message -> message.has(next)).findFirst();
+    return prepared.orElseGet(() -> Collections.max(waiting, order));
   }
 
   /** True for what was heard, and was more than a polite answer; of a lab, what has an effect. */
@@ -102,10 +100,8 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   int lastChoice(int index, boolean stop) {
     Timeline run = shown.timeline();
     // Where a request has just arrived, that is the one to ask about.
-    boolean arrives =
-        index < run.size()
-            && run.event(index) instanceof TraceEvent.Deliver got
-            && got.from() != got.to();
+    TraceEvent here = index < run.size() ? run.event(index) : null;
+    boolean arrives = here instanceof TraceEvent.Deliver got && got.from() != got.to();
     int breaks = run.trace().failure().map(run::indexOf).map(run::firstOfStep).orElse(run.size());
     int last = Math.max(0, Math.min(arrives ? index - 1 : index, breaks - 1));
     Predicate<InFlight> inner = one -> stop && isAboutLogs(one);
