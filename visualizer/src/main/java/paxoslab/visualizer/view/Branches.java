@@ -143,14 +143,12 @@ final class Branches {
   private void open() {
     Trace trace = window.recorded.timeline().trace();
     left = window.index();
-    playing.play(
-        "What if: the run is played again …",
-        () -> opener.open(trace),
-        ready -> {
-          Session begun = new Session(ready, null);
-          int last = begun.shown().lastStep();
-          begun(begun, begun.isByHand() ? last : lastChoice(begun));
-        });
+    playing.play("What if: the run is played again …", () -> opener.open(trace), this::ready);
+  }
+
+  private void ready(WhatIf tree) {
+    Session begun = new Session(tree, null);
+    begun(begun, begun.isByHand() ? begun.shown().lastStep() : lastChoice(begun));
   }
 
   private int lastChoice(Session in) {
@@ -158,10 +156,9 @@ final class Branches {
   }
 
   void begin(String solution, int peers) {
+    String wait = "Creating " + peers + " peers of " + solution + " …";
     playing.play(
-        "Creating " + peers + " peers of " + solution + " …",
-        () -> opener.begin(solution, peers),
-        peersOf -> begun(new Session(peersOf, null), 0));
+        wait, () -> opener.begin(solution, peers), live -> begun(new Session(live, null), 0));
   }
 
   /** Creates two clusters that get the same schedule: one lacks a rule, the other keeps it. */
@@ -174,7 +171,7 @@ final class Branches {
   }
 
   private void begun(Session begun, int at) {
-    show(begun, begun.tree().original(), at);
+    show(begun, begun.shown(), at);
     window.say("");
   }
 
@@ -275,15 +272,14 @@ final class Branches {
     } else if (two == null || !isOn()) {
       return false;
     }
-    playing.inTurn(
-        () -> {
-          if (!forwards) {
-            undo();
-          } else if (session != null && two.upcoming(session.shown()).isPresent()) {
-            play(from -> two.next(from.shown()));
-          }
-        });
+    playing.inTurn(forwards ? () -> playPrepared(two) : this::undo);
     return true;
+  }
+
+  private void playPrepared(TwoClusters two) {
+    if (session != null && two.upcoming(session.shown()).isPresent()) {
+      play(from -> two.next(from.shown()));
+    }
   }
 
   void restart() {

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.IntPredicate;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
@@ -134,10 +134,9 @@ final class CompareView extends BorderPane {
     Words words = new Words("Both runs are the same from beginning to end", "");
     if (other != null) {
       run.playhead().seek(parting.index());
+      boolean ends = parting.index() >= run.timeline().size();
       String where =
-          parting.index() < run.timeline().size()
-              ? "event " + run.timeline().event(parting.index()).id()
-              : "the end of the lower one";
+          ends ? "the end of the lower one" : "event " + run.timeline().event(parting.index()).id();
       Tale theirs = tale(recorded, parting.left());
       words = new Words("The runs part at " + where, "", theirs, tale(open, parting.right()));
     }
@@ -179,14 +178,14 @@ final class CompareView extends BorderPane {
     if (!together) {
       return;
     }
-    Both both =
-        both(run.timeline().selection().all(), compared().timeline().selection().all(), null, -1);
-    double place = run.timeline().size() == 0 ? 0 : both.axis.at(run.index());
+    BitSet kept = run.timeline().selection().all();
+    BitSet others = compared().timeline().selection().all();
+    Axes axes = axes(kept, others, null, -1);
+    double place = run.timeline().size() == 0 ? 0 : axes.own.at(run.index());
     int shown =
-        run.playhead().atEnd() ? both.others.length() : both.theirs.firstFrom(Math.nextUp(place));
-    Function<Axis, Strip> strip = axis -> new Strip(axis, place, -1, null);
-    lower.strip(run, run.index(), Look.ALL.keeping(both.kept).in(strip.apply(both.axis)));
-    Look theirs = Look.ALL.keeping(both.others).in(strip.apply(both.theirs));
+        run.playhead().atEnd() ? others.length() : axes.theirs.firstFrom(Math.nextUp(place));
+    lower.strip(run, run.index(), Look.ALL.keeping(kept).in(new Strip(axes.own, place, -1, null)));
+    Look theirs = Look.ALL.keeping(others).in(new Strip(axes.theirs, place, -1, null));
     upper.strip(compared(), Math.max(0, shown - 1), theirs);
   }
 
@@ -196,21 +195,20 @@ final class CompareView extends BorderPane {
    * @param message the index of the event at which the message leaves whose end is chosen, or was
    */
   void draw(int message, Strip.Choice choice) {
+    boolean byHand = choice.byHand();
     Timeline timeline = run.timeline();
     Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), Tale.NONE);
-    BitSet kept =
-        choice.byHand() ? played(timeline).get(0, run.index() + 1) : excerpt.before(run.index());
+    BitSet kept = byHand ? played(timeline).get(0, run.index() + 1) : excerpt.before(run.index());
     Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
-    Axis axis =
-        choice.byHand() ? Axis.byHand(timeline, kept, proof) : new Axis(timeline, kept, proof);
+    Axis axis = byHand ? Axis.byHand(timeline, kept, proof) : new Axis(timeline, kept, proof);
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
-    double free = choice.byHand() ? 0 : place + Math.max(3, place / 3);
+    double free = byHand ? 0 : place + Math.max(3, place / 3);
     double length = Math.max(axis.length(), free);
 
     // Numbers in the picture need words that speak of them.
     boolean proves = timeline.trace().failure().isPresent() && !choice.asks();
     Look look = (proves ? Look.ALL : Look.ALL.marking(List.of())).keeping(kept);
-    BitSet lit = message >= 0 && !choice.byHand() ? excerpt.lit() : null;
+    BitSet lit = message >= 0 && !byHand ? excerpt.lit() : null;
     Strip strip = new Strip(axis.until(length), place, message, choice);
     lower.strip(run, run.index(), look.dimming(lit).in(strip));
   }
@@ -229,15 +227,14 @@ final class CompareView extends BorderPane {
     Axis axis = Axis.byHand(own, played(own), marked(said.lower(), said.upper(), List.of()));
     Axis theirs = Axis.byHand(their, played(their), marked(said.upper(), said.lower(), List.of()));
     double length = Math.max(axis.length(), theirs.length());
-    lower.strip(run, own.size() - 1, look(own, said.lower(), axis.until(length), choice));
-    upper.strip(
-        compared(), their.size() - 1, look(their, said.upper(), theirs.until(length), choice));
+    drawCluster(lower, run, said.lower(), axis.until(length), choice);
+    drawCluster(upper, compared(), said.upper(), theirs.until(length), choice);
   }
 
-  private Look look(Timeline cluster, Tale tale, Axis axis, Strip.Choice choice) {
+  private void drawCluster(LanesView in, RunScreen of, Tale tale, Axis axis, Strip.Choice choice) {
     Strip.Steps steps = new Strip.Steps(tale.signs(), tale.wrong(), Map.of());
-    Strip strip = new Strip(axis, 0, -1, choice, fork(), steps);
-    return Look.ALL.marking(tale.events()).keeping(played(cluster)).in(strip);
+    Look look = Look.ALL.marking(tale.events()).keeping(played(of.timeline()));
+    in.strip(of, of.timeline().size() - 1, look.in(new Strip(axis, 0, -1, choice, fork(), steps)));
   }
 
   /**
@@ -257,11 +254,11 @@ final class CompareView extends BorderPane {
     BitSet others = their.around(clients, own.late() >= 0);
     own.follow(kept, their.run(), others);
     their.follow(others, own.run(), kept);
-    Both both = both(kept, others, lit, their.message());
+    Axes axes = axes(kept, others, lit, their.message());
     lanes = (clients ? run.timeline().laneNames() : run.timeline().peerLanes()).size();
     fit();
-    lower.strip(run, own.last(kept), look(own, kept, both.axis));
-    upper.strip(compared(), their.last(others), look(their, others, both.theirs));
+    lower.strip(run, own.last(kept), look(own, kept, axes.own));
+    upper.strip(compared(), their.last(others), look(their, others, axes.theirs));
   }
 
   private Look look(Excerpt excerpt, BitSet kept, Axis axis) {
@@ -279,16 +276,16 @@ final class CompareView extends BorderPane {
     return screen.timeline().firstOfStep(Math.min(parting.index(), screen.timeline().size() - 1));
   }
 
-  /** The events that are drawn of the open run and of the other one, and their places. */
-  private record Both(BitSet kept, Axis axis, BitSet others, Axis theirs) {}
+  /** The places of the events of the open run and of the other one. */
+  private record Axes(Axis own, Axis theirs) {}
 
   /**
-   * Until they part, both have the same columns; and both are equally long.
+   * Until they part, both get the same events and columns; and both are equally long.
    *
    * @param wide the events that get a whole column; null for all
    * @param message the index of the event at which the chosen message leaves; else -1
    */
-  private Both both(BitSet kept, BitSet others, @Nullable BitSet wide, int message) {
+  private Axes axes(BitSet kept, BitSet others, @Nullable BitSet wide, int message) {
     Timeline own = run.timeline();
     Timeline their = compared().timeline();
     kept.or(others.get(0, parting.index()));
@@ -309,17 +306,15 @@ final class CompareView extends BorderPane {
       }
     }
     double length = Math.max(axis.length(), theirs.length());
-    return new Both(kept, axis.until(length), others, theirs.until(length));
+    return new Axes(axis.until(length), theirs.until(length));
   }
 
   /** The chosen message, and later crashes, timeouts and proposals: both runs may have them. */
   private List<Integer> scripted(Timeline timeline, BitSet kept, int message) {
     BitSet done = timeline.where(e -> e instanceof TraceEvent.Kill || Origins.endsWait(e));
     done.or(timeline.where(e -> e instanceof TraceEvent.Call && timeline.isPaxosAlone()));
-    return kept.stream()
-        .filter(i -> i == message || (i >= parting.index() && done.get(i)))
-        .boxed()
-        .toList();
+    IntPredicate shared = i -> i == message || (i >= parting.index() && done.get(i));
+    return kept.stream().filter(shared).boxed().toList();
   }
 
   /** The events with a number or a sign; before the runs part, those of either run. */

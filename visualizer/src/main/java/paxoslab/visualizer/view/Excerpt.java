@@ -4,13 +4,16 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.ClientOperation;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
@@ -78,9 +81,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
 
   /** True where a lab's client gets the answer to what it asked before the runs part. */
   private boolean isAnswer(int index) {
-    return !run.isPaxos()
-        && run.operations().at(index).stream()
-            .anyMatch(o -> o.result() == index && o.call() < parting);
+    Stream<ClientOperation> asked = run.operations().at(index).stream();
+    return !run.isPaxos() && asked.anyMatch(one -> one.result() == index && one.call() < parting);
   }
 
   private boolean isTold(int index) {
@@ -119,31 +121,24 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     int bound = late() == kept.length() - 1 ? late() - 1 : run.size();
     int end = Math.max(parting, kept.previousSetBit(Math.max(0, bound)) + 1);
     // A crash or an answer that follows closely is seen in both runs.
-    int last =
-        all.stream()
-            .filter(i -> i >= end)
-            .limit(Look.STEPS)
-            .filter(i -> run.event(i) instanceof TraceEvent.Kill || (withClients && isAnswer(i)))
-            .limit(2)
-            .reduce(end, (any, i) -> i + 1);
+    IntPredicate follows =
+        i -> run.event(i) instanceof TraceEvent.Kill || (withClients && isAnswer(i));
+    IntStream next = all.stream().filter(i -> i >= end).limit(Look.STEPS);
+    int last = next.filter(follows).limit(2).reduce(end, (any, i) -> i + 1);
     // A server's term or log would change without a cause, so there all that matters is drawn.
     long steps = all.get(parting, last).stream().map(run::column).distinct().count();
     boolean whole = steps * run.laneNames().size() <= ROOM && !run.isPaxos();
     int busy = last > end && isAnswer(last - 1) ? last : end; // Nothing leads to a crash.
     also.forEach(kept::set);
     int length = Math.max(last, kept.length());
-    all.stream()
-        .filter(i -> i >= first && i < length)
-        .filter(i -> i < parting || (whole && i < busy) || explains(i))
-        .forEach(kept::set);
-    for (int step : told()) {
-      addRequest(kept, step);
-    }
+    IntStream inSight = all.stream().filter(i -> i >= first && i < length);
+    inSight.filter(i -> i < parting || (whole && i < busy) || explains(i)).forEach(kept::set);
+    told().forEach(step -> addRequest(kept, step));
     addReplies(kept, withClients ? first : run.size());
-    Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && a.isHeard() && a.end() < length;
-    kept.or(run.arrows().events(a -> isChosen(a) || (asks.test(a) && told().contains(a.start()))));
-    kept.or(
-        run.arrows().events(a -> isBeside(a) && (a.isLost() || (a.isHeard() && a.end() < length))));
+    Predicate<Arrow> heard = a -> a.isHeard() && a.end() < length;
+    Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && told().contains(a.start());
+    kept.or(run.arrows().events(heard.and(asks.or(this::isBeside))));
+    kept.or(run.arrows().events(a -> isChosen(a) || (isBeside(a) && a.isLost())));
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     for (Arrow a : run.arrows()) {
       boolean beside = isBeside(a) && run.killedAt(a.to()) > a.start() && tale.wrong().isEmpty();
@@ -205,10 +200,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     int steps = run.isPaxos() ? 12 : 4;
     kept.clear(0, message < 0 ? 0 : Math.min(first(kept, steps), run.firstOfStep(message)));
     // Earlier losses, and what a lab's server sends itself, would compete with the question.
-    run.arrows().stream()
-        .filter(a -> a.loopback() ? !run.isPaxos() : a.isLost() && !isBeside(a))
-        .filter(a -> a.end() >= 0)
-        .forEach(a -> kept.clear(a.end()));
+    Predicate<Arrow> competes = a -> a.loopback() ? !run.isPaxos() : a.isLost() && !isBeside(a);
+    run.arrows().stream().filter(competes).map(Arrow::end).filter(i -> i >= 0).forEach(kept::clear);
     addRequest(kept, message);
     addReplies(kept, run.size());
     return kept;

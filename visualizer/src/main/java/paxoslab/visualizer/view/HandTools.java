@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.application.Platform;
+import javafx.collections.ObservableList;
 import javafx.geometry.Side;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.ContextMenu;
@@ -26,7 +28,9 @@ import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.branch.WithoutRule;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 
 /**
  * The tools below a run in which somebody chooses, besides the ends of a message; and the
@@ -38,11 +42,14 @@ final class HandTools extends VBox {
   /** So many peers have a box with which they propose a value. */
   private static final int PROPOSERS = 3;
 
+  /** More messages have no room beside each other. */
+  private static final int MOST = 5;
+
   private final Branches branches;
   private final Button back;
   private final Button undo;
   private final Button another;
-  private final UnderWay underWay;
+  private final HBox underWay = Styles.styled(new HBox(), "under-way");
   private final Button propose;
   private final Button pass;
   private final MenuButton rules = Styles.styled(new MenuButton("Another rule…"), "framed");
@@ -63,7 +70,6 @@ final class HandTools extends VBox {
     back = button("Back to the run", "Esc", branches::toggle);
     undo = button("Undo", "Ctrl+Z", branches::undo);
     another = button("Another message", "Tab", () -> branches.asking.next(1));
-    underWay = new UnderWay(branches);
     propose =
         button("Another proposal…", "S for any value", () -> branches.asking.toggleProposals());
     pass = button("Let time pass", "J", branches::passToNextTimeout);
@@ -113,7 +119,7 @@ final class HandTools extends VBox {
         .toList();
   }
 
-  static Button button(String text, String key, Runnable action) {
+  private static Button button(String text, String key, Runnable action) {
     Button button = Styles.button(null, text, text + " (" + key + ")", action, "framed");
     button.setFocusTraversable(false);
     return button;
@@ -133,7 +139,7 @@ final class HandTools extends VBox {
     boolean prepared = asked == null && !branches.now().upcoming().isEmpty();
     boolean lists = run.isByHand() ? goesOn && !prepared : moment.all() != null;
     Styles.shown(underWay, lists);
-    underWay.show(run.timeline(), moment, asked);
+    list(run.timeline(), moment, asked);
     another.setText(asked != null ? "Another message" : "Choose yourself");
     Styles.shown(another, !lists && moment.waiting().size() > (asked != null ? 1 : 0));
 
@@ -142,15 +148,45 @@ final class HandTools extends VBox {
     Styles.shown(pass, goesOn && run.number() > 0);
   }
 
+  /** The messages that wait: a click asks about one of them. */
+  private void list(Timeline run, Moment moment, @Nullable InFlight asked) {
+    List<InFlight> waiting = moment.waiting();
+    ObservableList<Node> cards = underWay.getChildren();
+    int first = asked == null ? 0 : Math.max(0, waiting.indexOf(asked) + 1 - MOST);
+    cards.setAll(Styles.label(waiting.isEmpty() ? "Nothing is under way" : "Under way"));
+    for (InFlight one : waiting.subList(first, Math.min(waiting.size(), first + MOST))) {
+      cards.add(card(one, run, one.equals(asked)));
+    }
+    if (waiting.size() > MOST) {
+      cards.add(Styles.label((waiting.size() - MOST) + " more (Tab)", "second"));
+    }
+    if (moment.all() != null) {
+      boolean some = waiting.stream().anyMatch(one -> one.due() > 0);
+      String text = some ? "Deliver all on time" : "Deliver all";
+      Button all = button(text, "Enter", branches::deliverAll);
+      cards.addAll(Styles.space(), all);
+    }
+  }
+
+  private Node card(InFlight message, Timeline run, boolean asked) {
+    Arrow arrow = run.arrows().leaving(run.indexOf(message.message())).findFirst().orElseThrow();
+    String name = Wording.label(arrow, run).replaceFirst("^chosen ", "decision ").split(",")[0];
+    String way = run.laneName(message.from()) + " → " + run.laneName(message.to());
+    String late = message.due() > 0 ? "late" : "";
+    HBox below = new HBox(Styles.label(way, "way"), Styles.label(late, "late"));
+    Runnable ask = () -> branches.asking.about(message);
+    Node card =
+        Styles.clickable(new VBox(Styles.label(name), below), message.text(), ask, "message");
+    Styles.toggle(card, "asked", asked);
+    return card;
+  }
+
   /** For each of the first living peers that have learned nothing, its proposal of a new value. */
   static List<LiveStep> proposals(Branch run) {
     String value = nextValue(run);
     List<Integer> learned = HandWords.learners(run.timeline());
-    return living(run)
-        .filter(lane -> !learned.contains(lane))
-        .limit(PROPOSERS)
-        .map(lane -> LiveStep.start(lane, 0, value))
-        .toList();
+    Stream<Integer> free = living(run).filter(lane -> !learned.contains(lane));
+    return free.limit(PROPOSERS).map(lane -> LiveStep.start(lane, 0, value)).toList();
   }
 
   private static Stream<Integer> living(Branch run) {

@@ -13,12 +13,7 @@ import paxoslab.visualizer.playback.ProofPoint;
 final class TaleView extends VBox {
   private final Label hint;
 
-  /**
-   * An empty one.
-   *
-   * @param key the key that shows its run where only one has room
-   * @param show does that
-   */
+  /** Where only one run has room, it names the key that shows its own; a click does so, too. */
   TaleView(String key, Runnable show) {
     hint = Styles.text("Show this run (" + key + ")", "hint");
     setOnMouseClicked(e -> show.run());
@@ -35,9 +30,8 @@ final class TaleView extends VBox {
     Styles.shown(given, !tale.given().isEmpty());
     getChildren().setAll(Styles.text(tale.title(), "heading"), given);
     // A step that says how the run ends stands out, and that isn't said twice.
-    Predicate<ProofPoint> ends =
-        step ->
-            !tale.broken() && !tale.verdict().isEmpty() && step.words().contains(tale.verdict());
+    boolean endsWell = !tale.broken() && !tale.verdict().isEmpty();
+    Predicate<ProofPoint> ends = step -> endsWell && step.words().contains(tale.verdict());
     if (!tale.verdict().isEmpty() && tale.steps().stream().noneMatch(ends)) {
       Label verdict = Styles.text(tale.verdict(), "verdict");
       Icon sign = tale.broken() ? Icon.WRONG : Icon.RIGHT;
