@@ -34,7 +34,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   private static final int NEAR = 8;
 
   private static final String EARLY = "The mistake is made before your choice makes a difference.";
-  private static final String SOON = "The rule breaks, and the run ends, before anything differs.";
+  private static final String SOON = "Your choice changes nothing: the run ends just as it did.";
   private static final String ANYWAY = "Your choice doesn't prevent the mistake.";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
@@ -91,8 +91,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       detail = hidden(broke, before);
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.
-      result = "a later message overtakes it";
-      detail = told.reason() + " So " + result(before, after) + ".";
+      result = Objects.requireNonNull(after.goal()).words() + " by a second try";
+      detail = told.reason() + " That takes " + Times.about(after.delay(before)) + " longer.";
     } else {
       result = first.same() ? "nothing changes" : result(before, after);
       boolean alike = after.endsLike(before);

@@ -36,8 +36,7 @@ public record HandWords(String heading, String detail) {
     String last = lastStep(run);
     if (question.isEmpty()) {
       String idle = chosen.map(one -> learned(timeline, one)).orElse("No message is due now");
-      boolean all = learners(timeline).size() == timeline.peerLanes().size();
-      return new HandWords(idle, all ? "A peer that has learned a value proposes no other." : last);
+      return new HandWords(idle, last);
     } else if (chosen.isPresent() && chosen.get().index() >= first) {
       return new HandWords(chosen.get().words() + "! " + question, chosen.get().step() + ".");
     }
@@ -48,7 +47,12 @@ public record HandWords(String heading, String detail) {
     }
     // Below a question, the line could be taken for its explanation.
     String now = "Just now: " + Character.toLowerCase(last.charAt(0)) + last.substring(1);
-    return new HandWords(question, chosen.map(one -> one.words() + ". ").orElse("") + now);
+    return new HandWords(question, now);
+  }
+
+  /** True once all peers have learned a value. */
+  public static boolean isOver(Timeline run) {
+    return learners(run).size() == run.peerLanes().size();
   }
 
   /** The lanes of the peers that have learned a value. */
@@ -60,6 +64,7 @@ public record HandWords(String heading, String detail) {
   private static String learned(Timeline run, Milestone chosen) {
     List<String> peers = learners(run).stream().map(run::laneName).toList();
     String who = peers.isEmpty() ? "but no peer" : "and " + Names.listed(peers);
+    who = isOver(run) ? "and all peers" : who;
     return chosen.words() + ", " + who + (peers.size() > 1 ? " know it" : " knows it");
   }
 

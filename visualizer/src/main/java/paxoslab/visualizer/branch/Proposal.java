@@ -63,7 +63,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
 
   /** Its words where a mistake makes the peer that reports the value lose it. */
   String inTime() {
-    String words = "%s's promise still reported %s, so %s proposes it";
+    String words = "%s made its promise while it still had %s, so %s proposes it";
     String who = run.laneName(proposer());
     return reporter().map(peer -> words.formatted(peer, value(), who)).orElse(words());
   }

@@ -80,11 +80,15 @@ public record Tale(
   Tale below(Tale other, int parting) {
     List<Integer> early = other.events().stream().filter(i -> i < parting && other.broken).toList();
     List<Integer> own = events().stream().filter(i -> i < parting).toList();
-    List<Integer> made = own.equals(broken ? early : List.of()) ? early : List.of();
+    // Two rules may tell one mistake, each in its own steps.
+    boolean before = broken && !early.isEmpty() && wrong.stream().allMatch(i -> i < parting);
+    List<Integer> made = before || own.equals(broken ? early : List.of()) ? early : List.of();
     Map<Integer, String> all = new HashMap<>();
-    steps.forEach(one -> all.put(one.index(), one.words()));
+    steps.stream()
+        .filter(one -> !before || one.index() >= parting)
+        .forEach(one -> all.put(one.index(), one.words()));
     other.steps.subList(0, made.size()).forEach(one -> all.put(one.index(), one.words()));
-    Set<Integer> red = broken ? wrong : Set.copyOf(made);
+    Set<Integer> red = broken && !before ? wrong : Set.copyOf(made);
     return new Tale(title, given, verdict, broken, numbered(all), also, red, made.size());
   }
 

@@ -311,6 +311,9 @@ public final class Diagram {
     Strip strip = plan.look().strip();
     if (strip != null) {
       new EndMarks(plan, strip).drawParting();
+      if (strip.choice() != null && strip.choice().byHand()) {
+        new HandMarks(plan, strip, strip.choice()).drawChosen();
+      }
     } else if (hasObject(timeline)) {
       new OperationMarks(plan).drawObject(plan.view().area().bottom() + plan.sketch().px(14));
     }

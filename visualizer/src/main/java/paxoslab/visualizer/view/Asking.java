@@ -28,6 +28,7 @@ import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.drawing.Strip;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.view.CompareView.Words;
@@ -41,6 +42,8 @@ final class Asking {
   private static final String WITHOUT = " The picture shows the cluster without it.";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
+
+  private static final String LATER = "As it ran, other things happened before it arrived. ";
 
   private final Branches branches;
   private final CompareView view;
@@ -88,7 +91,8 @@ final class Asking {
     Finding broken = end ? shown.trace().failure().orElse(null) : null;
     String next = decides || proposes || broken != null ? "" : now.upcoming();
     // By hand nobody wants to be asked about a reply that changes nothing, or asked again.
-    Predicate<InFlight> due = one -> decides || !now.isByHand() || one.isUrgent();
+    boolean over = now.isByHand() && !proposes && HandWords.isOver(run.timeline());
+    Predicate<InFlight> due = one -> decides || !now.isByHand() || (one.isUrgent() && !over);
     InFlight message = asked().filter(due).filter(any -> next.isEmpty() && !proposes).orElse(null);
     Words words = words(now, run, message, broken);
     boolean both = !words.lower().equals(Tale.NONE);
@@ -109,16 +113,19 @@ final class Asking {
     } else if (broken != null && !both) {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));
       boxes.addAll(Boxes.of(slide, branches.window, false));
+    } else if (end && broken == null && over) {
+      // It has no number: the key that delivers each message shall not wipe the run.
+      boxes.add(Boxes.choice("▸", "Start again", branches::restart, "open"));
     } else if (end && broken == null && now.isByHand()) {
       idle(shown).forEach((text, action) -> boxes.add(offer(boxes.size() + 1, text, action)));
     }
     // A rule that only one of two clusters breaks doesn't end the run.
     Finding wrong = words.lower().broken() ? shown.trace().findings().get(0) : broken;
     view.tell(words, wrong, boxes);
-    branches.tools.show(shown, moment, message);
     int decided = shown.change() == null ? TraceEvent.NONE : shown.change().message();
     // A prepared step shows its message like one that is asked about.
     boolean ahead = message != null || (!both && asked().filter(one -> one.has(next)).isPresent());
+    branches.tools.show(shown, moment, ahead ? asked().orElse(null) : null, both);
     int sent = run.timeline().indexOf(ahead ? asked : decided);
     boolean byHand = now.isByHand();
     Map<Integer, String> turns = byHand && !both ? HandWords.turns(run.timeline()) : Map.of();
@@ -142,10 +149,6 @@ final class Asking {
       Stream<InFlight> putOff = moment.waiting().stream().filter(one -> !one.isPolite());
       Optional<Change> arrival = putOff.findFirst().flatMap(one -> one.end(Kind.DELIVER));
       arrival.ifPresent(late -> actions.put("The late message arrives", () -> branches.play(late)));
-    }
-    if (proposals.isEmpty()) {
-      actions.put("Start again", branches::restart);
-    } else if (!begins) {
       actions.put("Time passes", branches::passToNextTimeout);
     }
     for (LiveStep step : proposals.subList(0, Math.min(proposals.size(), 4 - actions.size()))) {
@@ -214,9 +217,13 @@ final class Asking {
     }
     // "As it ran" leads on to the next question.
     String last = run.caption().replaceFirst("[^.]$", "$0.") + " " + OTHERS;
-    return message == null
-        ? new Words(run.caption(), OTHERS)
-        : new Words(question, followed ? last : CHOOSE);
+    if (message == null) {
+      return new Words(broken == null ? run.caption() : "As it ran: " + verdict, OTHERS);
+    }
+    boolean heard =
+        run.timeline().arrows().leaving(run.timeline().indexOf(asked)).anyMatch(Arrow::isHeard);
+    boolean plain = !heard || message.ends().stream().anyMatch(Change::asItRan);
+    return new Words(question, followed ? last : plain ? CHOOSE : LATER + OTHERS);
   }
 
   // ---- keys ----

@@ -200,9 +200,11 @@ final class CompareView extends BorderPane {
     Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), Tale.NONE);
     BitSet kept = byHand ? played(timeline).get(0, run.index() + 1) : excerpt.before(run.index());
     Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
-    Axis axis = byHand ? Axis.byHand(timeline, kept, proof) : new Axis(timeline, kept, proof);
+    int ahead = choice.asks() ? 3 : 1;
+    Axis axis =
+        byHand ? Axis.byHand(timeline, kept, proof, ahead) : new Axis(timeline, kept, proof);
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
-    double free = byHand ? 0 : place + Math.max(3, place / 3);
+    double free = byHand ? 0 : place + Math.max(ahead + 1, place / 3);
     double length = Math.max(axis.length(), free);
 
     // Numbers in the picture need words that speak of them.
@@ -224,8 +226,9 @@ final class CompareView extends BorderPane {
   void drawClusters(Strip.Choice choice) {
     Timeline own = run.timeline();
     Timeline their = compared().timeline();
-    Axis axis = Axis.byHand(own, played(own), marked(said.lower(), said.upper(), List.of()));
-    Axis theirs = Axis.byHand(their, played(their), marked(said.upper(), said.lower(), List.of()));
+    Axis axis = Axis.byHand(own, played(own), marked(said.lower(), said.upper(), List.of()), 0);
+    Axis theirs =
+        Axis.byHand(their, played(their), marked(said.upper(), said.lower(), List.of()), 0);
     double length = Math.max(axis.length(), theirs.length());
     drawCluster(lower, run, said.lower(), axis.until(length), choice);
     drawCluster(upper, compared(), said.upper(), theirs.until(length), choice);
@@ -298,6 +301,8 @@ final class CompareView extends BorderPane {
       for (int twin : same) {
         long apart = Math.abs(own.time(one) - their.time(twin));
         boolean alike = own.event(one).getClass() == their.event(twin).getClass();
+        // A wide gap would squeeze all that follows it.
+        alike &= Math.abs(axis.at(one) - theirs.at(twin)) < (axis.length() + theirs.length()) / 8;
         if (alike && own.lane(one) == their.lane(twin) && apart < Milestone.AT_ONCE) {
           axis = axis.from(one, theirs.at(twin));
           theirs = theirs.from(twin, axis.at(one));

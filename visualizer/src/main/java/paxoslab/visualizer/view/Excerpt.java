@@ -115,8 +115,19 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     BitSet kept = origins(told());
     List<Integer> also = tale.broken() ? List.of() : tale.also();
     kept.or(origins(waits && !run.isPaxos() ? List.of() : also));
-    kept.clear(0, first); // Votes, terms and logs beside the picture tell the rest of the past.
+    // Votes, terms and logs beside the picture tell what came before the message and its request.
+    int got = message < 0 ? -1 : Origins.trigger(run, message);
+    boolean answers =
+        got >= 0 && run.event(message) instanceof TraceEvent.Reply && run.sent(got) >= 0;
+    kept.clear(
+        0,
+        message < 0 ? first : Math.min(first, run.firstOfStep(answers ? run.sent(got) : message)));
     kept.or(run.selection().needed(told()));
+    if (tale.broken()) {
+      // A rule may be found broken long after the last step that proves it.
+      kept.clear(
+          told().stream().map(run::lastOfStep).reduce(parting, Math::max) + 1, run.size() + 1);
+    }
     BitSet all = run.selection().all();
     int bound = late() == kept.length() - 1 ? late() - 1 : run.size();
     int end = Math.max(parting, kept.previousSetBit(Math.max(0, bound)) + 1);
@@ -137,7 +148,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     addReplies(kept, withClients ? first : run.size());
     Predicate<Arrow> heard = a -> a.isHeard() && a.end() < length;
     Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && told().contains(a.start());
-    kept.or(run.arrows().events(heard.and(asks.or(this::isBeside))));
+    kept.or(run.arrows().events(heard.and(asks.or(a -> isBeside(a) && kept.get(a.end())))));
     kept.or(run.arrows().events(a -> isChosen(a) || (isBeside(a) && a.isLost())));
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     for (Arrow a : run.arrows()) {
@@ -197,7 +208,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** The last steps up to an event. */
   BitSet before(int now) {
     BitSet kept = needsClients() ? until(now) : withoutClients(until(now));
-    int steps = run.isPaxos() ? 12 : 4;
+    int steps = run.isPaxos() ? 9 : 4;
     kept.clear(0, message < 0 ? 0 : Math.min(first(kept, steps), run.firstOfStep(message)));
     // Earlier losses, and what a lab's server sends itself, would compete with the question.
     Predicate<Arrow> competes = a -> a.loopback() ? !run.isPaxos() : a.isLost() && !isBeside(a);

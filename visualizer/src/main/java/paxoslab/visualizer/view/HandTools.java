@@ -129,22 +129,22 @@ final class HandTools extends VBox {
    * Offers what can be done at a moment.
    *
    * @param asked the message that is asked about; null for none
+   * @param both true if two pictures need all the room
    */
-  void show(Branch run, Moment moment, @Nullable InFlight asked) {
+  void show(Branch run, Moment moment, @Nullable InFlight asked, boolean both) {
     boolean goesOn = run.isByHand() && run.trace().failure().isEmpty();
     Styles.shown(back, !run.isByHand());
     Styles.shown(rules, run.isByHand() && branches.now().two() != null && !goesOn);
     undo.setText(run.isByHand() ? "Undo" : "Choose again");
     Styles.shown(undo, run.parent().isPresent());
-    boolean prepared = asked == null && !branches.now().upcoming().isEmpty();
-    boolean lists = run.isByHand() ? goesOn && !prepared : moment.all() != null;
+    boolean lists = run.isByHand() ? goesOn && !both : moment.all() != null;
     Styles.shown(underWay, lists);
     list(run.timeline(), moment, asked);
     another.setText(asked != null ? "Another message" : "Choose yourself");
     Styles.shown(another, !lists && moment.waiting().size() > (asked != null ? 1 : 0));
 
     Styles.shown(row, row.isVisible() && goesOn && run == opened);
-    Styles.shown(propose, goesOn && run.number() > 0);
+    Styles.shown(propose, goesOn && run.number() > 0 && !proposals(run).isEmpty());
     Styles.shown(pass, goesOn && run.number() > 0);
   }
 
@@ -162,7 +162,7 @@ final class HandTools extends VBox {
     }
     if (moment.all() != null) {
       boolean some = waiting.stream().anyMatch(one -> one.due() > 0);
-      String text = some ? "Deliver all on time" : "Deliver all";
+      String text = some ? "Deliver all but late ones" : "Deliver all";
       Button all = button(text, "Enter", branches::deliverAll);
       cards.addAll(Styles.space(), all);
     }
@@ -171,6 +171,7 @@ final class HandTools extends VBox {
   private Node card(InFlight message, Timeline run, boolean asked) {
     Arrow arrow = run.arrows().leaving(run.indexOf(message.message())).findFirst().orElseThrow();
     String name = Wording.label(arrow, run).replaceFirst("^chosen ", "decision ").split(",")[0];
+    name = message.isPolite() ? "decision ok" : name;
     String way = run.laneName(message.from()) + " → " + run.laneName(message.to());
     String late = message.due() > 0 ? "late" : "";
     HBox below = new HBox(Styles.label(way, "way"), Styles.label(late, "late"));

@@ -75,7 +75,7 @@ class ConsequenceTest {
     assertThat(steps(paxos.after()))
         .endsWith("The late message comes: p1 refuses it, as it has promised 5");
     Consequence raft = of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
-    assertThat(raft.heading()).endsWith("is 1 s late, a later message overtakes it");
+    assertThat(raft.heading()).endsWith("is 1 s late, s2 gets \"b\" into its log by a second try");
     assertThat(steps(raft.after()))
         .endsWith("The late message comes: s2 refuses it, as it is in term 2 by now");
   }
@@ -197,6 +197,6 @@ class ConsequenceTest {
   void aMistakeThatFollowsTheChoiceIsNotSaidToComeBeforeIt() throws Exception {
     String copy = "deliver \"vote in term 1?\" from s0 to s1 twice";
     assertThat(of("labs/raft/gallery/forgotten-vote", copy).detail())
-        .startsWith("The rule breaks, and the run ends, before");
+        .startsWith("Your choice changes nothing");
   }
 }
