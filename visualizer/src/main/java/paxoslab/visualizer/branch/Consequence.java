@@ -35,6 +35,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
 
   private static final String EARLY = "The mistake is made before your choice makes a difference.";
   private static final String SOON = "Your choice changes nothing: the run ends just as it did.";
+  private static final String NO_COPY = "The rule breaks before the copy arrives.";
   private static final String ANYWAY = "Your choice doesn't prevent the mistake.";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
@@ -75,14 +76,17 @@ public record Consequence(String heading, String detail, Tale before, Tale after
           Character.toLowerCase(lower.verdict().charAt(0)) + lower.verdict().substring(1);
       String another = broke == null ? "a rule breaks: " : "the mistake shows in another way: ";
       boolean again = same || rule(was).equals(rule(is));
-      result = again ? "the mistake still shows" : another + verdict;
+      String still =
+          Milestone.choosesTwice(is) ? "two values are still chosen" : "the mistake still shows";
+      result = again ? still : another + verdict;
       if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
         String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
         result = chosen + " so far, but a rule still breaks";
         detail = cause.isEmpty() ? LIGHT : EARLY;
       } else {
         String now = again && !same ? " This time " + verdict + "." : "";
-        String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : EARLY;
+        String soon = change.kind() == Change.Kind.TWICE ? NO_COPY : SOON;
+        String why = first.same() ? soon : cause.isEmpty() ? told.despite() : EARLY;
         detail = why + now;
         detail = !detail.isEmpty() ? detail : again ? ANYWAY : LIGHT;
       }

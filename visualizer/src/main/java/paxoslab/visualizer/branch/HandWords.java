@@ -14,6 +14,7 @@ import paxoslab.api.AcceptReply;
 import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Send;
 import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
@@ -38,7 +39,9 @@ public record HandWords(String heading, String detail) {
       String idle = chosen.map(one -> learned(timeline, one)).orElse("No message is due now");
       return new HandWords(idle, last);
     } else if (chosen.isPresent() && chosen.get().index() >= first) {
-      return new HandWords(chosen.get().words() + "! " + question, chosen.get().step() + ".");
+      return new HandWords(
+          chosen.get().words() + "! " + question,
+          chosen.get().step().replaceFirst(".*: ", "") + ".");
     }
     for (Map.Entry<Integer, String> turn : turns(timeline).tailMap(first).entrySet()) {
       String who = timeline.laneName(timeline.lane(turn.getKey()));
@@ -56,7 +59,7 @@ public record HandWords(String heading, String detail) {
   }
 
   /** The lanes of the peers that have learned a value. */
-  public static List<Integer> learners(Timeline run) {
+  private static List<Integer> learners(Timeline run) {
     BitSet learns = run.where(e -> e instanceof Result one && one.isChosen() && one.seq() == 0);
     return learns.stream().map(run::lane).distinct().sorted().boxed().toList();
   }
@@ -79,6 +82,12 @@ public record HandWords(String heading, String detail) {
     Change change = Objects.requireNonNull(run.change());
     if (change.words().startsWith("all ")) {
       return change.words().substring("all ".length()) + " have arrived." + adopted;
+    }
+    boolean silent = timeline.where(e -> e instanceof Send).length() <= first;
+    if (silent
+        && change.words().contains(" start(0")
+        && learners(timeline).contains(timeline.lane(first))) {
+      return plain(change.words()) + ", but knows the decision, and sends nothing.";
     }
     return IntStream.range(first, timeline.size())
         .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))

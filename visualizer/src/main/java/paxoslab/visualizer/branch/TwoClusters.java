@@ -102,7 +102,7 @@ public final class TwoClusters {
     }
     steps.putAll(proof(run).headMap(at));
     String chosen = Milestone.chosen(kept).map("Only "::concat).orElse("Nothing is chosen");
-    String verdict = run.trace().failure().isEmpty() ? "No rule breaks" : chosen;
+    String verdict = run.trace().failure().isEmpty() ? "The rule is kept" : chosen;
     Tale.addDecisions(steps, kept, at);
     return Tale.of("With the rule", verdict, false, steps, Set.of());
   }

@@ -274,8 +274,7 @@ public final class Diagram {
   /** True where words or code take the table's place, or logs have no room between its rows. */
   private boolean lacksTable(Sketch sketch, Look look) {
     boolean low = sketch.frame().height() < sketch.px(ROW_WITH_LOG) * timeline.peerLanes().size();
-    boolean told = look.parts() && !look.isByHand();
-    return told || LaneHeads.isNarrow(sketch) || (low && !timeline.table().log().isEmpty());
+    return look.parts() || LaneHeads.isNarrow(sketch) || (low && !timeline.table().log().isEmpty());
   }
 
   private Box lanes(Sketch sketch, double above, double below) {
@@ -311,9 +310,6 @@ public final class Diagram {
     Strip strip = plan.look().strip();
     if (strip != null) {
       new EndMarks(plan, strip).drawParting();
-      if (strip.choice() != null && strip.choice().byHand()) {
-        new HandMarks(plan, strip, strip.choice()).drawChosen();
-      }
     } else if (hasObject(timeline)) {
       new OperationMarks(plan).drawObject(plan.view().area().bottom() + plan.sketch().px(14));
     }

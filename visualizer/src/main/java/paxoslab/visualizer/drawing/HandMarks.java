@@ -1,9 +1,11 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
@@ -11,162 +13,176 @@ import paxoslab.visualizer.playback.Milestone;
 
 /**
  * The messages of a run by hand. They arrive one at a time and in any order, so straight ways would
- * all cross: here each waits beside its sender's lane, and goes over in a column of its own.
+ * all cross: here each waits beside its sender's lane, and goes over in a column of its own. Only
+ * the ballot that is played now is bright.
  */
 final class HandMarks extends Marks {
   /** A message that has waited takes so much of its column. */
-  private static final double SLANT = 0.6;
+  private static final double SLANT = 0.5;
 
-  /** The first message waits so far from its lane, and each further one so much farther. */
-  private static final double BESIDE = 8;
+  /** The first message waits so far from its lane, and each further one as much farther. */
+  private static final double TRACK = 7;
 
-  /** Of a wait that takes more columns, only the end is drawn. */
-  private static final double LONG = 2;
-
-  private static final double TRACK = 5;
+  private static final double DIM = 0.4;
   private static final double CROSS = 7;
+  private static final double TELLS = 2 * Labels.PROOF;
 
   private final Strip strip;
   private final Strip.Choice choice;
+  private final Font font;
   private final List<Wait> waits = new ArrayList<>();
+  private final Set<Point> stubs = new HashSet<>();
+
+  /** The one that is bright: that of the question, or the highest; -1 for all. */
+  private final int ballot;
 
   /** The dotted line of what leaves a place, at a height and up to a place. */
-  private record Wait(Point start, double y, double until) {
-    boolean meets(Point from, double to) {
-      return until > from.x() && start.x() < to && !start.equals(from);
-    }
-  }
+  private record Wait(Point start, double y, double until) {}
 
   HandMarks(Plan plan, Strip strip, Strip.Choice choice) {
     super(plan);
     this.strip = strip;
     this.choice = choice;
+    this.font = sketch.font(14, false);
+    int asked = strip.asked() < 0 ? -1 : timeline.matter().ballot(strip.asked());
+    IntStream all = IntStream.range(0, timeline.size()).map(timeline.matter()::ballot);
+    this.ballot = asked >= 0 || look.parts() ? asked : all.max().orElse(-1);
   }
 
   void draw() {
-    double next = view.x(plan.present()) + view.columnWidth();
-    // Of the late ones only the last is drawn: the window lists them all.
-    Predicate<Integer> open = sent -> timeline.arrows().leaving(sent).anyMatch(a -> a.end() < 0);
-    Stream<Integer> late = choice.late().stream().filter(sent -> sent != strip.asked());
-    int putOff = late.filter(open).findFirst().orElse(-1);
-    double asked = next + (putOff < 0 ? 0.3 : 1.3) * view.columnWidth();
-    int gone = 0;
-    for (Arrow arrow : timeline.arrows()) {
-      boolean over = arrow.end() >= 0 && !plan.isHidden(arrow.end());
-      if (arrow.loopback() || plan.isHidden(arrow.start())) {
-        continue;
-      } else if (arrow.start() == strip.asked()) {
-        Point to = new Point(asked, view.y(arrow.to()));
-        new EndMarks(plan, strip).question(name(arrow), waits(arrow, asked, theme.text()), to);
-      } else if (over && view.shows(arrow.end())) {
-        goesOver(arrow, view.x(arrow.end()));
-      } else if (over) {
-        gone++;
-      } else if (arrow.start() == putOff) {
-        goesOver(arrow, next);
+    List<Arrow> sent =
+        timeline.arrows().stream().filter(a -> !a.loopback() && !plan.isHidden(a.start())).toList();
+    Predicate<Arrow> over = a -> a.end() >= 0 && !plan.isHidden(a.end());
+    List<Arrow> seen = sent.stream().filter(over).filter(a -> view.shows(a.end())).toList();
+    seen.stream().filter(a -> !isBright(a)).forEach(this::goesOver);
+    seen.stream().filter(this::isBright).forEach(this::goesOver);
+    for (Arrow arrow : sent.stream().filter(over.negate()).toList()) {
+      if (arrow.start() == strip.asked()) {
+        Point to = new Point(view.x(plan.present()) + 1.2 * view.columnWidth(), view.y(arrow.to()));
+        new EndMarks(plan, strip).question(name(arrow), waits(arrow, to.x(), theme.text()), to);
+      } else if (view.shows(arrow.start()) && !look.parts()) {
+        stub(arrow);
       }
     }
-    if (gone > 0) {
-      String words = "◂ " + gone + (gone == 1 ? " earlier message" : " earlier messages");
-      Font font = sketch.font(14, false);
-      Point corner = new Point(view.area().x(), view.area().bottom() + sketch.px(10));
-      sketch.words(corner.x(), corner.y(), words, font, theme.second());
-      labels.reserve(
-          new Box(corner.x(), corner.y() - font.size(), sketch.width(words, font), font.size()));
-    }
+    earlier(sent.stream().filter(over).count() - seen.size());
     choice.turns().forEach(this::turn);
   }
 
-  /** Below the table, whose votes don't show it, all that is chosen. */
-  void drawChosen() {
-    List<String> all =
-        Milestone.decisions(timeline, 0).stream()
-            .filter(one -> !plan.isHidden(one.index()))
-            .map(Milestone::words)
-            .toList();
-    int ink = Milestone.choosesTwice(timeline) ? theme.violation() : theme.decided();
-    Font font = sketch.font(look.parts() ? 15 : 20, true);
-    double left = sketch.px(LaneHeads.INSET);
-    double foot = sketch.frame().height() - sketch.px(6);
-    sketch.fitted(left, foot, view.area().x() - left, String.join(", ", all), font, ink);
+  private boolean isBright(Arrow arrow) {
+    int own = timeline.matter().ballot(arrow.start());
+    return ballot < 0 || own < 0 || own == ballot || plan.isWith(arrow.end(), plan.present());
+  }
+
+  /** Says how many messages have moved out of sight, and what they have decided. */
+  private void earlier(long messages) {
+    if (messages > 0) {
+      String chosen =
+          Milestone.decisions(timeline, 0).stream()
+              .filter(one -> view.x(one.index()) < view.area().x())
+              .map(one -> "; " + one.step())
+              .findFirst()
+              .orElse("");
+      String words = "◂ " + messages + " earlier message" + (messages == 1 ? "" : "s") + chosen;
+      Point corner = new Point(view.area().x(), view.area().bottom() + sketch.px(10));
+      sketch.words(corner.x(), corner.y(), words, font, theme.second());
+      labels.reserve(new Box(0, corner.y() - font.size(), sketch.frame().width(), font.size()));
+    }
   }
 
   private void turn(int index, String words) {
     if (view.shows(index) && !plan.isHidden(index)) {
       Point at = view.at(index, timeline.lane(index));
       Point middle = new Point(at.x(), view.area().y() + view.area().height() / 2);
-      EndMarks.say(plan, at, middle, words, 2 * Labels.PROOF);
+      EndMarks.say(plan, at, middle, words, TELLS);
     }
+  }
+
+  /** The beginning of a request's way that is still open, or of a late reply's. */
+  private void stub(Arrow arrow) {
+    boolean late = choice.late().contains(arrow.start());
+    Point from = view.at(arrow.start(), arrow.from());
+    double side = Math.signum(view.y(arrow.to()) - from.y());
+    Point to = from.plus(sketch.px(CROSS), side * view.laneHeight() * 0.35);
+    // One stands for all that leave a step to one side.
+    boolean known = arrow.kind() == Kind.REPLY || plan.isWith(strip.asked(), arrow.start());
+    if (late || (!known && stubs.add(to))) {
+      int ink = late ? theme.text() : ink(arrow);
+      double angle = Math.atan2(to.y() - from.y(), to.x() - from.x());
+      sketch.dashed(from, to, 2, 3, ink);
+      sketch.head(to, angle, sketch.px(11), arrow.kind(), ink);
+      labels.line(List.of(from, to));
+      String words = name(arrow) + (late ? ", late" : "");
+      Side other = side > 0 ? Side.MIDDLE : Side.BELOW;
+      labels.at(from, sketch.px(CROSS), other, words, font, theme.second(), late ? TELLS : 0);
+    }
+  }
+
+  private int ink(Arrow arrow) {
+    return theme.faint(theme.message(arrow, timeline), isBright(arrow) ? 1 : DIM);
   }
 
   /** Draws the wait of a message that ends in a column, and returns where it sets out. */
   private Point waits(Arrow arrow, double column, int ink) {
-    Point sent = new Point(view.clamp(view.x(arrow.start())), view.y(arrow.from()));
+    Point start = new Point(view.clamp(view.x(arrow.start())), view.y(arrow.from()));
     double until = column - SLANT * view.columnWidth();
-    if (until - sent.x() < view.columnWidth() && view.shows(arrow.start())) {
-      return sent;
+    if (until - start.x() < 1.1 * view.columnWidth() && view.shows(arrow.start())) {
+      return start;
     }
-    // Many long lines would pile up, so only the question and two clusters have them.
-    boolean whole =
-        look.parts()
-            || arrow.start() == strip.asked()
-            || until - sent.x() < LONG * view.columnWidth();
-    Point start = whole ? sent : new Point(until - view.columnWidth() * SLANT, sent.y());
-    Predicate<Wait> meets = other -> other.meets(start, until);
+    Predicate<Wait> meets =
+        o -> o.until() > start.x() && o.start().x() < until && !o.start().equals(start);
     List<Double> taken = waits.stream().filter(meets).map(Wait::y).toList();
-    double side = Math.signum(view.y(arrow.to()) - start.y());
-    double y = start.y() + side * sketch.px(BESIDE);
+    double apart = Math.signum(view.y(arrow.to()) - start.y()) * sketch.px(TRACK);
+    double y = start.y() + apart;
     while (taken.contains(y)) {
-      y += side * sketch.px(TRACK);
+      y += apart;
     }
     waits.add(new Wait(start, y, until));
-    Point bend = new Point(Math.min(until, start.x() + sketch.px(BESIDE)), y);
-    List<Point> way =
-        List.of(whole && view.shows(arrow.start()) ? start : bend, bend, new Point(until, y));
-    sketch.add(new Mark.Path(way, sketch.px(2), sketch.px(2), ink));
+    Point bend = new Point(Math.min(until, start.x() + sketch.px(TRACK)), y);
+    List<Point> way = List.of(view.shows(arrow.start()) ? start : bend, bend, new Point(until, y));
+    sketch.add(new Mark.Path(way, sketch.px(2), sketch.px(3), ink));
     labels.line(way);
     return way.get(2);
   }
 
-  private void goesOver(Arrow arrow, double column) {
-    int ink = theme.message(arrow, timeline);
-    boolean late = arrow.end() < 0;
-    Point from = waits(arrow, column, ink);
-    Point lane = new Point(column, view.y(arrow.to()));
+  private void goesOver(Arrow arrow) {
+    int ink = ink(arrow);
+    Point lane = view.at(arrow.end(), arrow.to());
+    Point from = waits(arrow, lane.x(), ink);
     double angle = Math.atan2(lane.y() - from.y(), lane.x() - from.x());
     double sign = sketch.px(plan.isNumbered(arrow.end()) ? FindingMarks.DISC : 4);
     Point to = Sketch.back(lane, angle, arrow.isHeard() ? sign : view.laneHeight() / 4);
-    sketch.dashed(from, to, arrow.kind() == Kind.REQUEST ? 2.5 : 2, late ? 6 : 0, ink);
+    sketch.line(from, to, arrow.kind() == Kind.REQUEST ? 2.5 : 2, ink);
     labels.reserve(Box.around(to, sketch.px(2 * CROSS), sketch.px(3 * CROSS)));
-    Font font = sketch.font(14, false);
+    int words = isBright(arrow) ? theme.text() : theme.muted();
     if (arrow.isHeard()) {
       sketch.head(to, angle, sketch.px(13), arrow.kind(), ink);
     } else {
-      double size = sketch.px(CROSS);
-      sketch.add(
-          late
-              ? new Mark.Ring(to, size, size / 3, theme.text())
-              : new Mark.Cross(to, size, size / 2, theme.text()));
-      String fate = late ? "late" : arrow.isLost() ? "lost" : "unheard";
-      labels.at(to, size, Side.AFTER, fate, font, theme.text(), 2 * Labels.PROOF + 1);
+      sketch.add(new Mark.Cross(to, sketch.px(CROSS), sketch.px(3), words));
+      labels.at(
+          to,
+          sketch.px(CROSS),
+          Side.AFTER,
+          arrow.isLost() ? "lost" : "unheard",
+          font,
+          words,
+          TELLS);
     }
+    label(arrow, labels.line(List.of(from, to)), words);
+  }
 
-    // Neighbours have their words at different heights, and the newest one chooses first.
-    double place = column / view.columnWidth();
-    double share = Math.round(place) % 2 == 0 ? 0.38 : 0.62;
-    double y = Math.max(view.y(arrow.from()), lane.y()) - share * view.laneHeight();
-    boolean delayed = choice.late().contains(arrow.start());
-    boolean tells = delayed || !arrow.isHeard() || timeline.bringsValue(arrow.start());
-    double rank = tells || plan.isWith(arrow.end(), plan.present()) ? 2 * Labels.PROOF : place;
-    String name = name(arrow) + (delayed && !late ? ", late" : "");
-    Line line = labels.line(List.of(from, to));
+  /** Neighbours have their words at different heights, and the newest one chooses first. */
+  private void label(Arrow arrow, Line line, int ink) {
+    double place = view.axis().at(arrow.end());
+    double share = Math.floor(place) % 2 == 0 ? 0.38 : 0.62;
+    double y = Math.max(view.y(arrow.from()), view.y(arrow.to())) - share * view.laneHeight();
+    boolean late = choice.late().contains(arrow.start());
+    boolean value = timeline.bringsValue(arrow.start());
+    boolean tells = late || value || plan.isWith(arrow.end(), plan.present());
+    double rank = !isBright(arrow) ? 0 : tells ? TELLS : place;
     if (look.parts() && plan.isNumbered(arrow.start()) && !plan.inShort(arrow.start()).isEmpty()) {
       return; // Its word stands at its number.
-    } else if (look.parts() && timeline.bringsValue(arrow.start())) {
-      EndMarks.say(plan, from, to, name.replaceFirst(".*, had", "had"), rank);
-    } else {
-      labels.upright(line, y, name, font, theme.text(), rank);
     }
+    labels.upright(line, y, name(arrow) + (late ? ", late" : ""), font, ink, rank);
   }
 
   /** The table has the ballot that a refusal reports. */

@@ -1,8 +1,11 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import paxoslab.visualizer.drawing.Mark.Font;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Holdings;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Right of lanes that have no room for a table: each server's log, or else its last column. */
@@ -19,6 +22,25 @@ final class LastColumn extends Marks {
     return new Holdings(timeline, 0).heads().isEmpty() ? 0 : sketch.px(WIDE);
   }
 
+  /** Two clusters may end with the same votes, although one has chosen two values. */
+  private void drawChosen(double left, double right) {
+    List<Milestone> chosen = Milestone.decisions(timeline, 0);
+    int ink = chosen.size() > 1 ? theme.violation() : theme.text();
+    double y = view.y(0);
+    sketch.words(left, y, "chosen", sketch.font(14, false), theme.muted());
+    String values =
+        chosen.stream()
+            .map(one -> one.words().replace(Milestone.CHOSEN, ""))
+            .collect(Collectors.joining(", "));
+    sketch.fitted(
+        left,
+        y + sketch.px(28),
+        right - left,
+        chosen.isEmpty() ? "nothing" : values,
+        sketch.font(20, true),
+        ink);
+  }
+
   void draw(double right) {
     Holdings holdings = new Holdings(timeline, plan.lastInstance());
     int column = holdings.heads().size() - 1;
@@ -26,15 +48,19 @@ final class LastColumn extends Marks {
     if (column < 0 || servers.isEmpty()) {
       return;
     }
+    double left = view.area().right() + sketch.px(APART);
+    if (look.isByHand() && look.parts()) {
+      drawChosen(left, right);
+      return;
+    }
     int now = plan.present();
     boolean logs =
         servers.stream().anyMatch(lane -> !timeline.table().log().at(now, lane).isEmpty());
     String head = logs ? timeline.table().log().head() : holdings.heads().get(column);
-    double left = view.area().right() + sketch.px(APART);
     // Two pictures may end at different times.
     int parting = look.strip() == null ? 0 : look.strip().parting();
     long later = parting > 0 ? timeline.time(now) - timeline.time(parting - 1) : 0;
-    String when = later >= Pause.LEAST ? "after " + Times.about(later) + ":" : "";
+    String when = later >= Arrow.DELAY ? Times.about(later) + " later:" : "";
     List<String> heads =
         logs && look.strip() == null ? List.of("filled: committed", head) : List.of(head, when);
     for (int row = 0; row < heads.size(); row++) {

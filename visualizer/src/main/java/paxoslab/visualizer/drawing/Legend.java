@@ -107,7 +107,7 @@ final class Legend extends Marks {
   /** Where somebody chooses, these signs have no words. */
   private void addSigns(List<Plan> all) {
     if (look.isByHand() && !entries.isEmpty()) {
-      line("sent earlier", theme.second(), 2);
+      line("on its way", theme.second(), 2);
     }
     if (!timeline.table().log().isEmpty()) {
       int ink = theme.term(1);

@@ -90,7 +90,7 @@ public record Look(
   }
 
   /** True if somebody decides about every message. */
-  boolean isByHand() {
+  public boolean isByHand() {
     return strip != null && strip.choice() != null && strip.choice().byHand();
   }
 

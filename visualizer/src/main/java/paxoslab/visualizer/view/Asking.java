@@ -122,10 +122,10 @@ final class Asking {
     // A rule that only one of two clusters breaks doesn't end the run.
     Finding wrong = words.lower().broken() ? shown.trace().findings().get(0) : broken;
     view.tell(words, wrong, boxes);
+    branches.tools.show(shown, moment, message);
     int decided = shown.change() == null ? TraceEvent.NONE : shown.change().message();
     // A prepared step shows its message like one that is asked about.
     boolean ahead = message != null || (!both && asked().filter(one -> one.has(next)).isPresent());
-    branches.tools.show(shown, moment, ahead ? asked().orElse(null) : null, both);
     int sent = run.timeline().indexOf(ahead ? asked : decided);
     boolean byHand = now.isByHand();
     Map<Integer, String> turns = byHand && !both ? HandWords.turns(run.timeline()) : Map.of();
@@ -240,7 +240,7 @@ final class Asking {
     }
     int digit = Keys.digit(key);
     if (digit > 0) {
-      return () -> offered.getOrDefault(digit, () -> {}).run();
+      return () -> press(digit);
     }
     return switch (key.getCode()) {
       case DELETE, BACK_SPACE ->
@@ -255,6 +255,17 @@ final class Asking {
       case S -> branches.isByHand() ? branches.tools::ask : null;
       default -> null;
     };
+  }
+
+  /** On the result of a choice, a digit chooses another end of the same message. */
+  private void press(int digit) {
+    Change last = branches.now().shown().change();
+    if (offered.isEmpty() && last != null && !branches.isByHand()) {
+      branches.undo();
+      asked = last.message();
+      branches.moved();
+    }
+    offered.getOrDefault(digit, () -> {}).run();
   }
 
   /** Goes to where an earlier or a later message is under way. */

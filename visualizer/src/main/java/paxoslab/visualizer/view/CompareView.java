@@ -33,7 +33,7 @@ import paxoslab.visualizer.playback.Timeline;
  */
 final class CompareView extends BorderPane {
   /** Beside the pictures, letters are at most this share of the width, and at least so large. */
-  private static final double LARGEST = 1 / 60.0;
+  private static final double LARGEST = 1 / 66.0;
 
   private static final int SMALLEST = 12;
 
@@ -200,11 +200,11 @@ final class CompareView extends BorderPane {
     Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), Tale.NONE);
     BitSet kept = byHand ? played(timeline).get(0, run.index() + 1) : excerpt.before(run.index());
     Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
-    int ahead = choice.asks() ? 3 : 1;
+    int columns = getScene().getWidth() < LanesView.HAND ? 12 : 15;
     Axis axis =
-        byHand ? Axis.byHand(timeline, kept, proof, ahead) : new Axis(timeline, kept, proof);
+        byHand ? Axis.byHand(timeline, kept, proof, columns) : new Axis(timeline, kept, proof);
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
-    double free = byHand ? 0 : place + Math.max(ahead + 1, place / 3);
+    double free = byHand ? 0 : place + Math.max(choice.asks() ? 4 : 1, place / 3);
     double length = Math.max(axis.length(), free);
 
     // Numbers in the picture need words that speak of them.

@@ -31,6 +31,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** Of the steps that two runs share, so many are drawn. */
   private static final int SHARED = 2;
 
+  /** Before a question, so many are. */
+  private static final int ASKED = 7;
+
   /** So many steps, times the lanes, can be told apart. */
   private static final int ROOM = 120;
 
@@ -116,12 +119,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     List<Integer> also = tale.broken() ? List.of() : tale.also();
     kept.or(origins(waits && !run.isPaxos() ? List.of() : also));
     // Votes, terms and logs beside the picture tell what came before the message and its request.
-    int got = message < 0 ? -1 : Origins.trigger(run, message);
-    boolean answers =
-        got >= 0 && run.event(message) instanceof TraceEvent.Reply && run.sent(got) >= 0;
-    kept.clear(
-        0,
-        message < 0 ? first : Math.min(first, run.firstOfStep(answers ? run.sent(got) : message)));
+    kept.clear(0, Math.min(first, begin()));
     kept.or(run.selection().needed(told()));
     if (tale.broken()) {
       // A rule may be found broken long after the last step that proves it.
@@ -162,6 +160,12 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         .filter(a -> a.end() >= 0 && kept.get(a.start()) && kept.get(a.end()) && !a.loopback())
         .forEach(arrow -> addRequest(kept, arrow.start()));
     return withClients ? kept : withoutClients(kept);
+  }
+
+  /** The index of the event with which the message's step begins; for a reply, its request's. */
+  private int begin() {
+    int asked = message < 0 ? -1 : run.matter().sentAt(message);
+    return asked < 0 ? run.size() : run.firstOfStep(asked);
   }
 
   /** True for a crash and for an election timeout: a lane would change without a cause. */
@@ -208,12 +212,17 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** The last steps up to an event. */
   BitSet before(int now) {
     BitSet kept = needsClients() ? until(now) : withoutClients(until(now));
-    int steps = run.isPaxos() ? 9 : 4;
-    kept.clear(0, message < 0 ? 0 : Math.min(first(kept, steps), run.firstOfStep(message)));
+    // A short run is drawn whole, as in its lecture.
+    int steps = first(kept, 2 * ASKED) == 0 ? 2 * ASKED : ASKED;
+    kept.clear(0, message < 0 ? 0 : Math.min(first(kept, steps), begin()));
     // Earlier losses, and what a lab's server sends itself, would compete with the question.
     Predicate<Arrow> competes = a -> a.loopback() ? !run.isPaxos() : a.isLost() && !isBeside(a);
     run.arrows().stream().filter(competes).map(Arrow::end).filter(i -> i >= 0).forEach(kept::clear);
     addRequest(kept, message);
+    // A client's answer needs the majority that came before it.
+    IntStream causes =
+        message < 0 ? IntStream.empty() : Origins.withReplies(run, List.of(message)).stream();
+    causes.filter(i -> i >= begin() && !run.isPaxos()).forEach(kept::set);
     addReplies(kept, run.size());
     return kept;
   }

@@ -24,7 +24,6 @@ import paxoslab.explore.LiveStep;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.rules.Rules;
 import paxoslab.visualizer.branch.Branch;
-import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.branch.WithoutRule;
@@ -74,7 +73,7 @@ final class HandTools extends VBox {
         button("Another proposal…", "S for any value", () -> branches.asking.toggleProposals());
     pass = button("Let time pass", "J", branches::passToNextTimeout);
     fillWhenOpened(rules, this::otherRules);
-    MenuButton more = new MenuButton("More");
+    MenuButton more = Styles.styled(new MenuButton("More"), "framed");
     more.setId("more-by-hand");
     fillWhenOpened(more, branches::offered);
 
@@ -129,22 +128,22 @@ final class HandTools extends VBox {
    * Offers what can be done at a moment.
    *
    * @param asked the message that is asked about; null for none
-   * @param both true if two pictures need all the room
    */
-  void show(Branch run, Moment moment, @Nullable InFlight asked, boolean both) {
+  void show(Branch run, Moment moment, @Nullable InFlight asked) {
+    boolean prepared = asked == null && !branches.now().upcoming().isEmpty();
     boolean goesOn = run.isByHand() && run.trace().failure().isEmpty();
     Styles.shown(back, !run.isByHand());
     Styles.shown(rules, run.isByHand() && branches.now().two() != null && !goesOn);
     undo.setText(run.isByHand() ? "Undo" : "Choose again");
     Styles.shown(undo, run.parent().isPresent());
-    boolean lists = run.isByHand() ? goesOn && !both : moment.all() != null;
+    boolean lists = run.isByHand() ? goesOn && !prepared : moment.all() != null;
     Styles.shown(underWay, lists);
     list(run.timeline(), moment, asked);
     another.setText(asked != null ? "Another message" : "Choose yourself");
     Styles.shown(another, !lists && moment.waiting().size() > (asked != null ? 1 : 0));
 
     Styles.shown(row, row.isVisible() && goesOn && run == opened);
-    Styles.shown(propose, goesOn && run.number() > 0 && !proposals(run).isEmpty());
+    Styles.shown(propose, goesOn && run.number() > 0);
     Styles.shown(pass, goesOn && run.number() > 0);
   }
 
@@ -161,8 +160,11 @@ final class HandTools extends VBox {
       cards.add(Styles.label((waiting.size() - MOST) + " more (Tab)", "second"));
     }
     if (moment.all() != null) {
-      boolean some = waiting.stream().anyMatch(one -> one.due() > 0);
-      String text = some ? "Deliver all but late ones" : "Deliver all";
+      long due = waiting.stream().filter(one -> one.due() == 0).count();
+      String text =
+          due < waiting.size()
+              ? "Deliver the other" + (due > 1 ? " " + due : "")
+              : due > 1 ? "Deliver these " + due : "Deliver it";
       Button all = button(text, "Enter", branches::deliverAll);
       cards.addAll(Styles.space(), all);
     }
@@ -182,12 +184,10 @@ final class HandTools extends VBox {
     return card;
   }
 
-  /** For each of the first living peers that have learned nothing, its proposal of a new value. */
+  /** For each of the first living peers, its proposal of a new value. */
   static List<LiveStep> proposals(Branch run) {
     String value = nextValue(run);
-    List<Integer> learned = HandWords.learners(run.timeline());
-    Stream<Integer> free = living(run).filter(lane -> !learned.contains(lane));
-    return free.limit(PROPOSERS).map(lane -> LiveStep.start(lane, 0, value)).toList();
+    return living(run).limit(PROPOSERS).map(lane -> LiveStep.start(lane, 0, value)).toList();
   }
 
   private static Stream<Integer> living(Branch run) {

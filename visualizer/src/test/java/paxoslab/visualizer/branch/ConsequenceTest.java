@@ -144,7 +144,7 @@ class ConsequenceTest {
   @Test
   void twoValuesAreToldAlikeInBothRunsWhicheverRuleNoticesThem() throws Exception {
     Consequence came = of("docs/gallery/03-why-promises", "deliver prepare 3 from p0 to p2 twice");
-    assertThat(came.heading()).endsWith("comes twice, the mistake still shows");
+    assertThat(came.heading()).endsWith("comes twice, two values are still chosen");
     assertThat(steps(came.after())).containsSequence(steps(came.before()));
     assertThat(steps(came.before()))
         .containsExactly(
@@ -197,6 +197,6 @@ class ConsequenceTest {
   void aMistakeThatFollowsTheChoiceIsNotSaidToComeBeforeIt() throws Exception {
     String copy = "deliver \"vote in term 1?\" from s0 to s1 twice";
     assertThat(of("labs/raft/gallery/forgotten-vote", copy).detail())
-        .startsWith("Your choice changes nothing");
+        .isEqualTo("The rule breaks before the copy arrives.");
   }
 }

@@ -81,6 +81,6 @@ class GalleryRunsTest {
     Branch branch = whatIf.play(original, lost);
     assertThat(branch.trace().failure().orElseThrow().rule()).isEqualTo("one-choice");
     assertThat(Consequence.of(branch, original.timeline()).heading())
-        .endsWith("the mistake still shows");
+        .endsWith("two values are still chosen");
   }
 }

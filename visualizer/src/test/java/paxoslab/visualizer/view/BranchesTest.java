@@ -130,6 +130,20 @@ class BranchesTest {
   }
 
   @Test
+  void onAResultADigitChoosesAnotherEndAndARemoteLeadsBack() throws Exception {
+    LabPane pane = opened(17);
+    press(pane, KeyCode.TAB);
+    press(pane, KeyCode.DIGIT2);
+    press(pane, KeyCode.DIGIT3);
+    assertThat(said(pane).heading()).startsWith("If promise 3 from p1 to p0 is 1 s late");
+    press(pane, KeyCode.PAGE_UP);
+    assertThat(said(pane).heading()).startsWith("What becomes of ");
+    press(pane, KeyCode.DIGIT2);
+    press(pane, KeyCode.PAGE_DOWN);
+    assertThat(pane.screens().compares()).isFalse();
+  }
+
+  @Test
   void ofTwoRunsWithFiveServersOneIsDrawnAndTheArrowKeysChooseIt() throws Exception {
     LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
     Path run = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8.jsonl");
