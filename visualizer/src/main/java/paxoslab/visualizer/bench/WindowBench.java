@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import paxoslab.bench.Figure;
 import paxoslab.bench.Stopwatch;
 import paxoslab.bench.Workload;
@@ -62,11 +63,8 @@ public final class WindowBench implements Workload {
   /** The lines of a trace that repeats a recorded run, each time with instances of its own. */
   private static List<String> repeated(Path run, int events) throws IOException {
     List<String> lines = Files.readAllLines(run);
-    List<JsonObject> told =
-        lines.stream()
-            .map(line -> JsonParser.parseString(line).getAsJsonObject())
-            .filter(event -> event.has("id"))
-            .toList();
+    Stream<JsonObject> json = lines.stream().map(l -> JsonParser.parseString(l).getAsJsonObject());
+    List<JsonObject> told = json.filter(event -> event.has("id")).toList();
     long lasts = told.get(told.size() - 1).get("t").getAsLong() + 1;
     List<String> all = new ArrayList<>(List.of(lines.get(0)));
     for (int i = 0; i < events; i++) {

@@ -39,9 +39,8 @@ public record HandWords(String heading, String detail) {
       String idle = chosen.map(one -> learned(timeline, one)).orElse("No message is due now");
       return new HandWords(idle, last);
     } else if (chosen.isPresent() && chosen.get().index() >= first) {
-      return new HandWords(
-          chosen.get().words() + "! " + question,
-          chosen.get().step().replaceFirst(".*: ", "") + ".");
+      String how = chosen.get().step().replaceFirst(".*: ", "") + ".";
+      return new HandWords(chosen.get().words() + "! " + question, how);
     }
     for (Map.Entry<Integer, String> turn : turns(timeline).tailMap(first).entrySet()) {
       String who = timeline.laneName(timeline.lane(turn.getKey()));

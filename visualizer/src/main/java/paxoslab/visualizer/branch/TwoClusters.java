@@ -91,10 +91,9 @@ public final class TwoClusters {
     } else {
       steps.put(at, HandWords.told(parting.right()));
     }
-    IntStream.range(at, kept.size())
-        .filter(i -> !HandWords.adopts(kept, i).isEmpty())
-        .findFirst()
-        .ifPresent(i -> steps.put(i, HandWords.adopts(kept, i).strip()));
+    IntStream adoptions =
+        IntStream.range(at, kept.size()).filter(i -> !HandWords.adopts(kept, i).isEmpty());
+    adoptions.findFirst().ifPresent(i -> steps.put(i, HandWords.adopts(kept, i).strip()));
     for (Arrow one : kept.arrows()) {
       if (one.rejected() && !one.loopback() && one.start() > at) {
         steps.put(one.start(), new Captions(kept).at(one.start()));

@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.visualizer.playback.PartHistory;
@@ -110,11 +111,9 @@ final class GroupRows {
 
   /** The upper end of the first object. */
   double top() {
-    return IntStream.range(0, held.size())
-        .filter(group -> !objects(group).isEmpty())
-        .mapToDouble(group -> y(objects(group).get(0), group) - wide() / 2)
-        .min()
-        .orElse(area.bottom());
+    IntStream owners = IntStream.range(0, held.size()).filter(group -> !objects(group).isEmpty());
+    DoubleStream tops = owners.mapToDouble(group -> y(objects(group).get(0), group) - wide() / 2);
+    return tops.min().orElse(area.bottom());
   }
 
   /** The middle of another part while a group has it. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
@@ -76,12 +77,9 @@ final class HandMarks extends Marks {
   /** Says how many messages have moved out of sight, and what they have decided. */
   private void earlier(long messages) {
     if (messages > 0) {
-      String chosen =
-          Milestone.decisions(timeline, 0).stream()
-              .filter(one -> view.x(one.index()) < view.area().x())
-              .map(one -> "; " + one.step())
-              .findFirst()
-              .orElse("");
+      Stream<Milestone> decisions = Milestone.decisions(timeline, 0).stream();
+      Stream<Milestone> outOfSight = decisions.filter(one -> view.x(one.index()) < view.area().x());
+      String chosen = outOfSight.findFirst().map(one -> "; " + one.step()).orElse("");
       String words = "◂ " + messages + " earlier message" + (messages == 1 ? "" : "s") + chosen;
       Point corner = new Point(view.area().x(), view.area().bottom() + sketch.px(10));
       sketch.words(corner.x(), corner.y(), words, font, theme.second());
@@ -158,14 +156,8 @@ final class HandMarks extends Marks {
       sketch.head(to, angle, sketch.px(13), arrow.kind(), ink);
     } else {
       sketch.add(new Mark.Cross(to, sketch.px(CROSS), sketch.px(3), words));
-      labels.at(
-          to,
-          sketch.px(CROSS),
-          Side.AFTER,
-          arrow.isLost() ? "lost" : "unheard",
-          font,
-          words,
-          TELLS);
+      String fate = arrow.isLost() ? "lost" : "unheard";
+      labels.at(to, sketch.px(CROSS), Side.AFTER, fate, font, words, TELLS);
     }
     label(arrow, labels.line(List.of(from, to)), words);
   }

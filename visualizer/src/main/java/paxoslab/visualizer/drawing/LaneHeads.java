@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.Fate;
@@ -269,13 +270,9 @@ final class LaneHeads extends Marks {
 
   /** Such as {@code also learned #0, #2}: of the other instances spoken of lately. */
   private String others(int lane) {
-    String known =
-        others.stream()
-            .filter(other -> other != instance)
-            .sorted()
-            .filter(o -> plan.acceptors().at(plan.present(), o, lane).chosen() != null)
-            .map(other -> "#" + other)
-            .collect(Collectors.joining(", "));
+    Predicate<Integer> knows = o -> plan.acceptors().at(plan.present(), o, lane).chosen() != null;
+    Stream<Integer> learned = others.stream().filter(o -> o != instance && knows.test(o)).sorted();
+    String known = learned.map(other -> "#" + other).collect(Collectors.joining(", "));
     return known.isEmpty() ? "" : "also learned " + known;
   }
 

@@ -1,7 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Holdings;
@@ -28,17 +28,9 @@ final class LastColumn extends Marks {
     int ink = chosen.size() > 1 ? theme.violation() : theme.text();
     double y = view.y(0);
     sketch.words(left, y, "chosen", sketch.font(14, false), theme.muted());
-    String values =
-        chosen.stream()
-            .map(one -> one.words().replace(Milestone.CHOSEN, ""))
-            .collect(Collectors.joining(", "));
-    sketch.fitted(
-        left,
-        y + sketch.px(28),
-        right - left,
-        chosen.isEmpty() ? "nothing" : values,
-        sketch.font(20, true),
-        ink);
+    Stream<String> values = chosen.stream().map(one -> one.words().replace(Milestone.CHOSEN, ""));
+    String words = chosen.isEmpty() ? "nothing" : String.join(", ", values.toList());
+    sketch.fitted(left, y + sketch.px(28), right - left, words, sketch.font(20, true), ink);
   }
 
   void draw(double right) {

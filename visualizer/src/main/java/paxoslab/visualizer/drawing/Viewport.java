@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
@@ -154,11 +155,8 @@ record Viewport(
     if (rows != null) {
       return rows.lanes();
     }
-    return IntStream.range(0, timeline().laneNames().size())
-        .filter(lane -> !isFolded(lane))
-        .boxed()
-        .sorted(Comparator.comparing(this::place))
-        .toList();
+    Stream<Integer> all = IntStream.range(0, timeline().laneNames().size()).boxed();
+    return all.filter(lane -> !isFolded(lane)).sorted(Comparator.comparing(this::place)).toList();
   }
 
   /** All lanes but the folded ones are as high. */

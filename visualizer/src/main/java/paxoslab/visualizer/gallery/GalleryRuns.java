@@ -3,6 +3,7 @@ package paxoslab.visualizer.gallery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.Scope;
 import paxoslab.junit.LessonMethod;
@@ -30,12 +31,9 @@ public final class GalleryRuns {
     if (solution == null && header.solution() == null && Labs.names(root).contains(header.lab())) {
       return scripted(trace, Labs.find(header, root), root);
     }
-    Exhibit exhibit =
-        Exhibit.ALL.stream()
-            .filter(one -> one.name().startsWith(header.scenario() + "-"))
-            .filter(one -> one.title().equals(header.title()))
-            .findFirst()
-            .orElse(null);
+    Stream<Exhibit> titled = Exhibit.ALL.stream().filter(one -> one.title().equals(header.title()));
+    String prefix = header.scenario() + "-";
+    Exhibit exhibit = titled.filter(one -> one.name().startsWith(prefix)).findFirst().orElse(null);
     if (exhibit == null || solution != null || !Recorder.isPossible(root)) {
       return WhatIf.of(trace, solution, root);
     }

@@ -73,12 +73,9 @@ final class Moments {
         Comparator.comparingLong(
             sentence ->
                 Stream.of(sentence.split("\\W+")).distinct().filter(wanted::contains).count());
-    return sentences.stream()
-        .distinct()
-        .sorted(byWords.reversed().thenComparingInt(String::length))
-        .limit(most)
-        .map(sentence -> sentence.replaceFirst("\\.$", ""))
-        .toList();
+    Comparator<String> bestFirst = byWords.reversed().thenComparingInt(String::length);
+    Stream<String> best = sentences.stream().distinct().sorted(bestFirst).limit(most);
+    return best.map(sentence -> sentence.replaceFirst("\\.$", "")).toList();
   }
 
   /** The sentence of an event, as the window shows it. */

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import paxoslab.check.Checks;
 import paxoslab.explore.Schedules;
@@ -110,10 +111,8 @@ record Recorder(Path root) {
   /** The run of an exhibit: nothing in it tells of the code that played it. */
   static Trace shown(Exhibit exhibit, Trace trace) {
     // A mistake may break more rules than the one that the class looks at.
-    List<Finding> findings =
-        trace.findings().stream()
-            .filter(f -> !exhibit.mistaken() || f.rule().equals(exhibit.breaks()))
-            .toList();
+    Predicate<Finding> meant = f -> !exhibit.mistaken() || f.rule().equals(exhibit.breaks());
+    List<Finding> findings = trace.findings().stream().filter(meant).toList();
     Header played = trace.header();
     // Another lab's parameters name it, and its groups.
     Map<String, String> params = played.lab().isEmpty() ? Map.of() : played.params();

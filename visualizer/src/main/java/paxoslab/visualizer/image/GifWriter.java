@@ -60,11 +60,8 @@ final class GifWriter implements AutoCloseable {
         counts.computeIfAbsent(rgb & TELLING, any -> new int[] {rgb, 0})[1]++;
       }
     }
-    return counts.values().stream()
-        .sorted(Comparator.comparingInt(count -> -count[1]))
-        .limit(SIZE)
-        .mapToInt(count -> count[0])
-        .toArray();
+    Comparator<int[]> commonFirst = Comparator.comparingInt(count -> -count[1]);
+    return counts.values().stream().sorted(commonFirst).limit(SIZE).mapToInt(c -> c[0]).toArray();
   }
 
   private static int[] pixels(BufferedImage image) {

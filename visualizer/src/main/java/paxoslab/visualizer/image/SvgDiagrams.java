@@ -25,10 +25,8 @@ public final class SvgDiagrams implements DiagramMaker {
   public String svg(Trace trace) {
     int width =
         Math.max(NARROWEST, Math.min(WIDEST, 400 + trace.events().size() * PIXELS_PER_EVENT));
-    int height =
-        Math.max(
-            DrawingOptions.MIN_HEIGHT,
-            Math.min(TALLEST, MARGINS + trace.header().nodes().size() * LANE_HEIGHT));
+    int needed = MARGINS + trace.header().nodes().size() * LANE_HEIGHT;
+    int height = Math.max(DrawingOptions.MIN_HEIGHT, Math.min(TALLEST, needed));
     SnapshotOptions options = new SnapshotOptions(TraceEvent.NONE, width, height, Theme.LIGHT);
     return new RunExporter(new Timeline(trace), options).svg();
   }

@@ -118,11 +118,7 @@ public final class SvgPainter {
 
   /** Text as XML allows it. */
   static String escaped(String text) {
-    return NO_TEXT
-        .matcher(text)
-        .replaceAll("\ufffd")
-        .replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;");
+    String legal = NO_TEXT.matcher(text).replaceAll("\ufffd");
+    return legal.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
   }
 }

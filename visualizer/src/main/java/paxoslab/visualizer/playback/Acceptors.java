@@ -103,22 +103,16 @@ public final class Acceptors {
   /** The instance that an event is about, or -1. */
   public int instance(int index) {
     TraceEvent event = timeline.event(index);
-    boolean ofNone =
-        event instanceof TraceEvent.Timeout
-            || event instanceof TraceEvent.Duplicate
-            || (event instanceof TraceEvent.Call call && !call.op().equals("start"))
-            || timeline.matter().asked(index) instanceof SeqArgs;
+    boolean aside = event instanceof TraceEvent.Timeout || event instanceof TraceEvent.Duplicate;
+    boolean query = event instanceof TraceEvent.Call call && !call.op().equals("start");
+    boolean ofNone = aside || query || timeline.matter().asked(index) instanceof SeqArgs;
     return ofNone ? TraceEvent.NONE : timeline.matter().instance(index);
   }
 
   /** The instances spoken of at or before the event, latest first, at most {@code limit}. */
   public List<Integer> recentInstances(int index, int limit) {
-    return IntStream.rangeClosed(0, Math.min(index, LOOK_BACK))
-        .mapToObj(back -> instance(index - back))
-        .filter(instance -> instance >= 0)
-        .distinct()
-        .limit(limit)
-        .toList();
+    IntStream recent = IntStream.rangeClosed(0, Math.min(index, LOOK_BACK)).map(i -> index - i);
+    return recent.mapToObj(this::instance).filter(one -> one >= 0).distinct().limit(limit).toList();
   }
 
   public boolean manyInstances() {
@@ -152,9 +146,8 @@ public final class Acceptors {
         return answer.n() == prepare.n() ? before : before.refused(answer.n());
       }
       // Unless it lost what it was seen to accept, a promise may be wrong, and not its state.
-      boolean known =
-          (answer.na() < before.na() || EventWords.isDishonest(reply, timeline))
-              && !losesState(reply.from());
+      boolean hides = answer.na() < before.na() || EventWords.isDishonest(reply, timeline);
+      boolean known = hides && !losesState(reply.from());
       if (EventWords.isLoss(reply, timeline)) {
         return before.reports(-1, null).promised(prepare.n());
       }

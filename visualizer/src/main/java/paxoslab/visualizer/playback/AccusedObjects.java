@@ -43,10 +43,8 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
             .or(() -> operations.all().stream().findFirst().map(ClientOperation::key))
             .orElse("");
     Set<String> all = new LinkedHashSet<>(List.of(main));
-    operations.all().stream()
-        .map(ClientOperation::objects)
-        .filter(touched -> touched.contains(main))
-        .forEach(all::addAll);
+    Stream<List<String>> touched = operations.all().stream().map(ClientOperation::objects);
+    touched.filter(objects -> objects.contains(main)).forEach(all::addAll);
     return new AccusedObjects(main, all.stream().limit(MOST).sorted().toList(), accused);
   }
 

@@ -117,9 +117,8 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
   /** Those that left at or before an event and end at or after it, or never, in order. */
   public List<Arrow> underway(int index) {
     Stream<Arrow> ending = crossing(index, index).stream().filter(arrow -> arrow.end() >= 0);
-    return Stream.concat(ending, open.stream().takeWhile(arrow -> arrow.start() <= index))
-        .sorted(ORDER)
-        .toList();
+    Stream<Arrow> endless = open.stream().takeWhile(arrow -> arrow.start() <= index);
+    return Stream.concat(ending, endless).sorted(ORDER).toList();
   }
 
   /** The indexes of the events at which some of them leave and end. */

@@ -2,6 +2,7 @@ package paxoslab.visualizer.playback;
 
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
@@ -74,12 +75,9 @@ public record Difference(
     int index = run.indexOf(send.id());
     String object = parts.object();
     String value = parts.value(object, index - 1);
-    Move move =
-        Stream.concat(parts.copies().stream(), parts.moves().stream())
-            .filter(its -> its.leaves() == index)
-            .filter(its -> !its.values().getOrDefault(object, value).equals(value))
-            .findFirst()
-            .orElse(null);
+    Stream<Move> all = Stream.concat(parts.copies().stream(), parts.moves().stream());
+    Predicate<Move> differs = its -> !its.values().getOrDefault(object, value).equals(value);
+    Move move = all.filter(its -> its.leaves() == index).filter(differs).findFirst().orElse(null);
     if (move == null) {
       return Optional.empty();
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -76,11 +77,8 @@ public final class Disks {
 
   Disks(Timeline timeline) {
     events = timeline.trace().events();
-    lost =
-        RunIndex.all(events, Disk.class)
-            .filter(disk -> disk.op() == DiskOp.LOST)
-            .map(Disk::cause)
-            .collect(Collectors.toSet());
+    Stream<Disk> losses = RunIndex.all(events, Disk.class).filter(disk -> disk.op() == DiskOp.LOST);
+    lost = losses.map(Disk::cause).collect(Collectors.toSet());
     for (int i = 0; i < events.size(); i++) {
       if (events.get(i) instanceof Disk disk) {
         shelves.computeIfAbsent(disk.peer(), peer -> new Shelf()).see(i, disk);

@@ -3,6 +3,7 @@ package paxoslab.visualizer.playback;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The places of the lanes, from the top: where the network is cut, each side stands together, so
@@ -37,11 +38,9 @@ public record LaneOrder(List<Integer> ranks) {
       return PLAIN;
     }
     int last = broken < timeline.size() ? timeline.lane(broken) : -1;
-    List<Integer> best =
-        IntStream.range(0, 1 << cuts.size())
-            .mapToObj(mirrored -> order(cuts, mirrored, lanes))
-            .min(Comparator.comparing(order -> cost(order, cuts, last)))
-            .orElseThrow();
+    IntStream mirrorings = IntStream.range(0, 1 << cuts.size());
+    Stream<List<Integer>> orders = mirrorings.mapToObj(mirrored -> order(cuts, mirrored, lanes));
+    List<Integer> best = orders.min(Comparator.comparing(o -> cost(o, cuts, last))).orElseThrow();
     return new LaneOrder(IntStream.range(0, lanes).mapToObj(best::indexOf).toList());
   }
 

@@ -30,10 +30,8 @@ record Learned(int lane, int instance, Object value) {
    * before.
    */
   int since(Timeline timeline, int index) {
-    return IntStream.range(index, timeline.size())
-        .filter(i -> timeline.event(i) instanceof TraceEvent.Result)
-        .filter(i -> at(timeline, i).equals(Optional.of(this)))
-        .findFirst()
-        .orElse(index);
+    IntStream later = IntStream.range(index, timeline.size());
+    IntStream results = later.filter(i -> timeline.event(i) instanceof TraceEvent.Result);
+    return results.filter(i -> at(timeline, i).equals(Optional.of(this))).findFirst().orElse(index);
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -45,11 +46,9 @@ public record ObjectHistory(String name, List<Held> values) {
     boolean proposed = operations.on(key).stream().anyMatch(one -> operations.chosenAt(one) >= 0);
     ToIntFunction<ClientOperation> since =
         one -> proposed ? operations.chosenAt(one) : answered(timeline, one);
+    Predicate<ClientOperation> wrote = one -> !one.isRead() && since.applyAsInt(one) >= 0;
     List<ClientOperation> writes =
-        operations.on(key).stream()
-            .filter(one -> !one.isRead() && since.applyAsInt(one) >= 0)
-            .sorted(Comparator.comparingInt(since))
-            .toList();
+        operations.on(key).stream().filter(wrote).sorted(Comparator.comparingInt(since)).toList();
     String first = timeline.isPaxos() ? quoted("") : "";
     List<Held> values = new ArrayList<>(List.of(new Held(first, -1, null)));
     String written = "";

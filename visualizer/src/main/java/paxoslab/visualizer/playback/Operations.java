@@ -106,10 +106,8 @@ public final class Operations {
       return List.of(String.valueOf(call.key()));
     }
     List<Object> arguments = call.arguments().stream().map(Operations::plain).toList();
-    return timeline
-        .lab()
-        .map(lab -> lab.objects(call.op(), arguments))
-        .orElse(List.of(call.key() == null || call.value() == null ? "" : call.key()));
+    String key = call.key() == null || call.value() == null ? "" : call.key();
+    return timeline.lab().map(lab -> lab.objects(call.op(), arguments)).orElse(List.of(key));
   }
 
   /** What another lab's client does, in the lab's words; objects are names rather than texts. */
@@ -120,10 +118,8 @@ public final class Operations {
             : StoreText.call(call);
     for (String object : objects) {
       // What is written there may be called the same.
-      boolean named =
-          object.isEmpty()
-              || object.contains(" ")
-              || words.matches("\\w+\\(" + Pattern.quote(object) + "[,)].*");
+      String inCall = "\\w+\\(" + Pattern.quote(object) + "[,)].*";
+      boolean named = object.isEmpty() || object.contains(" ") || words.matches(inCall);
       words = named ? words : words.replace('"' + object + '"', object);
     }
     return words;

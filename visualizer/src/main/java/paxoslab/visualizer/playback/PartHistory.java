@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -173,10 +174,8 @@ public final class PartHistory {
 
   private void move(Target target, Offer offer, int arrives) {
     offers.remove(target);
-    List<Integer> moved =
-        target.parts().stream()
-            .filter(part -> part < owners.length && owners[part] != target.to())
-            .toList();
+    Predicate<Integer> changesOwner = part -> part < owners.length && owners[part] != target.to();
+    List<Integer> moved = target.parts().stream().filter(changesOwner).toList();
     Set<Asked.Id> finished = new HashSet<>();
     Records.within(offer.told(), Value.Struct.class)
         .forEach(its -> Asked.id(its).ifPresent(finished::add));

@@ -3,6 +3,7 @@ package paxoslab.visualizer.playback;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.diagnose.StoreText;
@@ -75,14 +76,11 @@ public record PartWords(Timeline timeline, PartHistory parts) {
 
   /** The operations of which the next owner doesn't learn that they took effect; "" if of all. */
   public String lost(Move move) {
+    Predicate<Effect> missing =
+        e -> e.index() <= move.leaves() && !move.finished().contains(e.id());
+    Stream<Effect> accused = parts.effects().stream().filter(e -> parts.isAccused(e.operation()));
     String lost =
-        parts.effects().stream()
-            .filter(effect -> effect.index() <= move.leaves())
-            .filter(effect -> parts.isAccused(effect.operation()))
-            .filter(effect -> !move.finished().contains(effect.id()))
-            .map(this::who)
-            .distinct()
-            .collect(Collectors.joining(", "));
+        accused.filter(missing).map(this::who).distinct().collect(Collectors.joining(", "));
     return lost.isEmpty() ? "" : "%s isn't told that %s is done".formatted(name(move.to()), lost);
   }
 

@@ -75,11 +75,9 @@ public record ProofSteps(Finding finding, Timeline timeline) {
   /** True if messages between peers prove a finding. */
   boolean areOfPeers() {
     List<Integer> proof = finding.marks().isEmpty() ? finding.evidence() : finding.marks();
-    return Stream.concat(proof.stream(), Stream.of(finding.at()))
-        .map(timeline::indexOf)
-        .filter(index -> index >= 0)
-        .map(timeline::phase)
-        .anyMatch(phase -> phase != null && phase != Phase.STORE);
+    Stream<Integer> ids = Stream.concat(proof.stream(), Stream.of(finding.at()));
+    Stream<Integer> indexes = ids.map(timeline::indexOf).filter(index -> index >= 0);
+    return indexes.map(timeline::phase).anyMatch(phase -> phase != null && phase != Phase.STORE);
   }
 
   private boolean isBlamed(TraceEvent event) {

@@ -8,10 +8,8 @@ import paxoslab.trace.TraceEvent;
 public record Quiz(Timeline timeline) {
   /** The index of the next event with a question from one on, or else of the first. */
   public OptionalInt next(int from) {
-    return IntStream.range(0, timeline.size())
-        .map(i -> (from + i) % timeline.size())
-        .filter(index -> !at(index).isEmpty())
-        .findFirst();
+    IntStream onward = IntStream.range(0, timeline.size()).map(i -> (from + i) % timeline.size());
+    return onward.filter(index -> !at(index).isEmpty()).findFirst();
   }
 
   /** The question at an event; empty where the next one needs no thought. */

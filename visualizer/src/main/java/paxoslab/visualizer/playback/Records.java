@@ -31,11 +31,8 @@ final class Records {
   }
 
   static @Nullable Value part(Value.Struct record, String name) {
-    return record.fields().stream()
-        .filter(field -> field.name().equals(name))
-        .map(Value.Field::value)
-        .findFirst()
-        .orElse(null);
+    Stream<Value.Field> named = record.fields().stream().filter(field -> field.name().equals(name));
+    return named.map(Value.Field::value).findFirst().orElse(null);
   }
 
   static Optional<Integer> number(Value.Struct record, String name) {

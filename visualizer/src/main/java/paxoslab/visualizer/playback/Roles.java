@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 
 /**
@@ -69,11 +70,8 @@ public final class Roles {
 
   /** What the run's servers count: {@code view} or {@code term}; "" if nothing. */
   public String time() {
-    return roles.keys().stream()
-        .map(lane -> at(Integer.MAX_VALUE, lane).time())
-        .filter(time -> !time.isEmpty())
-        .findFirst()
-        .orElse("");
+    Stream<String> times = roles.keys().stream().map(lane -> at(Integer.MAX_VALUE, lane).time());
+    return times.filter(time -> !time.isEmpty()).findFirst().orElse("");
   }
 
   /** The role that a server believes it has right after an event. */

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.wire.Brief;
@@ -156,10 +156,8 @@ public final class ServerLog {
 
   /** After a crash a server has only the entries that are on its disk. */
   void crash(int index, int lane, List<Disks.Entry> disk) {
-    Set<Value> kept =
-        disk.stream()
-            .flatMap(entry -> Records.within(entry.safe(), Value.Struct.class))
-            .collect(Collectors.toSet());
+    Set<Value> kept = new HashSet<>();
+    disk.forEach(entry -> Records.within(entry.safe(), Value.Struct.class).forEach(kept::add));
     int dropped = inSnapshot(index, lane);
     Stream<Entry> rest = at(index, lane).stream().skip(dropped);
     cut(index, lane, dropped + (int) rest.takeWhile(e -> kept.contains(e.value())).count());

@@ -96,9 +96,7 @@ public record Snippet(List<Row> rows) {
   public static Optional<String> inOneRow(Code code, Line line) {
     String type = line.file().replaceFirst("\\.java$", "");
     return method(code, line)
-        .map(
-            head ->
-                "%s.%s, lines %d to %d".formatted(type, head.name(), head.first(), line.number()))
+        .map(m -> "%s.%s, lines %d to %d".formatted(type, m.name(), m.first(), line.number()))
         .or(() -> code.text(line).map(own -> "line " + line.number() + ": " + own.strip()));
   }
 

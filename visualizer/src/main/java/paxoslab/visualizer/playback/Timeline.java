@@ -106,10 +106,8 @@ public final class Timeline {
 
   /** True where a peer's answer arrives on which its receiver does nothing. */
   public boolean isIdle(int index) {
-    return event(index) instanceof TraceEvent.DeliverReply
-        && phase(index) != Phase.STORE
-        && lastOfStep(index) == index
-        && firstOfStep(index) == index;
+    boolean reply = event(index) instanceof TraceEvent.DeliverReply && phase(index) != Phase.STORE;
+    return reply && lastOfStep(index) == index && firstOfStep(index) == index;
   }
 
   /** The message of a Send or Reply; null for all else, and for -1: a trace may lack an event. */
@@ -387,11 +385,9 @@ public final class Timeline {
 
   private boolean continuesStep(int i, TraceEvent e) {
     int left = isOnTheWay(e) ? sent(i) : -1;
-    boolean effect =
-        carries(i) != null
-            || e instanceof TraceEvent.Result
-            || e instanceof TraceEvent.Log
-            || (left >= 0 && left < i && columns[left] == columns[i - 1]);
+    boolean reports = e instanceof TraceEvent.Result || e instanceof TraceEvent.Log;
+    boolean justLeft = left >= 0 && left < i && columns[left] == columns[i - 1];
+    boolean effect = carries(i) != null || reports || justLeft;
     boolean sameLane = lanes[i] != TraceEvent.NONE && lanes[i] == lanes[i - 1];
     return effect && sameLane && e.t() == time(i - 1);
   }

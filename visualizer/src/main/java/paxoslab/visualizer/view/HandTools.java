@@ -161,10 +161,8 @@ final class HandTools extends VBox {
     }
     if (moment.all() != null) {
       long due = waiting.stream().filter(one -> one.due() == 0).count();
-      String text =
-          due < waiting.size()
-              ? "Deliver the other" + (due > 1 ? " " + due : "")
-              : due > 1 ? "Deliver these " + due : "Deliver it";
+      String every = due > 1 ? "Deliver these " + due : "Deliver it";
+      String text = due < waiting.size() ? "Deliver the other" + (due > 1 ? " " + due : "") : every;
       Button all = button(text, "Enter", branches::deliverAll);
       cards.addAll(Styles.space(), all);
     }

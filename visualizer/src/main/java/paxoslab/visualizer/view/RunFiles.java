@@ -117,10 +117,9 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
               WholeFile.write(file, StoryPage.text(own, run.code(), name));
               return "wrote " + file;
             }
-            return new RunExporter(own, options)
-                .write(run.code(), kind, file, percent)
-                .map(leftOut -> "wrote " + file + "; " + leftOut)
-                .orElse("wrote " + file);
+            Optional<String> leftOut =
+                new RunExporter(own, options).write(run.code(), kind, file, percent);
+            return "wrote " + file + leftOut.map(words -> "; " + words).orElse("");
           } catch (IOException e) {
             return "can't write " + file + ": " + FileTrouble.inWords(e);
           } catch (IllegalArgumentException e) {

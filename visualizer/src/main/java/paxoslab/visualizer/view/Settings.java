@@ -56,10 +56,8 @@ final class Settings {
   }
 
   List<String> filters() {
-    return Stream.iterate(0, i -> i + 1)
-        .map(i -> values.getProperty("filter." + i))
-        .takeWhile(filter -> filter != null)
-        .toList();
+    Stream<String> keys = Stream.iterate(0, i -> i + 1).map(i -> "filter." + i);
+    return keys.map(values::getProperty).takeWhile(filter -> filter != null).toList();
   }
 
   void addFilter(String filter) {

@@ -18,16 +18,13 @@ final class SlideControls extends HBox {
     StackPane.setAlignment(this, Pos.BOTTOM_RIGHT);
     StackPane.setMargin(this, new Insets(24));
     Transport player = window.player;
+    Runnable ask = window.controls::toggleWhatIf;
     getChildren()
         .addAll(
             Styles.button(Icon.BACK, "", "One event back (Left)", () -> player.step(-1)),
             Styles.button(Icon.PLAY, "", "Play or pause (Space)", player::playOrPause),
             Styles.button(Icon.NEXT, "", "One event on (Right)", () -> player.step(1)),
-            Styles.button(
-                Icon.BRANCH,
-                "What if…",
-                "What if a message fared otherwise? (W)",
-                window.controls::toggleWhatIf),
+            Styles.button(Icon.BRANCH, "What if…", "What if a message fared otherwise? (W)", ask),
             Styles.button(Icon.HOME, "Gallery", "The gallery (G)", window::toggleStart),
             Styles.button(Icon.CLOSE, "Leave", "Leave the screen for a class (Esc)", leave));
     getChildren().forEach(button -> button.setFocusTraversable(false));

@@ -106,8 +106,7 @@ final class TopBar extends HBox {
   private static String nodes(Header header) {
     int clients = header.nodes().size() - header.peers();
     String servers = header.peers() + (header.peers() == 1 ? " server, " : " servers, ");
-    return clients == 0
-        ? header.peers() + " peers"
-        : servers + clients + (clients == 1 ? " client" : " clients");
+    String withClients = servers + clients + (clients == 1 ? " client" : " clients");
+    return clients == 0 ? header.peers() + " peers" : withClients;
   }
 }

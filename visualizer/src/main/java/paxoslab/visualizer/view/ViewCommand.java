@@ -173,9 +173,8 @@ final class ViewCommand implements Callable<Integer> {
     if (live && trace == null) {
       return "; without one, ./lab explore plays schedules, and ./lab test lessons";
     }
-    return "; write a picture instead: ./lab export "
-        + (trace == null ? "TRACE" : trace)
-        + " --to picture.png";
+    String file = trace == null ? "TRACE" : trace.toString();
+    return "; write a picture instead: ./lab export " + file + " --to picture.png";
   }
 
   private static String reason(Throwable e) {

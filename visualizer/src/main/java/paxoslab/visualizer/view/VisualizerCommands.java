@@ -9,9 +9,7 @@ import paxoslab.visualizer.gallery.GalleryCommand;
 public final class VisualizerCommands implements CommandProvider {
   @Override
   public List<Object> commands() {
-    return List.of(
-        new ViewCommand(System.getenv()),
-        new ExportCommand(),
-        new GalleryCommand(ProjectRoot.ofProcess()));
+    GalleryCommand gallery = new GalleryCommand(ProjectRoot.ofProcess());
+    return List.of(new ViewCommand(System.getenv()), new ExportCommand(), gallery);
   }
 }
