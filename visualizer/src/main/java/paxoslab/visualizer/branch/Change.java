@@ -68,7 +68,7 @@ public record Change(Kind kind, String words, int message, int after, Map<String
   String title() {
     return message == TraceEvent.NONE
         ? "As you played it"
-        : "What if it " + fate().replace(" 1 s", "");
+        : "What if it " + fate().replace(" 1 s", "") + (kind == Kind.DELIVER ? " at once" : "");
   }
 
   /** True if it is no change at all: so the run went. */

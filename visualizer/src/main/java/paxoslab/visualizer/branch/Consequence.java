@@ -1,6 +1,5 @@
 package paxoslab.visualizer.branch;
 
-import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,12 +10,10 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.Times;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
-import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -33,9 +30,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   /** Of so many milestones after a choice one may have needed its message. */
   private static final int NEAR = 8;
 
-  private static final String EARLY = "The mistake is made before your choice makes a difference.";
+  private static final String EARLY = "The mistake was made earlier.";
   private static final String SOON = "Your choice changes nothing: the run ends just as it did.";
-  private static final String NO_COPY = "The rule breaks before the copy arrives.";
   private static final String ANYWAY = "Your choice doesn't prevent the mistake.";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
@@ -85,14 +81,13 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         detail = cause.isEmpty() ? LIGHT : EARLY;
       } else {
         String now = again && !same ? " This time " + verdict + "." : "";
-        String soon = change.kind() == Change.Kind.TWICE ? NO_COPY : SOON;
-        String why = first.same() ? soon : cause.isEmpty() ? told.despite() : EARLY;
+        String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : EARLY;
         detail = why + now;
         detail = !detail.isEmpty() ? detail : again ? ANYWAY : LIGHT;
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      detail = hidden(broke, before);
+      detail = hidden(broke);
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.
       result = Objects.requireNonNull(after.goal()).words() + " by a second try";
@@ -151,20 +146,13 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     return run.trace().failure().map(Finding::rule);
   }
 
-  /** Why a mistake doesn't show, and that it is there all the same. */
-  private static String hidden(Finding broke, Way before) {
-    Arrow chosen = before.chosen();
-    Timeline run = before.run();
-    BitSet led = Origins.of(run, List.of(run.indexOf(broke)));
-    String why = "With your choice, no message brings it to light.";
-    if (chosen != null && chosen.isHeard() && led.get(chosen.end())) {
-      why = "It was this message to " + run.laneName(chosen.to()) + " that brought it to light.";
-    }
+  /** That a mistake is there, although it doesn't show. */
+  private static String hidden(Finding broke) {
     // Where two values are reported, no line is to blame.
     boolean blames = !broke.rule().equals(Rules.AGREEMENT.id());
     Optional<Line> line = Line.of(broke.where()).filter(any -> blames);
     String where = line.map(at -> ", at " + at.file() + ":" + at.number()).orElse("");
-    return why + " The code is still wrong" + where + ".";
+    return "This time nobody notices it, but the code is still wrong" + where + ".";
   }
 
   private static String result(Way before, Way after) {

@@ -16,6 +16,7 @@ import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Outcome;
 import paxoslab.visualizer.playback.Cut;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -170,7 +171,13 @@ final class Offers {
       }
       List<Change> ends = new ArrayList<>();
       if (arrives) {
-        boolean ranSo = heard && arrow.end() == last + 1;
+        // What a peer sends itself meanwhile makes no other run.
+        Predicate<Arrow> first = a -> !a.loopback() && a.end() > last && a.end() < arrow.end();
+        boolean soon = heard && timeline.time(arrow.end()) - now < Milestone.AT_ONCE;
+        boolean ranSo =
+            heard
+                && (arrow.end() == last + 1
+                    || (soon && timeline.arrows().stream().noneMatch(first)));
         ends.add(change(Kind.DELIVER, words, arrow, ranSo, next));
       }
       ends.add(change(Kind.DROP, words, arrow, arrow.isLost(), dropped(arrow, sent)));
@@ -182,7 +189,11 @@ final class Offers {
         late.put(Choices.LASTS, Math.max(due + Arrow.DELAY + ANSWER, lasts));
       }
       ends.add(change(Kind.DELAY, words, arrow, false, late));
-      if (arrow.kind() == Arrow.Kind.REQUEST && arrives && !isLostHere(arrow)) {
+      // The run ends where a rule breaks, so there no copy would arrive.
+      int breaks = timeline.trace().failure().map(timeline::indexOf).orElse(-1);
+      boolean fatal =
+          heard && breaks >= 0 && timeline.column(breaks) == timeline.column(arrow.end());
+      if (arrow.kind() == Arrow.Kind.REQUEST && arrives && !isLostHere(arrow) && !fatal) {
         Map<String, Long> twice = new LinkedHashMap<>(next);
         twice.put(loss(arrow).twiceKey(), 1L);
         ends.add(change(Kind.TWICE, words, arrow, false, twice));

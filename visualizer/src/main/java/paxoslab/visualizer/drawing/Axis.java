@@ -27,9 +27,6 @@ public final class Axis {
   /** Before a run that begins with a call there is room for its word. */
   private static final double LEAD = 1;
 
-  /** The columns after the last step of a run by hand, for the message that is asked about. */
-  private static final int ASKED = 2;
-
   final Timeline timeline;
 
   /** By column: its middle. */
@@ -95,20 +92,20 @@ public final class Axis {
    * Of a run by hand: each step has room for its words, and what a peer sends itself takes none.
    *
    * @param marked the events that have a number; without any, the oldest steps move out of sight
-   * @param columns so many are in sight then
+   * @param steps so many are in sight then
    */
-  public static Axis byHand(Timeline timeline, BitSet kept, Set<Integer> marked, int columns) {
-    BitSet steps = (BitSet) kept.clone();
-    steps.andNot(timeline.arrows().events(Arrow::loopback));
-    int[] firsts = steps.stream().filter(i -> i == timeline.firstOfStep(i)).toArray();
+  public static Axis byHand(Timeline timeline, BitSet kept, Set<Integer> marked, int steps) {
+    BitSet drawn = (BitSet) kept.clone();
+    drawn.andNot(timeline.arrows().events(Arrow::loopback));
+    int[] firsts = drawn.stream().filter(i -> i == timeline.firstOfStep(i)).toArray();
     double[] middles = new double[timeline.columnCount()];
-    double place = marked.isEmpty() ? Math.min(0, columns - ASKED - firsts.length) + 0.4 : 0;
+    double place = marked.isEmpty() ? Math.min(0, steps - firsts.length) + 0.4 : 0;
     for (int first : firsts) {
-      double wide = marked.stream().anyMatch(i -> timeline.firstOfStep(i) == first) ? 2 : 1;
+      double wide = marked.stream().anyMatch(i -> timeline.firstOfStep(i) == first) ? MARKED : 1;
       Arrays.fill(middles, timeline.column(first), middles.length, place + wide / 2);
       place += wide;
     }
-    double end = marked.isEmpty() ? Math.max(columns - ASKED, place + ASKED) : place - 0.5;
+    double end = marked.isEmpty() ? Math.max(steps - 1, place) : place - 0.5;
     return new Axis(timeline, middles, end, Pause.among(kept, timeline, true));
   }
 

@@ -24,7 +24,10 @@ final class HandMarks extends Marks {
   /** The first message waits so far from its lane, and each further one as much farther. */
   private static final double TRACK = 7;
 
-  private static final double DIM = 0.4;
+  /** Fewer messages need no dimming to be told apart. */
+  private static final int FEW = 6;
+
+  private static final double DIM = 0.5;
   private static final double CROSS = 7;
   private static final double TELLS = 2 * Labels.PROOF;
 
@@ -47,7 +50,9 @@ final class HandMarks extends Marks {
     this.font = sketch.font(14, false);
     int asked = strip.asked() < 0 ? -1 : timeline.matter().ballot(strip.asked());
     IntStream all = IntStream.range(0, timeline.size()).map(timeline.matter()::ballot);
-    this.ballot = asked >= 0 || look.parts() ? asked : all.max().orElse(-1);
+    boolean few =
+        timeline.arrows().stream().filter(a -> !a.loopback() && a.end() >= 0).count() < FEW;
+    this.ballot = few || look.parts() ? -1 : asked >= 0 ? asked : all.max().orElse(-1);
   }
 
   void draw() {
@@ -102,16 +107,25 @@ final class HandMarks extends Marks {
     double side = Math.signum(view.y(arrow.to()) - from.y());
     Point to = from.plus(sketch.px(CROSS), side * view.laneHeight() * 0.35);
     // One stands for all that leave a step to one side.
-    boolean known = arrow.kind() == Kind.REPLY || plan.isWith(strip.asked(), arrow.start());
-    if (late || (!known && stubs.add(to))) {
+    if ((arrow.kind() == Kind.REQUEST && stubs.add(to)) || late) {
       int ink = late ? theme.text() : ink(arrow);
       double angle = Math.atan2(to.y() - from.y(), to.x() - from.x());
       sketch.dashed(from, to, 2, 3, ink);
       sketch.head(to, angle, sketch.px(11), arrow.kind(), ink);
       labels.line(List.of(from, to));
-      String words = name(arrow) + (late ? ", late" : "");
-      Side other = side > 0 ? Side.MIDDLE : Side.BELOW;
-      labels.at(from, sketch.px(CROSS), other, words, font, theme.second(), late ? TELLS : 0);
+      String words = name(arrow) + (late ? " to " + timeline.laneName(arrow.to()) + ", late" : "");
+      boolean inner = arrow.from() > 0 && arrow.from() < view.lanes().size() - 1;
+      Side best = inner ? Side.AFTER : side > 0 ? Side.MIDDLE : Side.BELOW;
+      if (late || !plan.isWith(strip.asked(), arrow.start())) {
+        labels.at(
+            inner ? to : from,
+            sketch.px(CROSS),
+            best,
+            words,
+            font,
+            theme.second(),
+            late ? TELLS : 0);
+      }
     }
   }
 
@@ -123,7 +137,7 @@ final class HandMarks extends Marks {
   private Point waits(Arrow arrow, double column, int ink) {
     Point start = new Point(view.clamp(view.x(arrow.start())), view.y(arrow.from()));
     double until = column - SLANT * view.columnWidth();
-    if (until - start.x() < 1.1 * view.columnWidth() && view.shows(arrow.start())) {
+    if (until - start.x() < 1.2 * view.columnWidth() && view.shows(arrow.start())) {
       return start;
     }
     Predicate<Wait> meets =

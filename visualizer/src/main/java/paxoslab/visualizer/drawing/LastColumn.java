@@ -26,8 +26,13 @@ final class LastColumn extends Marks {
   private void drawChosen(double left, double right) {
     List<Milestone> chosen = Milestone.decisions(timeline, 0);
     int ink = chosen.size() > 1 ? theme.violation() : theme.text();
-    double y = view.y(0);
-    sketch.words(left, y, "chosen", sketch.font(14, false), theme.muted());
+    double y = view.area().y() + view.area().height() / 2 - sketch.px(10);
+    // In a box, as it is no single peer's.
+    sketch.box(
+        new Box(left - sketch.px(6), y - sketch.px(22), right - left, sketch.px(64)),
+        4,
+        theme.now());
+    sketch.words(left, y, "chosen", sketch.font(14, false), theme.second());
     Stream<String> values = chosen.stream().map(one -> one.words().replace(Milestone.CHOSEN, ""));
     String words = chosen.isEmpty() ? "nothing" : String.join(", ", values.toList());
     sketch.fitted(left, y + sketch.px(28), right - left, words, sketch.font(20, true), ink);

@@ -80,19 +80,22 @@ record Route(Arrow arrow, List<Point> points) {
   /**
    * Moves each loose end off the ways of other messages, which would seem to end there.
    *
-   * @param size the width of a cross, with the room around it
+   * @param cross the width of a cross, with the room around it
+   * @param ringed the index at which a message leaves whose end has a ring, and so needs more
    */
-  static List<Route> apart(List<Route> routes, double size) {
+  static List<Route> apart(List<Route> routes, double cross, int ringed) {
     List<Route> placed = new ArrayList<>(routes);
     for (int i = 0; i < placed.size(); i++) {
       Route route = placed.get(i);
       List<Route> others = new ArrayList<>(placed);
       others.remove(i);
       for (int k = 0; k < ASIDE && route.isLoose() && route.points.size() == 2; k++) {
-        int steps = (k % 2 == 0 ? -1 : 1) * ((k + 1) / 2);
-        Point end = route.end().plus(steps * size / 2, 0);
+        boolean ring = route.arrow.start() == ringed;
+        double size = ring ? 2 * cross : cross;
+        int steps = ring ? k : (k % 2 == 0 ? -1 : 1) * ((k + 1) / 2);
+        Point end = route.end().plus(steps * cross / 2, 0);
         Route moved = new Route(route.arrow, List.of(route.start(), end));
-        Predicate<Route> meets = o -> o.isCrossedOut(moved, size) || moved.isCrossedOut(o, size);
+        Predicate<Route> meets = o -> o.isCrossedOut(moved, size) || moved.isCrossedOut(o, cross);
         if (end.x() > route.start().x() && others.stream().noneMatch(meets)) {
           placed.set(i, moved);
           break;

@@ -36,8 +36,7 @@ import paxoslab.visualizer.view.CompareView.Words;
 /** Asks what becomes of one message under way, and says what came of that. */
 final class Asking {
   private static final String OPENING =
-      "Another cluster keeps the rule, and gets the same messages.";
-  private static final String TOGETHER = " Both share a picture until they differ.";
+      "Peers that keep the rule get the same messages, and appear as soon as they act otherwise.";
   private static final String PARTED = "The clusters do different things";
   private static final String WITHOUT = " The picture shows the cluster without it.";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
@@ -114,6 +113,11 @@ final class Asking {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));
       boxes.addAll(Boxes.of(slide, branches.window, false));
     } else if (end && broken == null && over) {
+      rest()
+          .ifPresent(
+              one ->
+                  boxes.add(
+                      offer(1, "Go on: " + HandWords.plain(one.text()), () -> branches.play(one))));
       // It has no number: the key that delivers each message shall not wipe the run.
       boxes.add(Boxes.choice("▸", "Start again", branches::restart, "open"));
     } else if (end && broken == null && now.isByHand()) {
@@ -146,9 +150,7 @@ final class Asking {
     boolean begins = proposes || run.number() == 0;
     List<LiveStep> proposals = HandTools.proposals(run);
     if (!begins) {
-      Stream<InFlight> putOff = moment.waiting().stream().filter(one -> !one.isPolite());
-      Optional<Change> arrival = putOff.findFirst().flatMap(one -> one.end(Kind.DELIVER));
-      arrival.ifPresent(late -> actions.put("The late message arrives", () -> branches.play(late)));
+      rest().ifPresent(late -> actions.put("The late message arrives", () -> branches.play(late)));
       actions.put("Time passes", branches::passToNextTimeout);
     }
     for (LiveStep step : proposals.subList(0, Math.min(proposals.size(), 4 - actions.size()))) {
@@ -158,6 +160,12 @@ final class Asking {
       actions.put("Something else…", branches.tools::ask);
     }
     return actions;
+  }
+
+  /** The arrival of the first message that waits, and is more than polite. */
+  private Optional<Change> rest() {
+    Stream<InFlight> waiting = moment.waiting().stream().filter(one -> !one.isPolite());
+    return waiting.findFirst().flatMap(one -> one.end(Kind.DELIVER));
   }
 
   /** Offers proposals in the place of a message's ends, or those ends again. */
@@ -200,10 +208,10 @@ final class Asking {
       String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
       return new Words(without.broken() ? heading : PARTED, two.rule(), two.with(shown), without);
     } else if (two != null && shown.number() == 0) {
-      return new Words(two.rule().replaceFirst("\\.$", ""), OPENING + TOGETHER);
+      return new Words(two.rule().replaceFirst("\\.$", ""), OPENING);
     } else if (two != null) {
       String told = HandWords.plain(HandWords.lastStep(shown));
-      String which = two.part(shown) ? WITHOUT : TOGETHER;
+      String which = two.part(shown) ? WITHOUT : "";
       return new Words(message == null ? told : question, two.rule() + which);
     } else if (now.isByHand()) {
       String detail = String.join(" ", moment.fixed());
@@ -216,14 +224,17 @@ final class Asking {
       return new Words(came.heading(), came.detail(), came.before(), came.after());
     }
     // "As it ran" leads on to the next question.
-    String last = run.caption().replaceFirst("[^.]$", "$0.") + " " + OTHERS;
     if (message == null) {
       return new Words(broken == null ? run.caption() : "As it ran: " + verdict, OTHERS);
     }
     boolean heard =
         run.timeline().arrows().leaving(run.timeline().indexOf(asked)).anyMatch(Arrow::isHeard);
     boolean plain = !heard || message.ends().stream().anyMatch(Change::asItRan);
-    return new Words(question, followed ? last : plain ? CHOOSE : LATER + OTHERS);
+    return new Words(
+        question,
+        followed
+            ? "The last message went as it ran. This is the next one."
+            : plain ? CHOOSE : LATER + OTHERS);
   }
 
   // ---- keys ----

@@ -200,11 +200,11 @@ final class CompareView extends BorderPane {
     Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), Tale.NONE);
     BitSet kept = byHand ? played(timeline).get(0, run.index() + 1) : excerpt.before(run.index());
     Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
-    int columns = getScene().getWidth() < LanesView.HAND ? 12 : 15;
+    int steps = (getScene().getWidth() < LanesView.HAND ? 10 : 13) + (choice.asks() ? 0 : 3);
     Axis axis =
-        byHand ? Axis.byHand(timeline, kept, proof, columns) : new Axis(timeline, kept, proof);
+        byHand ? Axis.byHand(timeline, kept, proof, steps) : new Axis(timeline, kept, proof);
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
-    double free = byHand ? 0 : place + Math.max(choice.asks() ? 4 : 1, place / 3);
+    double free = place + (!choice.asks() ? 0.5 : byHand ? 2.5 : Math.max(4, place / 3));
     double length = Math.max(axis.length(), free);
 
     // Numbers in the picture need words that speak of them.

@@ -144,7 +144,7 @@ final class HandTools extends VBox {
 
     Styles.shown(row, row.isVisible() && goesOn && run == opened);
     Styles.shown(propose, goesOn && run.number() > 0);
-    Styles.shown(pass, goesOn && run.number() > 0);
+    Styles.shown(pass, goesOn && asked != null);
   }
 
   /** The messages that wait: a click asks about one of them. */
@@ -160,9 +160,8 @@ final class HandTools extends VBox {
       cards.add(Styles.label((waiting.size() - MOST) + " more (Tab)", "second"));
     }
     if (moment.all() != null) {
-      long due = waiting.stream().filter(one -> one.due() == 0).count();
-      String every = due > 1 ? "Deliver these " + due : "Deliver it";
-      String text = due < waiting.size() ? "Deliver the other" + (due > 1 ? " " + due : "") : every;
+      boolean late = waiting.stream().anyMatch(one -> one.due() > 0);
+      String text = late ? "Deliver those not late" : "Deliver these";
       Button all = button(text, "Enter", branches::deliverAll);
       cards.addAll(Styles.space(), all);
     }

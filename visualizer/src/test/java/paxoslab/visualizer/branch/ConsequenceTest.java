@@ -1,9 +1,11 @@
 package paxoslab.visualizer.branch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.junit.ProjectRoot;
@@ -156,7 +158,7 @@ class ConsequenceTest {
   void aMistakeThatNoLongerShowsKeepsItsProof() throws Exception {
     Consequence came = of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0");
     assertThat(came.heading()).endsWith("is lost, the mistake stays hidden");
-    assertThat(came.detail()).as("no line is to blame").endsWith("The code is still wrong.");
+    assertThat(came.detail()).as("no line is to blame").endsWith("the code is still wrong.");
     assertThat(came.before().verdict()).isEqualTo("Two values were chosen");
     assertThat(came.before().steps()).hasSize(2);
     assertThat(came.after().verdict()).isEqualTo("No rule breaks this time");
@@ -194,9 +196,11 @@ class ConsequenceTest {
   }
 
   @Test
-  void aMistakeThatFollowsTheChoiceIsNotSaidToComeBeforeIt() throws Exception {
-    String copy = "deliver \"vote in term 1?\" from s0 to s1 twice";
-    assertThat(of("labs/raft/gallery/forgotten-vote", copy).detail())
-        .isEqualTo("The rule breaks before the copy arrives.");
+  void noCopyIsOfferedOfAMessageAtWhichTheRunEnds() throws Exception {
+    String run = "labs/raft/gallery/forgotten-vote";
+    String vote = "\"vote in term 1?\" from s0 to s1";
+    assertThat(of(run, "drop " + vote).heading()).endsWith("the mistake stays hidden");
+    assertThatThrownBy(() -> of(run, "deliver " + vote + " twice"))
+        .isInstanceOf(NoSuchElementException.class);
   }
 }

@@ -172,9 +172,16 @@ class WhatIfTest {
   @Test
   void answersOfThePeerThatActedAreNoEventBeforeTheArrival() throws Exception {
     WhatIf whatIf = reference("A01");
-    Branch branch = whatIf.play(whatIf.original(), Runs.changes(whatIf.original(), 0).get(0));
-    assertThat(branch.title()).isEqualTo("deliver prepare 3 from p0 to p1");
-    assertThat(parting(branch).t()).isEqualTo(1);
+    Change twice = find(whatIf.original(), "deliver prepare 3 from p0 to p1 twice");
+    assertThat(parting(whatIf.play(whatIf.original(), twice)).t()).isEqualTo(1);
+  }
+
+  @Test
+  void aMessageArrivesAsItRanIfOnlyAPeersOwnMessagesComeBeforeIt() throws Exception {
+    List<InFlight> prepares = reference("A01").original().at(0).waiting();
+    assertThat(prepares)
+        .extracting(one -> one.ends().get(0).asItRan())
+        .containsExactly(true, false);
   }
 
   @Test
@@ -279,7 +286,7 @@ class WhatIfTest {
         .isEqualTo("Before this choice: it arrives");
     Branch back = whatIf.play(both, findAfter(both, 0, "deliver prepare 3 from p0 to p2"));
     assertThat(Consequence.of(back, both.timeline()).detail())
-        .containsPattern("The code is still wrong, at \\w+\\.java:\\d+\\.$");
+        .containsPattern("the code is still wrong, at \\w+\\.java:\\d+\\.$");
   }
 
   private static Change drop(Branch branch, String to) {

@@ -219,7 +219,7 @@ class BranchesTest {
     press(pane, KeyCode.DIGIT1);
     assertThat(pane.branches().now().shown().number()).isZero();
     assertThat(pane.index()).isGreaterThan(before);
-    assertThat(said(pane).detail()).as("what came of it").startsWith(pane.run().caption());
+    assertThat(said(pane).detail()).startsWith("The last message went as it ran.");
   }
 
   @Test

@@ -1,0 +1,88 @@
+package paxoslab.visualizer.drawing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import paxoslab.explore.LiveStep;
+import paxoslab.visualizer.branch.Branch;
+import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.branch.HandWords;
+import paxoslab.visualizer.branch.NoWhatIfException;
+import paxoslab.visualizer.branch.Runs;
+import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.playback.Timeline;
+
+/** The picture of a run by hand in which p2 proposes while an accept of p0 is late. */
+class HandMarksTest {
+  private static final TextMeasure MEASURE = (text, font) -> text.length() * font.size() * 0.5;
+
+  private WhatIf live;
+  private Branch run;
+
+  @BeforeEach
+  void play() throws NoWhatIfException {
+    live = WhatIf.begin(Runs.reference(), 3);
+    run = live.play(live.original(), LiveStep.start(0, 0, "x"));
+    choose(Kind.DELIVER, "prepare 3 from p0 to p1");
+    choose(Kind.DROP, "prepare 3 from p0 to p2");
+    choose(Kind.DELIVER, "promise 3 from p1 to p0");
+    choose(Kind.DELAY, "accept 3 \"x\" from p0 to p1");
+    run = live.play(run, LiveStep.start(2, 0, "y"));
+    choose(Kind.DELIVER, "prepare 5 from p2 to p0");
+    choose(Kind.DELIVER, "promise 5, had 3 \"x\" from p0 to p2");
+  }
+
+  private void choose(Kind end, String message) {
+    var waiting = run.at(run.lastStep()).waiting().stream();
+    var found = waiting.filter(one -> one.text().equals(message)).findFirst().orElseThrow();
+    run = live.play(run, found.end(end).orElseThrow());
+  }
+
+  private List<Mark.Words> words(int columns) {
+    Timeline timeline = run.timeline();
+    BitSet kept = timeline.selection().all();
+    kept.or(timeline.arrows().events(arrow -> !arrow.loopback()));
+    Axis axis = Axis.byHand(timeline, kept, Set.of(), columns);
+    Strip.Choice choice = new Strip.Choice(false, true, run.delayed(), HandWords.turns(timeline));
+    Look look = Look.ALL.marking(List.of()).keeping(kept).in(new Strip(axis, 0, -1, choice));
+    DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
+    Drawing drawing = new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), look);
+    return drawing.marks(Mark.Words.class);
+  }
+
+  private Mark.Words word(String text) {
+    return words(12).stream().filter(one -> one.text().equals(text)).findFirst().orElseThrow();
+  }
+
+  @Test
+  void whatWasChosenAndWhatCameOfItHaveWords() {
+    assertThat(words(12))
+        .extracting(Mark.Words::text)
+        .contains("lost", "accept 3 \"x\" to p1, late", "adopts \"x\"")
+        .anyMatch(text -> text.endsWith("had 3 \"x\""));
+  }
+
+  @Test
+  void aLateMessageStaysWhereItWasSent() {
+    assertThat(word("accept 3 \"x\" to p1, late").left().x())
+        .isLessThan(word("prepare 5").left().x());
+  }
+
+  @Test
+  void amongManyMessagesTheOlderBallotIsDim() {
+    assertThat(word("prepare 3").ink()).isEqualTo(Theme.DARK.text());
+    choose(Kind.DELIVER, "accept 5 \"x\" from p2 to p0");
+    assertThat(word("prepare 3").ink()).isEqualTo(Theme.DARK.muted());
+    assertThat(word("prepare 5").ink()).isEqualTo(Theme.DARK.text());
+  }
+
+  @Test
+  void messagesThatAreOutOfSightAreCounted() {
+    assertThat(words(12)).noneMatch(one -> one.text().contains("earlier"));
+    assertThat(words(4)).extracting(Mark.Words::text).contains("◂ 2 earlier messages");
+  }
+}
