@@ -32,7 +32,6 @@ public record Consequence(String heading, String detail, Tale before, Tale after
 
   private static final String EARLY = "The mistake was made earlier.";
   private static final String SOON = "Your choice changes nothing: the run ends just as it did.";
-  private static final String ANYWAY = "Your choice doesn't prevent the mistake.";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
   /**
@@ -83,7 +82,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         String now = again && !same ? " This time " + verdict + "." : "";
         String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : EARLY;
         detail = why + now;
-        detail = !detail.isEmpty() ? detail : again ? ANYWAY : LIGHT;
+        detail = !detail.isEmpty() ? detail : again ? "Once more, " + verdict + "." : LIGHT;
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
@@ -152,7 +151,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     boolean blames = !broke.rule().equals(Rules.AGREEMENT.id());
     Optional<Line> line = Line.of(broke.where()).filter(any -> blames);
     String where = line.map(at -> ", at " + at.file() + ":" + at.number()).orElse("");
-    return "This time nobody notices it, but the code is still wrong" + where + ".";
+    return "No rule breaks this time, but the code is still wrong" + where + ".";
   }
 
   private static String result(Way before, Way after) {

@@ -28,7 +28,8 @@ public record HandWords(String heading, String detail) {
   public static HandWords of(Branch run, String question) {
     if (run.number() == 0) {
       String heading = "Propose a value: then you decide what becomes of each message";
-      return new HandWords(heading, "Only what a peer sends to itself arrives at once.");
+      return new HandWords(
+          heading, "Each peer has ballots of its own. What it sends to itself arrives at once.");
     }
     Timeline timeline = run.timeline();
     int first = run.parent().orElseThrow().timeline().size();

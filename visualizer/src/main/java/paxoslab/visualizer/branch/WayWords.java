@@ -216,9 +216,9 @@ final class WayWords {
     if (next != null && !run.isClient(retry.from()) && way.repeat().isEmpty()) {
       add(steps, next.index(), after(next.index()) + next.step());
     } else {
-      String to = run.isClient(retry.from()) ? " to " + run.laneName(retry.to()) : "";
-      String sends = run.laneName(retry.from()) + " sends " + Offers.label(retry, run) + to;
-      sends += way.repeat().filter(retry::equals).isPresent() ? " again" : "";
+      String to = run.isClient(retry.from()) ? ", to " + run.laneName(retry.to()) : "";
+      String sends = run.laneName(retry.from()) + " sends " + Offers.label(retry, run);
+      sends += (way.repeat().filter(retry::equals).isPresent() ? " again" : "") + to;
       add(steps, retry.start(), after(retry.start()) + sends);
     }
   }

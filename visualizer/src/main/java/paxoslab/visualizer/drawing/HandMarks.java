@@ -11,6 +11,7 @@ import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.Milestone;
+import paxoslab.visualizer.playback.Phase;
 
 /**
  * The messages of a run by hand. They arrive one at a time and in any order, so straight ways would
@@ -27,7 +28,7 @@ final class HandMarks extends Marks {
   /** Fewer messages need no dimming to be told apart. */
   private static final int FEW = 6;
 
-  private static final double DIM = 0.5;
+  private static final double DIM = 0.6;
   private static final double CROSS = 7;
   private static final double TELLS = 2 * Labels.PROOF;
 
@@ -100,14 +101,15 @@ final class HandMarks extends Marks {
     }
   }
 
-  /** The beginning of a request's way that is still open, or of a late reply's. */
+  /** The beginning of a way that is still open, unless it only confirms a decision. */
   private void stub(Arrow arrow) {
     boolean late = choice.late().contains(arrow.start());
     Point from = view.at(arrow.start(), arrow.from());
     double side = Math.signum(view.y(arrow.to()) - from.y());
-    Point to = from.plus(sketch.px(CROSS), side * view.laneHeight() * 0.35);
-    // One stands for all that leave a step to one side.
-    if ((arrow.kind() == Kind.REQUEST && stubs.add(to)) || late) {
+    // That to a neighbour is flatter, so that two of one step are both seen.
+    double aside = Math.abs(arrow.to() - arrow.from()) == 1 ? 3 * CROSS : 0;
+    Point to = from.plus(sketch.px(aside), side * view.laneHeight() * 0.35);
+    if (late || arrow.kind() == Kind.REQUEST || arrow.phase() != Phase.DECIDE) {
       int ink = late ? theme.text() : ink(arrow);
       double angle = Math.atan2(to.y() - from.y(), to.x() - from.x());
       sketch.dashed(from, to, 2, 3, ink);
@@ -116,7 +118,8 @@ final class HandMarks extends Marks {
       String words = name(arrow) + (late ? " to " + timeline.laneName(arrow.to()) + ", late" : "");
       boolean inner = arrow.from() > 0 && arrow.from() < view.lanes().size() - 1;
       Side best = inner ? Side.AFTER : side > 0 ? Side.MIDDLE : Side.BELOW;
-      if (late || !plan.isWith(strip.asked(), arrow.start())) {
+      boolean first = stubs.add(from) && !plan.isWith(strip.asked(), arrow.start());
+      if (late || first) {
         labels.at(
             inner ? to : from,
             sketch.px(CROSS),
@@ -183,12 +186,17 @@ final class HandMarks extends Marks {
     double y = Math.max(view.y(arrow.from()), view.y(arrow.to())) - share * view.laneHeight();
     boolean late = choice.late().contains(arrow.start());
     boolean value = timeline.bringsValue(arrow.start());
-    boolean tells = late || value || plan.isWith(arrow.end(), plan.present());
-    double rank = !isBright(arrow) ? 0 : tells ? TELLS : place;
+    boolean refused =
+        !look.parts()
+            && timeline.arrows().stream().anyMatch(a -> a.refuses(arrow.start(), timeline));
+    boolean decides = arrow.kind() == Kind.REPLY && !timeline.isIdle(arrow.end()) && !look.parts();
+    boolean tells = late || value || decides || plan.isWith(arrow.end(), plan.present());
+    double rank = refused || (tells && isBright(arrow)) ? TELLS : isBright(arrow) ? place : 0;
     if (look.parts() && plan.isNumbered(arrow.start()) && !plan.inShort(arrow.start()).isEmpty()) {
       return; // Its word stands at its number.
     }
-    labels.upright(line, y, name(arrow) + (late ? ", late" : ""), font, ink, rank);
+    labels.upright(
+        line, y, name(arrow) + (refused ? ", refused" : late ? ", late" : ""), font, ink, rank);
   }
 
   /** The table has the ballot that a refusal reports. */

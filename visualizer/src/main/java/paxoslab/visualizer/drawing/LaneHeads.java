@@ -230,6 +230,8 @@ final class LaneHeads extends Marks {
       String fate =
           state.chosen() == null ? gone : "learned " + timeline.words(state.chosen(), VALUE);
       if (second && !fate.isEmpty()) {
+        // Beside "stopped" it would read as one phrase.
+        next += stopped && next + sketch.px(LINE) <= bottom ? sketch.px(LINE) : 0;
         line("", fate, true, plan.chosenInk(instance));
       }
       line("", plan.acceptors().forgetting().at(plan.present(), lane), false, theme.text());

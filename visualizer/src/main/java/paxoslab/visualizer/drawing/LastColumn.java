@@ -29,7 +29,7 @@ final class LastColumn extends Marks {
     double y = view.area().y() + view.area().height() / 2 - sketch.px(10);
     // In a box, as it is no single peer's.
     sketch.box(
-        new Box(left - sketch.px(6), y - sketch.px(22), right - left, sketch.px(64)),
+        new Box(left - sketch.px(6), y - sketch.px(22), right - left - sketch.px(6), sketch.px(64)),
         4,
         theme.now());
     sketch.words(left, y, "chosen", sketch.font(14, false), theme.second());

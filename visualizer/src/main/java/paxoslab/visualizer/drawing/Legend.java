@@ -95,7 +95,9 @@ final class Legend extends Marks {
   private static Stream<Arrow> drawn(Plan plan) {
     Timeline run = plan.timeline();
     Stream<Arrow> drawn = run.arrows().stream().limit(FIRST).filter(plan::isDrawn);
-    return drawn.filter(arrow -> !plan.isHidden(arrow.end() < 0 ? run.size() : arrow.end()));
+    return drawn.filter(
+        arrow ->
+            !plan.isHidden(arrow.end() < 0 && !plan.look().isByHand() ? run.size() : arrow.end()));
   }
 
   /** True if a picture has the sign of a peer that learns a value, without a number on it. */

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.view;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,18 +31,19 @@ import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.view.CompareView.Words;
 
 /** Asks what becomes of one message under way, and says what came of that. */
 final class Asking {
   private static final String OPENING =
-      "Peers that keep the rule get the same messages, and appear as soon as they act otherwise.";
+      "Page Down shows what goes wrong, and then compares that with peers that keep the rule.";
   private static final String PARTED = "The clusters do different things";
   private static final String WITHOUT = " The picture shows the cluster without it.";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
-
+  private static final String NEXT = "The last message went as it ran. This is the next one.";
   private static final String LATER = "As it ran, other things happened before it arrived. ";
 
   private final Branches branches;
@@ -113,12 +115,11 @@ final class Asking {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));
       boxes.addAll(Boxes.of(slide, branches.window, false));
     } else if (end && broken == null && over) {
-      rest()
-          .ifPresent(
-              one ->
-                  boxes.add(
-                      offer(1, "Go on: " + HandWords.plain(one.text()), () -> branches.play(one))));
-      // It has no number: the key that delivers each message shall not wipe the run.
+      // These have no numbers: the key that delivers each message shall stop here.
+      for (Change one : rest().stream().toList()) {
+        boxes.add(
+            Boxes.choice("▸", "Deliver a message that is left", () -> branches.play(one), "open"));
+      }
       boxes.add(Boxes.choice("▸", "Start again", branches::restart, "open"));
     } else if (end && broken == null && now.isByHand()) {
       idle(shown).forEach((text, action) -> boxes.add(offer(boxes.size() + 1, text, action)));
@@ -126,13 +127,19 @@ final class Asking {
     // A rule that only one of two clusters breaks doesn't end the run.
     Finding wrong = words.lower().broken() ? shown.trace().findings().get(0) : broken;
     view.tell(words, wrong, boxes);
+    String chosen =
+        Milestone.chosen(run.timeline()).filter(any -> now.isByHand() && !both && end).orElse("");
+    view.headline.recall(words.heading().contains(chosen) ? "" : chosen);
     branches.tools.show(shown, moment, message);
     int decided = shown.change() == null ? TraceEvent.NONE : shown.change().message();
     // A prepared step shows its message like one that is asked about.
     boolean ahead = message != null || (!both && asked().filter(one -> one.has(next)).isPresent());
-    int sent = run.timeline().indexOf(ahead ? asked : decided);
-    boolean byHand = now.isByHand();
-    Map<Integer, String> turns = byHand && !both ? HandWords.turns(run.timeline()) : Map.of();
+    draw(shown, run.timeline().indexOf(ahead ? asked : decided), ahead, both);
+  }
+
+  private void draw(Branch shown, int sent, boolean ahead, boolean both) {
+    boolean byHand = shown.isByHand();
+    Map<Integer, String> turns = byHand && !both ? HandWords.turns(shown.timeline()) : Map.of();
     Strip.Choice choice = new Strip.Choice(ahead, byHand, shown.delayed(), turns);
     if (!both) {
       view.draw(sent, choice);
@@ -165,7 +172,7 @@ final class Asking {
   /** The arrival of the first message that waits, and is more than polite. */
   private Optional<Change> rest() {
     Stream<InFlight> waiting = moment.waiting().stream().filter(one -> !one.isPolite());
-    return waiting.findFirst().flatMap(one -> one.end(Kind.DELIVER));
+    return waiting.min(Comparator.comparing(InFlight::due)).flatMap(one -> one.end(Kind.DELIVER));
   }
 
   /** Offers proposals in the place of a message's ends, or those ends again. */
@@ -223,18 +230,13 @@ final class Asking {
       Consequence came = Consequence.of(shown, view.compared().timeline());
       return new Words(came.heading(), came.detail(), came.before(), came.after());
     }
-    // "As it ran" leads on to the next question.
     if (message == null) {
       return new Words(broken == null ? run.caption() : "As it ran: " + verdict, OTHERS);
     }
     boolean heard =
         run.timeline().arrows().leaving(run.timeline().indexOf(asked)).anyMatch(Arrow::isHeard);
     boolean plain = !heard || message.ends().stream().anyMatch(Change::asItRan);
-    return new Words(
-        question,
-        followed
-            ? "The last message went as it ran. This is the next one."
-            : plain ? CHOOSE : LATER + OTHERS);
+    return new Words(question, followed ? NEXT : plain ? CHOOSE : LATER + OTHERS);
   }
 
   // ---- keys ----

@@ -217,7 +217,9 @@ final class Branches {
 
   /** Does what a key asks for, after what is being played; false if it asks for nothing here. */
   boolean press(KeyEvent key) {
-    Runnable action = isOn() ? asking.press(key) : null;
+    // Whoever knows the question may answer it before it is shown.
+    Runnable early = Keys.digit(key) > 0 && !work().isDone() ? () -> press(key) : null;
+    Runnable action = isOn() ? asking.press(key) : early;
     if (action != null) {
       playing.inTurn(action);
     }

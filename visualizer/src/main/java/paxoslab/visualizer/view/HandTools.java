@@ -170,7 +170,7 @@ final class HandTools extends VBox {
   private Node card(InFlight message, Timeline run, boolean asked) {
     Arrow arrow = run.arrows().leaving(run.indexOf(message.message())).findFirst().orElseThrow();
     String name = Wording.label(arrow, run).replaceFirst("^chosen ", "decision ").split(",")[0];
-    name = message.isPolite() ? "decision ok" : name;
+    name = message.isPolite() && run.isPaxosAlone() ? "decision ok" : name;
     String way = run.laneName(message.from()) + " → " + run.laneName(message.to());
     String late = message.due() > 0 ? "late" : "";
     HBox below = new HBox(Styles.label(way, "way"), Styles.label(late, "late"));

@@ -144,6 +144,22 @@ class BranchesTest {
   }
 
   @Test
+  void anAnswerThatComesBeforeItsQuestionIsNotLost() throws Exception {
+    LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
+    Toolkit.onScreen(
+        () -> {
+          pane.open(Toolkit.GALLERY.resolve("01-one-proposer.jsonl"), 17);
+          Toolkit.press(pane.getCenter(), KeyCode.W);
+          Toolkit.press(pane.getCenter(), KeyCode.DIGIT2);
+        });
+    for (int turn = 0; turn < 4; turn++) {
+      pane.branches().work().get(60, TimeUnit.SECONDS);
+      Toolkit.onScreen(() -> {});
+    }
+    assertThat(said(pane).lower().title()).isEqualTo("What if it is lost");
+  }
+
+  @Test
   void ofTwoRunsWithFiveServersOneIsDrawnAndTheArrowKeysChooseIt() throws Exception {
     LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
     Path run = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8.jsonl");

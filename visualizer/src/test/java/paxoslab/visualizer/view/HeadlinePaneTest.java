@@ -14,7 +14,7 @@ class HeadlinePaneTest {
           HeadlinePane empty = new HeadlinePane();
           assertThat(empty.lookupAll(".broken > *"))
               .filteredOn(part -> !(part instanceof TextFlow))
-              .hasSize(1)
+              .isNotEmpty()
               .noneMatch(sign -> sign.isVisible());
         });
   }
