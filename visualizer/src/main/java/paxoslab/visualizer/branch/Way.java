@@ -180,9 +180,9 @@ record Way(
 
   /** The reply that refuses a request. */
   Optional<Arrow> refusal(Arrow request) {
-    return run.arrows().stream()
-        .filter(reply -> reply.phase() != Phase.DECIDE && reply.refuses(request.start(), run))
-        .filter(reply -> !request.copy() || Origins.trigger(run, reply.start()) == request.end())
-        .findFirst();
+    // It may be the other run's, where it ends at another event.
+    Stream<Arrow> own =
+        run.arrows().leaving(request.start()).filter(a -> a.copy() == request.copy());
+    return own.findFirst().flatMap(a -> a.refusal(run)).filter(a -> a.phase() != Phase.DECIDE);
   }
 }

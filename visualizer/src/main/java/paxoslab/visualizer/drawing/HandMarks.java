@@ -107,7 +107,7 @@ final class HandMarks extends Marks {
     Point from = view.at(arrow.start(), arrow.from());
     double side = Math.signum(view.y(arrow.to()) - from.y());
     // That to a neighbour is flatter, so that two of one step are both seen.
-    double aside = Math.abs(arrow.to() - arrow.from()) == 1 ? 3 * CROSS : 0;
+    double aside = Math.abs(arrow.to() - arrow.from()) == 1 ? 4 * CROSS : 1.5 * CROSS;
     Point to = from.plus(sketch.px(aside), side * view.laneHeight() * 0.35);
     if (late || arrow.kind() == Kind.REQUEST || arrow.phase() != Phase.DECIDE) {
       int ink = late ? theme.text() : ink(arrow);
@@ -186,9 +186,7 @@ final class HandMarks extends Marks {
     double y = Math.max(view.y(arrow.from()), view.y(arrow.to())) - share * view.laneHeight();
     boolean late = choice.late().contains(arrow.start());
     boolean value = timeline.bringsValue(arrow.start());
-    boolean refused =
-        !look.parts()
-            && timeline.arrows().stream().anyMatch(a -> a.refuses(arrow.start(), timeline));
+    boolean refused = !look.parts() && arrow.refusal(timeline).isPresent();
     boolean decides = arrow.kind() == Kind.REPLY && !timeline.isIdle(arrow.end()) && !look.parts();
     boolean tells = late || value || decides || plan.isWith(arrow.end(), plan.present());
     double rank = refused || (tells && isBright(arrow)) ? TELLS : isBright(arrow) ? place : 0;

@@ -95,9 +95,8 @@ final class Legend extends Marks {
   private static Stream<Arrow> drawn(Plan plan) {
     Timeline run = plan.timeline();
     Stream<Arrow> drawn = run.arrows().stream().limit(FIRST).filter(plan::isDrawn);
-    return drawn.filter(
-        arrow ->
-            !plan.isHidden(arrow.end() < 0 && !plan.look().isByHand() ? run.size() : arrow.end()));
+    boolean stubs = plan.look().isByHand() && !plan.look().parts();
+    return drawn.filter(a -> !plan.isHidden(a.end() < 0 && !stubs ? run.size() : a.end()));
   }
 
   /** True if a picture has the sign of a peer that learns a value, without a number on it. */

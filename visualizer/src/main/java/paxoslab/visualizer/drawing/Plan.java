@@ -222,10 +222,12 @@ record Plan(
     }
     boolean leads = timeline.roles().begins(timeline).anyMatch(i -> i == index);
     boolean asks = event instanceof TraceEvent.Send && !timeline.isClient(timeline.lane(index));
-    boolean differs = index >= Objects.requireNonNull(look.strip()).parting();
+    int parting = Objects.requireNonNull(look.strip()).parting();
+    boolean differs = index >= parting;
     boolean tells = (asks && !leads) || (focus.isEmpty() && timeline.bringsValue(index) && differs);
     return Milestone.decisions(timeline, acceptors().instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
+        .filter(any -> !look.isByHand() || !isWith(parting, index)) // There the deed says more.
         .map(Milestone::words)
         .findFirst()
         .orElse(sent != null && tells ? timeline.label(sent) : EventWords.inShort(event, timeline));

@@ -1,6 +1,8 @@
 package paxoslab.visualizer.playback;
 
 import java.util.BitSet;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The way of one copy of one message.
@@ -58,6 +60,12 @@ public record Arrow(
   public void addTo(BitSet events) {
     events.set(start);
     events.set(Math.max(start, end));
+  }
+
+  /** The reply that refuses it; of a message that comes twice, each copy has its own. */
+  public Optional<Arrow> refusal(Timeline run) {
+    Stream<Arrow> refusals = run.arrows().stream().filter(Arrow::rejected);
+    return refusals.filter(a -> end >= 0 && Origins.trigger(run, a.start) == end).findFirst();
   }
 
   /** True for a refusal of the request that leaves at an event. */

@@ -90,6 +90,14 @@ class ConsequenceTest {
   }
 
   @Test
+  void theRefusalOfACopyIsNotToldOfTheOriginal() throws Exception {
+    Consequence came = of("docs/gallery/01-one-proposer", "deliver prepare 3 from p0 to p2 twice");
+    assertThat(steps(came.after()))
+        .filteredOn(step -> step.contains("refuses"))
+        .containsExactly("The copy comes: p2 refuses it, as it has promised 3");
+  }
+
+  @Test
   void anElectionThatBothRunsHaveIsDrawnInBoth() throws Exception {
     String run = "labs/raft/gallery/03-next-leader";
     Consequence came = of(run, "drop entry \"a\" from s0 to s2");

@@ -81,6 +81,15 @@ class HandMarksTest {
   }
 
   @Test
+  void ofAPrepareThatComesTwiceOnlyTheCopyIsRefused() {
+    choose(Kind.TWICE, "prepare 5 from p2 to p1");
+    assertThat(words(12))
+        .extracting(Mark.Words::text)
+        .anyMatch(text -> text.startsWith("a copy,"))
+        .noneMatch(text -> text.startsWith("prepare 5,"));
+  }
+
+  @Test
   void messagesThatAreOutOfSightAreCounted() {
     assertThat(words(12)).noneMatch(one -> one.text().contains("earlier"));
     assertThat(words(4)).extracting(Mark.Words::text).contains("◂ 2 earlier messages");
