@@ -71,7 +71,7 @@ public record HandWords(String heading, String detail) {
     return chosen.words() + ", " + who + (peers.size() > 1 ? " know it" : " knows it");
   }
 
-  /** What came of the last step, in a sentence or two; for a run that has one. */
+  /** The result of the last step, in a sentence or two; the run must have a step. */
   public static String lastStep(Branch run) {
     Timeline timeline = run.timeline();
     int first = run.parent().orElseThrow().timeline().size();

@@ -28,7 +28,7 @@ public record Strip(
   }
 
   /**
-   * What somebody decides about.
+   * The choices of a run that may still go on in several ways.
    *
    * @param asks true if the end of the message is still to be chosen
    * @param byHand true if they decide about every message

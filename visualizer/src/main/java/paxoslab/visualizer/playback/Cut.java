@@ -87,8 +87,8 @@ public record Cut(int start, int end, String text) {
   }
 
   /**
-   * Who is cut off: {@code s1 and c1 are cut off}, or {@code s2 can't reach s0}. Lanes that aren't
-   * drawn are left out, unless they alone are cut off.
+   * The cut in words: {@code s1 and c1 are cut off}, or {@code s2 can't reach s0}. Lanes that
+   * aren't drawn are left out, unless they alone are cut off.
    */
   public String words(Timeline timeline, Predicate<Integer> drawn) {
     if (isOneWay()) {

@@ -151,7 +151,7 @@ final class Asking {
     branches.tools.legend.paint(frame -> view.lower.legend(frame, both ? view.upper : view.lower));
   }
 
-  /** What can be done in a run by hand where no message is asked about. */
+  /** The actions that a run by hand offers while the window asks about no message. */
   private Map<String, Runnable> idle(Branch run) {
     Map<String, Runnable> actions = new LinkedHashMap<>();
     boolean begins = proposes || run.number() == 0;

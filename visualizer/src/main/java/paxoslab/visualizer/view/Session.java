@@ -118,7 +118,7 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     return nearest(from, by, other.and(this::isAboutLogs)).or(() -> nearest(from, by, other));
   }
 
-  /** What servers say to each other about logs teaches more than what a client is told. */
+  /** The servers' messages about logs teach more than their answers to clients. */
   private boolean isAboutLogs(InFlight one) {
     Timeline run = shown.timeline();
     return !run.table().log().isEmpty() && !run.isClient(one.from()) && !run.isClient(one.to());
