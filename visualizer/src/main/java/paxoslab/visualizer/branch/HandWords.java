@@ -2,7 +2,6 @@ package paxoslab.visualizer.branch;
 
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -10,11 +9,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import paxoslab.api.AcceptArgs;
 import paxoslab.api.AcceptReply;
 import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
@@ -22,7 +23,7 @@ import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Messages;
 
-/** The words above a run by hand: a step that gives it a turn says so in large letters. */
+/** The words above a run by hand: what its last step has done, and what is asked now. */
 public record HandWords(String heading, String detail) {
   /** Those at its end, with the question about a message under way; that is empty for none. */
   public static HandWords of(Branch run, String question) {
@@ -32,25 +33,25 @@ public record HandWords(String heading, String detail) {
           heading, "Each peer has ballots of its own. What it sends to itself arrives at once.");
     }
     Timeline timeline = run.timeline();
-    int first = run.parent().orElseThrow().timeline().size();
-    Optional<Milestone> chosen =
-        Milestone.decisions(timeline, 0).stream().reduce((earlier, later) -> later);
     String last = lastStep(run);
     if (question.isEmpty()) {
-      String idle = chosen.map(one -> learned(timeline, one)).orElse("No message is due now");
-      return new HandWords(idle, last);
-    } else if (chosen.isPresent() && chosen.get().index() >= first) {
-      String how = chosen.get().step().replaceFirst(".*: ", "") + ".";
-      return new HandWords(chosen.get().words() + "! " + question, how);
+      Optional<String> chosen = Milestone.chosen(timeline).map(one -> learned(timeline, one));
+      return new HandWords(chosen.orElse("No message is due. What happens next?"), last);
     }
-    for (Map.Entry<Integer, String> turn : turns(timeline).tailMap(first).entrySet()) {
-      String who = timeline.laneName(timeline.lane(turn.getKey()));
-      String why = adopts(timeline, turn.getKey()).strip();
-      return new HandWords(who + " " + turn.getValue() + "! " + question, why);
-    }
-    // Below a question, the line could be taken for its explanation.
-    String now = "Just now: " + Character.toLowerCase(last.charAt(0)) + last.substring(1);
-    return new HandWords(question, now);
+    return new HandWords(question, turn(run).orElse(last));
+  }
+
+  /** The news of the last step, if a value is chosen or adopted there. */
+  public static Optional<String> turn(Branch run) {
+    Timeline timeline = run.timeline();
+    int first = run.parent().map(before -> before.timeline().size()).orElse(0);
+    Stream<String> chosen =
+        Milestone.decisions(timeline, 0).stream()
+            .filter(one -> one.index() >= first)
+            .map(one -> one.step() + ".");
+    Stream<String> adopted =
+        IntStream.range(first, timeline.size()).mapToObj(i -> adopts(timeline, i).strip());
+    return Stream.concat(chosen, adopted).filter(words -> !words.isEmpty()).findFirst();
   }
 
   /** True once all peers have learned a value. */
@@ -64,11 +65,11 @@ public record HandWords(String heading, String detail) {
     return learns.stream().map(run::lane).distinct().sorted().boxed().toList();
   }
 
-  private static String learned(Timeline run, Milestone chosen) {
+  private static String learned(Timeline run, String chosen) {
     List<String> peers = learners(run).stream().map(run::laneName).toList();
     String who = peers.isEmpty() ? "but no peer" : "and " + Names.listed(peers);
     who = isOver(run) ? "and all peers" : who;
-    return chosen.words() + ", " + who + (peers.size() > 1 ? " know it" : " knows it");
+    return chosen + ", " + who + (peers.size() > 1 ? " know it" : " knows it");
   }
 
   /** The result of the last step, in a sentence or two; the run must have a step. */
@@ -89,11 +90,18 @@ public record HandWords(String heading, String detail) {
         && learners(timeline).contains(timeline.lane(first))) {
       return plain(change.words()) + ", but knows the decision, and sends nothing.";
     }
+    boolean spare = first < timeline.size() && isSpare(timeline, first);
+    String fate = change.fate() + (spare ? ", but a majority has answered already" : "");
     return IntStream.range(first, timeline.size())
         .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))
-        .mapToObj(i -> told(new Captions(timeline).at(i)) + count(timeline, i) + adopted)
+        .mapToObj(
+            i ->
+                heard(timeline, i)
+                    + told(new Captions(timeline).at(i))
+                    + count(timeline, i)
+                    + adopted)
         .findFirst()
-        .orElse(Evidence.asHeadline(plain(change.words()) + " " + change.fate()).strip() + ".");
+        .orElse(Evidence.asHeadline(plain(change.words()) + " " + fate).strip() + ".");
   }
 
   /** A caption without the first of several receivers, and without the verb "choose". */
@@ -104,14 +112,34 @@ public record HandWords(String heading, String detail) {
         .replaceFirst(" acknowledges choose (.*) from (\\w+)", " hears from $2 that $1 is chosen");
   }
 
+  /** True for a reply that arrives when a majority has said yes without it. */
+  private static boolean isSpare(Timeline run, int index) {
+    Stream<Arrow> yes =
+        Round.heard(index, run, List.of()).stream().flatMap(one -> one.yes().stream());
+    return run.isIdle(index)
+        && 2 * yes.filter(one -> one.end() < index).count() > run.peerLanes().size();
+  }
+
+  /** The promises on which a proposer acts, if it asks to accept at an event. */
+  private static String heard(Timeline run, int index) {
+    Optional<Round> round = Round.heard(run.firstOfStep(index), run, List.of());
+    Stream<Arrow> yes =
+        round.filter(any -> run.carries(index) instanceof AcceptArgs).stream()
+            .flatMap(one -> one.yes().stream());
+    List<String> peers = yes.map(one -> run.laneName(one.from())).sorted().toList();
+    return peers.isEmpty()
+        ? ""
+        : "With the promise" + (peers.size() > 1 ? "s" : "") + " of " + Names.listed(peers) + ", ";
+  }
+
   /** How many have said yes, if a peer does so at an event. */
   private static String count(Timeline run, int index) {
-    int yes = Messages.isYes(run.carries(index)) ? Round.agreed(index, run).size() : 0;
-    int all = run.peerLanes().size();
+    List<String> yes = Messages.isYes(run.carries(index)) ? Round.agreed(index, run) : List.of();
     String deed = run.carries(index) instanceof AcceptReply ? "accepted" : "promised";
-    String majority = 2 * yes > all && deed.equals("accepted") ? ": a majority" : "";
-    String have = yes == 1 ? "has" : "have";
-    return yes == 0 ? "" : " Now %d of %d %s %s%s.".formatted(yes, all, have, deed, majority);
+    int all = run.peerLanes().size();
+    String count = " Now %d of %d %s %s: %s.";
+    String have = yes.size() == 1 ? "has" : "have";
+    return yes.isEmpty() ? "" : count.formatted(yes.size(), all, have, deed, Names.listed(yes));
   }
 
   /** That a peer gives up its own value, if it asks for another one at an event. */

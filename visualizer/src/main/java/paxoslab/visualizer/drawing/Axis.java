@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -26,6 +27,17 @@ public final class Axis {
 
   /** Before a run that begins with a call there is room for its word. */
   private static final double LEAD = 1;
+
+  /** By hand, so many columns lie before a proposal, and beside a step with a number. */
+  private static final double NEW_BALLOT = 1.8;
+
+  private static final double NUMBERED = 1.6;
+
+  /** The replies to one request arrive close together, and so cross little that leaves there. */
+  private static final double SECOND_REPLY = 0.28;
+
+  /** By hand, a message that takes more columns has waited, and arrives in a column of its own. */
+  static final double PROMPT = 2;
 
   final Timeline timeline;
 
@@ -89,24 +101,41 @@ public final class Axis {
   }
 
   /**
-   * Of a run by hand: each step has room for its words, and what a peer sends itself takes none.
+   * Of a run by hand, in the columns of a textbook's picture: messages that leave together arrive
+   * together, unless something has happened in between.
    *
-   * @param marked the events that have a number; without any, the oldest steps move out of sight
-   * @param steps so many are in sight then
+   * @param marked the events that have a number; without any, the oldest columns move out of sight
+   * @param columns so many are in sight then
    */
-  public static Axis byHand(Timeline timeline, BitSet kept, Set<Integer> marked, int steps) {
-    BitSet drawn = (BitSet) kept.clone();
-    drawn.andNot(timeline.arrows().events(Arrow::loopback));
-    int[] firsts = drawn.stream().filter(i -> i == timeline.firstOfStep(i)).toArray();
+  public static Axis byHand(Timeline timeline, BitSet kept, Set<Integer> marked, int columns) {
     double[] middles = new double[timeline.columnCount()];
-    double place = marked.isEmpty() ? Math.min(0, steps - firsts.length) + 0.4 : 0;
-    for (int first : firsts) {
-      double wide = marked.stream().anyMatch(i -> timeline.firstOfStep(i) == first) ? MARKED : 1;
-      Arrays.fill(middles, timeline.column(first), middles.length, place + wide / 2);
-      place += wide;
+    Axis axis = new Axis(timeline, middles, 0, Pause.among(kept, timeline, true));
+    double place = 0;
+    double free = LEAD;
+    for (int first : kept.stream().filter(i -> i == timeline.firstOfStep(i)).toArray()) {
+      Arrow ends = timeline.arrows().ending(first).findFirst().orElse(null);
+      if (ends == null) {
+        boolean begins = timeline.event(first) instanceof TraceEvent.Call && marked.isEmpty();
+        place = place == 0 ? LEAD : Math.max(free, place + (begins ? NEW_BALLOT : 1));
+      } else if (!ends.loopback()) {
+        boolean numbered = marked.stream().anyMatch(i -> timeline.firstOfStep(i) == first);
+        place = Math.max(axis.arrival(ends, first - 1), numbered ? place + NUMBERED : free);
+        free = numbered ? place + NUMBERED : free;
+      }
+      Arrays.fill(middles, timeline.column(first), middles.length, place);
     }
-    double end = marked.isEmpty() ? Math.max(steps - 1, place) : place - 0.5;
-    return new Axis(timeline, middles, end, Pause.among(kept, timeline, true));
+    double hidden = marked.isEmpty() ? Math.max(0, Math.ceil(place - columns)) : 0;
+    return axis.until(place).leading(-hidden);
+  }
+
+  /** The place at which a message of a run by hand ends, if it does so right after an event. */
+  double arrival(Arrow message, int after) {
+    IntStream back = IntStream.iterate(after, i -> i >= 0, i -> i - 1);
+    IntStream there = back.filter(i -> timeline.lane(i) == message.to() && timeline.isStep(i));
+    double apart = message.kind() == Arrow.Kind.REPLY ? SECOND_REPLY : DIM;
+    double busy = there.mapToDouble(i -> at(i) + apart).findFirst().orElse(at(after));
+    double soonest = Math.max(at(message.start()) + 1, Math.max(at(after), busy));
+    return soonest - at(message.start()) > PROMPT ? Math.max(soonest, at(after) + 1) : soonest;
   }
 
   /** Where a long time takes no more room than a short one. */

@@ -343,7 +343,6 @@ public final class Diagram {
     Strip.Choice choice = strip == null ? null : strip.choice();
     if (strip != null && choice != null && choice.byHand()) {
       new HandMarks(plan, strip, choice).draw();
-      events.drawPoints();
     } else if (parts != null) {
       parts.drawGroups();
       events.drawPoints();

@@ -35,6 +35,10 @@ final class Legend extends Marks {
       line("another " + part, theme.faint(theme.muted(), 0.3), 0);
       return;
     }
+    if (look.isByHand()) {
+      addVotes();
+      return;
+    }
     List<Plan> all = Stream.concat(Stream.of(plan), Stream.of(second)).toList();
     List<Arrow> drawn = all.stream().flatMap(Legend::drawn).toList();
     List<Phase> seen = drawn.stream().map(Arrow::phase).toList();
@@ -61,8 +65,8 @@ final class Legend extends Marks {
     if (drawn.stream().anyMatch(Arrow::rejected)) {
       line("refused", theme.reject(), 0);
     }
-    // By hand, and where somebody has chosen it, a loss has its word.
-    Stream<Arrow> plain = drawn.stream().filter(a -> !look.isByHand() && !plan.isChosen(a));
+    // A loss that somebody has chosen has its word.
+    Stream<Arrow> plain = drawn.stream().filter(a -> !plan.isChosen(a));
     if (plain.anyMatch(a -> a.isLost() || a.outcome() == Arrow.Outcome.UNHEARD)) {
       sign("lost", at -> sketch.add(new Mark.Cross(at, 5 * unit, 2 * unit, theme.second())));
     }
@@ -95,8 +99,7 @@ final class Legend extends Marks {
   private static Stream<Arrow> drawn(Plan plan) {
     Timeline run = plan.timeline();
     Stream<Arrow> drawn = run.arrows().stream().limit(FIRST).filter(plan::isDrawn);
-    boolean stubs = plan.look().isByHand() && !plan.look().parts();
-    return drawn.filter(a -> !plan.isHidden(a.end() < 0 && !stubs ? run.size() : a.end()));
+    return drawn.filter(a -> !plan.isHidden(a.end() < 0 ? run.size() : a.end()));
   }
 
   /** True if a picture has the sign of a peer that learns a value, without a number on it. */
@@ -105,15 +108,20 @@ final class Legend extends Marks {
     return all.anyMatch(index -> plan.isKept(index) && !plan.isNumbered(index));
   }
 
+  /** By hand every message has its word, but a peer's steps have none. */
+  private void addVotes() {
+    sign("promises", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.prepare())));
+    sign("accepts", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.accept())));
+    sign("learns", at -> sketch.diamond(at, 8 * unit, theme.decided()));
+    line("on its way", theme.second(), 4);
+  }
+
   /** Where somebody chooses, these signs have no words. */
   private void addSigns(List<Plan> all) {
-    if (look.isByHand() && !entries.isEmpty()) {
-      line("on its way", theme.second(), 2);
-    }
     if (!timeline.table().log().isEmpty()) {
       int ink = theme.term(1);
       sign("committed entry", at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, ink));
-    } else if (!look.isByHand() && all.stream().anyMatch(Legend::learns)) {
+    } else if (all.stream().anyMatch(Legend::learns)) {
       sign("a peer learns", at -> sketch.diamond(at, 8 * unit, theme.decided()));
     }
   }

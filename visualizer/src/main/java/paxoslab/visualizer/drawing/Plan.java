@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -80,7 +79,7 @@ record Plan(
 
   /** That message, or its copy, if it ends at an event. */
   Optional<Arrow> ending(int index) {
-    return timeline.arrows().stream().filter(a -> a.end() == index && isChosen(a)).findFirst();
+    return timeline.arrows().ending(index).filter(this::isChosen).findFirst();
   }
 
   /** The lane of an event's number: a message that nobody awaits has it at its receiver, too. */
@@ -208,8 +207,8 @@ record Plan(
     TraceEvent event = timeline.event(index);
     Record sent = timeline.carries(index);
     Arrow own = ending(index).orElse(null);
-    Stream<Arrow> refusals = timeline.arrows().stream().filter(Arrow::rejected);
-    boolean refused = refusals.anyMatch(a -> Origins.trigger(timeline, a.start()) == index);
+    boolean refused =
+        timeline.arrows().ending(index).anyMatch(a -> a.refusal(timeline).isPresent());
     if (own != null && (own.copy() || own.isDelayed(timeline))) {
       return (own.copy() ? "the copy" : "late") + (refused ? ", refused" : "");
     } else if (refused && (own != null || !timeline.isPaxos())) {

@@ -114,6 +114,11 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
     return crossing(index, index).stream().filter(arrow -> arrow.start() == index);
   }
 
+  /** Those that arrive, or are lost, at an event. */
+  public Stream<Arrow> ending(int index) {
+    return crossing(index, index).stream().filter(arrow -> arrow.end() == index);
+  }
+
   /** Those that left at or before an event and end at or after it, or never, in order. */
   public List<Arrow> underway(int index) {
     Stream<Arrow> ending = crossing(index, index).stream().filter(arrow -> arrow.end() >= 0);

@@ -49,8 +49,8 @@ final class Asking {
   private final Branches branches;
   private final CompareView view;
 
-  /** What the digits do. */
-  private final Map<Integer, Runnable> offered = new HashMap<>();
+  /** The actions of the boxes, by their keys. */
+  private final Map<String, Runnable> offered = new HashMap<>();
 
   private Moment moment = Moment.NOTHING;
 
@@ -103,7 +103,7 @@ final class Asking {
       for (Change change : message.ends()) {
         boolean sooner = change.kind() == Kind.DELIVER && !now.isByHand();
         String fate = change.fate() + (change.asItRan() ? ", as it ran" : sooner ? " at once" : "");
-        boxes.add(offer(change.kind().ordinal() + 1, "It " + fate, () -> choose(change)));
+        boxes.add(offer("" + (change.kind().ordinal() + 1), "It " + fate, () -> choose(change)));
       }
     } else if (!next.isEmpty()) {
       String step =
@@ -115,21 +115,22 @@ final class Asking {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));
       boxes.addAll(Boxes.of(slide, branches.window, false));
     } else if (end && broken == null && over) {
-      // These have no numbers: the key that delivers each message shall stop here.
-      for (Change one : rest().stream().toList()) {
-        boxes.add(
-            Boxes.choice("▸", "Deliver a message that is left", () -> branches.play(one), "open"));
-      }
-      boxes.add(Boxes.choice("▸", "Start again", branches::restart, "open"));
+      // These have letters: the digit that delivers each message shall stop here.
+      rest().ifPresent(one -> boxes.add(offer("D", arrives(one), () -> branches.play(one))));
+      boxes.add(offer("R", "Start again", branches::restart));
     } else if (end && broken == null && now.isByHand()) {
-      idle(shown).forEach((text, action) -> boxes.add(offer(boxes.size() + 1, text, action)));
+      idle(shown)
+          .forEach((text, action) -> boxes.add(offer("" + (boxes.size() + 1), text, action)));
     }
     // A rule that only one of two clusters breaks doesn't end the run.
     Finding wrong = words.lower().broken() ? shown.trace().findings().get(0) : broken;
     view.tell(words, wrong, boxes);
+    if (message != null && now.isByHand() && now.two() == null) {
+      view.headline.leadWithDetail(HandWords.turn(shown).isPresent());
+    }
     String chosen =
         Milestone.chosen(run.timeline()).filter(any -> now.isByHand() && !both && end).orElse("");
-    view.headline.recall(words.heading().contains(chosen) ? "" : chosen);
+    view.headline.recall((words.heading() + words.detail()).contains(chosen) ? "" : chosen);
     branches.tools.show(shown, moment, message);
     int decided = shown.change() == null ? TraceEvent.NONE : shown.change().message();
     // A prepared step shows its message like one that is asked about.
@@ -157,7 +158,7 @@ final class Asking {
     boolean begins = proposes || run.number() == 0;
     List<LiveStep> proposals = HandTools.proposals(run);
     if (!begins) {
-      rest().ifPresent(late -> actions.put("The late message arrives", () -> branches.play(late)));
+      rest().ifPresent(late -> actions.put(arrives(late), () -> branches.play(late)));
       actions.put("Time passes", branches::passToNextTimeout);
     }
     for (LiveStep step : proposals.subList(0, Math.min(proposals.size(), 4 - actions.size()))) {
@@ -175,6 +176,10 @@ final class Asking {
     return waiting.min(Comparator.comparing(InFlight::due)).flatMap(one -> one.end(Kind.DELIVER));
   }
 
+  private static String arrives(Change delivery) {
+    return Evidence.asHeadline(HandWords.plain(delivery.text()));
+  }
+
   /** Offers proposals in the place of a message's ends, or those ends again. */
   void toggleProposals() {
     proposes = !proposes;
@@ -187,9 +192,9 @@ final class Asking {
     followed = false;
   }
 
-  private Node offer(int digit, String words, Runnable action) {
-    offered.put(digit, action);
-    return Boxes.choice(String.valueOf(digit), words, action, "open");
+  private Node offer(String key, String words, Runnable action) {
+    offered.put(key, action);
+    return Boxes.choice(key, words, action, "open");
   }
 
   /** The message that is asked about. */
@@ -266,7 +271,7 @@ final class Asking {
       case ESCAPE -> proposes ? this::toggleProposals : null;
       case J -> branches.isByHand() ? branches::passToNextTimeout : null;
       case S -> branches.isByHand() ? branches.tools::ask : null;
-      default -> null;
+      default -> offered.get(key.getCode().getName());
     };
   }
 
@@ -278,7 +283,7 @@ final class Asking {
       asked = last.message();
       branches.moved();
     }
-    offered.getOrDefault(digit, () -> {}).run();
+    offered.getOrDefault("" + digit, () -> {}).run();
   }
 
   /** Goes to where an earlier or a later message is under way. */

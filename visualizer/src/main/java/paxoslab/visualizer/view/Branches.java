@@ -307,6 +307,7 @@ final class Branches {
     List<MenuItem> items = new ArrayList<>();
     Change hold = asking.moment().hold();
     if (now.isByHand()) {
+      items.add(Styles.item("Let time pass (J)", this::passToNextTimeout));
       items.addAll(tools.network(now.shown(), asking.asked()));
     } else if (hold != null) {
       items.add(Styles.item(hold.text(), () -> play(hold)));

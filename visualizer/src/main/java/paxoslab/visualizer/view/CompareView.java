@@ -43,6 +43,9 @@ final class CompareView extends BorderPane {
   /** A lower lane has no room for words between itself and the next one. */
   private static final double LOWEST = 60;
 
+  /** By hand, a ballot takes so many columns from its start until all have learned its value. */
+  private static final double BALLOT = 6.5;
+
   final HeadlinePane headline = new HeadlinePane();
   private final TaleView above = new TaleView("↑", () -> prefer(true));
   private final TaleView below = new TaleView("↓", () -> prefer(false));
@@ -200,12 +203,12 @@ final class CompareView extends BorderPane {
     Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), Tale.NONE);
     BitSet kept = byHand ? played(timeline).get(0, run.index() + 1) : excerpt.before(run.index());
     Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
-    int steps = (getScene().getWidth() < LanesView.HAND ? 10 : 13) + (choice.asks() ? 0 : 3);
+    int steps = getScene().getWidth() < LanesView.HAND ? 12 : 14;
     Axis axis =
         byHand ? Axis.byHand(timeline, kept, proof, steps) : new Axis(timeline, kept, proof);
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
-    double free = place + (!choice.asks() ? 0.5 : byHand ? 2.5 : Math.max(4, place / 3));
-    double length = Math.max(axis.length(), free);
+    double free = place + (!choice.asks() ? 0 : byHand ? 1.5 : Math.max(4, place / 3));
+    double length = Math.max(byHand ? BALLOT : axis.length(), free);
 
     // Numbers in the picture need words that speak of them.
     boolean proves = timeline.trace().failure().isPresent() && !choice.asks();

@@ -6,9 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.application.Platform;
-import javafx.collections.ObservableList;
 import javafx.geometry.Side;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.ContextMenu;
@@ -24,12 +22,11 @@ import paxoslab.explore.LiveStep;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.rules.Rules;
 import paxoslab.visualizer.branch.Branch;
+import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.branch.WithoutRule;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 
 /**
  * The tools below a run in which somebody chooses, besides the ends of a message; and the
@@ -41,16 +38,11 @@ final class HandTools extends VBox {
   /** So many peers have a box with which they propose a value. */
   private static final int PROPOSERS = 3;
 
-  /** More messages have no room beside each other. */
-  private static final int MOST = 5;
-
   private final Branches branches;
   private final Button back;
   private final Button undo;
-  private final Button another;
-  private final HBox underWay = Styles.styled(new HBox(), "under-way");
+  private final MenuButton another = Styles.styled(new MenuButton(), "framed");
   private final Button propose;
-  private final Button pass;
   private final MenuButton rules = Styles.styled(new MenuButton("Another rule…"), "framed");
 
   final CanvasView legend = Styles.growing(new CanvasView("Legend"));
@@ -68,10 +60,9 @@ final class HandTools extends VBox {
     this.branches = branches;
     back = button("Back to the run", "Esc", branches::toggle);
     undo = button("Undo", "Ctrl+Z", branches::undo);
-    another = button("Another message", "Tab", () -> branches.asking.next(1));
+    fillWhenOpened(another, this::underWay);
     propose =
         button("Another proposal…", "S for any value", () -> branches.asking.toggleProposals());
-    pass = button("Let time pass", "J", branches::passToNextTimeout);
     fillWhenOpened(rules, this::otherRules);
     MenuButton more = Styles.styled(new MenuButton("More"), "framed");
     more.setId("more-by-hand");
@@ -94,8 +85,7 @@ final class HandTools extends VBox {
     row.getChildren().add(button("Do it", "Enter", this::step));
     Keys.on(row, KeyCode.ESCAPE, this::close);
     Styles.shown(row, false);
-    getChildren()
-        .addAll(underWay, row, new HBox(back, undo, another, propose, pass, rules, more, legend));
+    getChildren().addAll(row, new HBox(back, undo, another, propose, rules, more, legend));
     getStyleClass().addAll("tools", "above");
   }
 
@@ -136,49 +126,25 @@ final class HandTools extends VBox {
     Styles.shown(rules, run.isByHand() && branches.now().two() != null && !goesOn);
     undo.setText(run.isByHand() ? "Undo" : "Choose again");
     Styles.shown(undo, run.parent().isPresent());
-    boolean lists = run.isByHand() ? goesOn && !prepared : moment.all() != null;
-    Styles.shown(underWay, lists);
-    list(run.timeline(), moment, asked);
-    another.setText(asked != null ? "Another message" : "Choose yourself");
-    Styles.shown(another, !lists && moment.waiting().size() > (asked != null ? 1 : 0));
+    int waiting = moment.waiting().size();
+    another.setText(prepared ? "Choose yourself…" : "Another message…");
+    Styles.shown(another, waiting > (asked != null ? 1 : 0));
 
     Styles.shown(row, row.isVisible() && goesOn && run == opened);
     Styles.shown(propose, goesOn && run.number() > 0);
-    Styles.shown(pass, goesOn && asked != null);
   }
 
-  /** The messages that wait: a click asks about one of them. */
-  private void list(Timeline run, Moment moment, @Nullable InFlight asked) {
-    List<InFlight> waiting = moment.waiting();
-    ObservableList<Node> cards = underWay.getChildren();
-    int first = asked == null ? 0 : Math.max(0, waiting.indexOf(asked) + 1 - MOST);
-    cards.setAll(Styles.label(waiting.isEmpty() ? "Nothing is under way" : "Under way"));
-    for (InFlight one : waiting.subList(first, Math.min(waiting.size(), first + MOST))) {
-      cards.add(card(one, run, one.equals(asked)));
+  /** The messages that wait: each leads to the question about it. */
+  List<MenuItem> underWay() {
+    List<MenuItem> items = new ArrayList<>();
+    for (InFlight one : branches.asking.moment().waiting()) {
+      String text = HandWords.plain(one.text()) + (one.due() > 0 ? ", which is late" : "");
+      items.add(Styles.plainItem(text, () -> branches.asking.about(one)));
     }
-    if (waiting.size() > MOST) {
-      cards.add(Styles.label((waiting.size() - MOST) + " more (Tab)", "second"));
+    if (branches.asking.moment().all() != null) {
+      items.add(Styles.item("Deliver all that are due (Enter)", branches::deliverAll));
     }
-    if (moment.all() != null) {
-      boolean late = waiting.stream().anyMatch(one -> one.due() > 0);
-      String text = late ? "Deliver those not late" : "Deliver these";
-      Button all = button(text, "Enter", branches::deliverAll);
-      cards.addAll(Styles.space(), all);
-    }
-  }
-
-  private Node card(InFlight message, Timeline run, boolean asked) {
-    Arrow arrow = run.arrows().leaving(run.indexOf(message.message())).findFirst().orElseThrow();
-    String name = Wording.label(arrow, run).replaceFirst("^chosen ", "decision ").split(",")[0];
-    name = message.isPolite() && run.isPaxosAlone() ? "decision ok" : name;
-    String way = run.laneName(message.from()) + " → " + run.laneName(message.to());
-    String late = message.due() > 0 ? "late" : "";
-    HBox below = new HBox(Styles.label(way, "way"), Styles.label(late, "late"));
-    Runnable ask = () -> branches.asking.about(message);
-    Node card =
-        Styles.clickable(new VBox(Styles.label(name), below), message.text(), ask, "message");
-    Styles.toggle(card, "asked", asked);
-    return card;
+    return items;
   }
 
   /** For each of the first living peers, its proposal of a new value. */

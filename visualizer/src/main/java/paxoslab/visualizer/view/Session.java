@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
-import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
@@ -66,10 +65,8 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   InFlight first(List<InFlight> waiting) {
     Timeline run = shown.timeline();
     String next = upcoming();
-    int called = run.where(TraceEvent.Call.class::isInstance).length();
-    int proposed =
-        isByHand() ? HandWords.turns(run).keySet().stream().reduce(called, Math::max) : 0;
-    // By hand the oldest since the last proposal or adoption comes first, unless it was put off.
+    int proposed = run.where(TraceEvent.Call.class::isInstance).length();
+    // By hand the oldest since the last proposal comes first, unless it was put off.
     Comparator<InFlight> order =
         isByHand()
             ? Comparator.comparing(InFlight::isUrgent)

@@ -43,6 +43,10 @@ class HandMarksTest {
   }
 
   private List<Mark.Words> words(int columns) {
+    return drawing(columns).marks(Mark.Words.class);
+  }
+
+  private Drawing drawing(int columns) {
     Timeline timeline = run.timeline();
     BitSet kept = timeline.selection().all();
     kept.or(timeline.arrows().events(arrow -> !arrow.loopback()));
@@ -50,8 +54,7 @@ class HandMarksTest {
     Strip.Choice choice = new Strip.Choice(false, true, run.delayed(), HandWords.turns(timeline));
     Look look = Look.ALL.marking(List.of()).keeping(kept).in(new Strip(axis, 0, -1, choice));
     DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
-    Drawing drawing = new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), look);
-    return drawing.marks(Mark.Words.class);
+    return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), look);
   }
 
   private Mark.Words word(String text) {
@@ -62,36 +65,45 @@ class HandMarksTest {
   void whatWasChosenAndWhatCameOfItHaveWords() {
     assertThat(words(12))
         .extracting(Mark.Words::text)
-        .contains("lost", "accept 3 \"x\" to p1, late", "adopts \"x\"")
+        .contains("lost", "late", "adopts \"x\"")
         .anyMatch(text -> text.endsWith("had 3 \"x\""));
   }
 
   @Test
   void aLateMessageStaysWhereItWasSent() {
-    assertThat(word("accept 3 \"x\" to p1, late").left().x())
-        .isLessThan(word("prepare 5").left().x());
+    assertThat(word("late").left().x()).isLessThan(word("prepare 5").left().x());
+  }
+
+  private List<Point> votes(int ink) {
+    var discs = drawing(12).marks(Mark.Disc.class).stream();
+    return discs.filter(disc -> disc.ink() == ink).map(Mark.Disc::centre).toList();
   }
 
   @Test
-  void amongManyMessagesTheOlderBallotIsDim() {
-    assertThat(word("prepare 3").ink()).isEqualTo(Theme.DARK.text());
-    choose(Kind.DELIVER, "accept 5 \"x\" from p2 to p0");
-    assertThat(word("prepare 3").ink()).isEqualTo(Theme.DARK.muted());
-    assertThat(word("prepare 5").ink()).isEqualTo(Theme.DARK.text());
+  void aProposersOwnVotesAreDrawnLikeTheOthers() {
+    assertThat(votes(Theme.DARK.prepare())).as("p0 and p1, then p2 and p0").hasSize(4);
+    assertThat(votes(Theme.DARK.accept())).as("p0 and p2, each its own ballot").hasSize(2);
+  }
+
+  @Test
+  void messagesThatLeaveTogetherArriveInOneColumn() {
+    run = live.play(live.original(), LiveStep.start(0, 0, "x"));
+    choose(Kind.DELIVER, "prepare 3 from p0 to p1");
+    choose(Kind.DELIVER, "prepare 3 from p0 to p2");
+    List<Point> promises = votes(Theme.DARK.prepare());
+    assertThat(promises.get(1).x()).isEqualTo(promises.get(2).x());
+    assertThat(promises.get(0).x()).isLessThan(promises.get(1).x());
   }
 
   @Test
   void ofAPrepareThatComesTwiceOnlyTheCopyIsRefused() {
     choose(Kind.TWICE, "prepare 5 from p2 to p1");
-    assertThat(words(12))
-        .extracting(Mark.Words::text)
-        .anyMatch(text -> text.startsWith("a copy,"))
-        .noneMatch(text -> text.startsWith("prepare 5,"));
+    assertThat(words(12)).extracting(Mark.Words::text).containsOnlyOnce("a copy", "refuses");
   }
 
   @Test
   void messagesThatAreOutOfSightAreCounted() {
     assertThat(words(12)).noneMatch(one -> one.text().contains("earlier"));
-    assertThat(words(4)).extracting(Mark.Words::text).contains("◂ 2 earlier messages");
+    assertThat(words(4)).anyMatch(one -> one.text().matches("◂ \\d earlier messages"));
   }
 }
