@@ -72,7 +72,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       String another = broke == null ? "a rule breaks: " : "the mistake shows in another way: ";
       boolean again = same || rule(was).equals(rule(is));
       String still =
-          Milestone.choosesTwice(is) ? "two values are still chosen" : "the mistake still shows";
+          Milestone.choosesTwice(is) ? "two values are still chosen" : again(is, verdict, same);
       result = again ? still : another + verdict;
       if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
         String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
@@ -106,6 +106,16 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     lower = lower.showing(answers(after, asked));
     return new Consequence(
         Evidence.asHeadline(change.condition() + result), detail.strip(), upper, lower);
+  }
+
+  /** Names the server that breaks the same rule, if the verdict does. */
+  private static String again(Timeline run, String verdict, boolean same) {
+    Stream<String> servers = run.peerLanes().stream().map(run::laneName);
+    return servers
+        .filter(name -> verdict.startsWith(name + " "))
+        .findFirst()
+        .map(name -> name + (same ? " still makes its mistake" : " makes the same mistake"))
+        .orElse("the same rule still breaks");
   }
 
   /** The mistake that a lecture points to, if it is made before two runs part. */

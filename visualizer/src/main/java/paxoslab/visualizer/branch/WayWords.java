@@ -11,6 +11,7 @@ import paxoslab.trace.Finding;
 import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.drawing.Times;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
@@ -203,10 +204,20 @@ final class WayWords {
 
   private void addSibling(Map<Integer, String> steps, Arrow sibling) {
     boolean answers = sibling.kind() == Arrow.Kind.REPLY;
-    int index = answers ? sibling.start() : sibling.end();
-    if (index >= way.parting()) {
-      String who = run.laneName(answers ? sibling.from() : sibling.to());
-      add(steps, index, who + (answers ? " sends " : " gets ") + Offers.label(sibling, run));
+    String from = run.laneName(sibling.from());
+    if (!answers || sibling.start() >= way.parting()) {
+      int index = answers ? sibling.start() : sibling.end();
+      String who = answers ? from + " sends " : run.laneName(sibling.to()) + " gets ";
+      if (index >= way.parting()) {
+        add(steps, index, who + Offers.label(sibling, run));
+      }
+    } else if (goal != null && run.column(goal.index()) == run.column(sibling.end())) {
+      steps.merge(goal.index(), ", with the answer of " + from, String::concat);
+    } else if (sibling.end() >= way.parting()) {
+      add(
+          steps,
+          sibling.end(),
+          run.laneName(sibling.to()) + " gets " + Offers.label(sibling, run) + " from " + from);
     }
   }
 
@@ -238,6 +249,14 @@ final class WayWords {
       return which + "comes when " + to + (stopped ? " has stopped" : " no longer waits for it");
     } else if (way.refusal(message).isPresent()) {
       return which + "comes: " + to + " refuses it" + since(message);
+    }
+    int reply =
+        run.isPaxosAlone()
+            ? run.answer(message.end()).map(one -> run.indexOf(one.id())).orElse(-1)
+            : -1;
+    String deed = reply < 0 ? "" : EventWords.inShort(run.event(reply), run);
+    if (!message.copy() && changes(message) && !deed.isEmpty()) {
+      return which + "comes: " + to + " " + deed;
     }
     return which + "reaches " + to + (changes(message) ? "" : ", and changes nothing");
   }

@@ -99,7 +99,7 @@ final class ArrowWords extends Marks {
    */
   boolean isRecalled(Arrow arrow) {
     Strip strip = look.strip();
-    boolean before = strip != null && (strip.open() || arrow.start() < strip.parting());
+    boolean before = strip != null && (strip.open() || look.parts());
     boolean tells = arrow.kind() == Kind.REQUEST || timeline.bringsValue(arrow.start());
     return before && tells && !arrow.loopback();
   }

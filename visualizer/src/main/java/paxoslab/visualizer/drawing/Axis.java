@@ -4,10 +4,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
@@ -22,22 +19,8 @@ public final class Axis {
   /** The width of a step that consists of an answer on which nobody acts. */
   private static final double IDLE = 0.4;
 
-  /** That of a step that is dimmed: no message is drawn shorter. */
-  private static final double DIM = 0.6;
-
   /** Before a run that begins with a call there is room for its word. */
   private static final double LEAD = 1;
-
-  /** By hand, so many columns lie before a proposal, and beside a step with a number. */
-  private static final double NEW_BALLOT = 1.8;
-
-  private static final double NUMBERED = 1.6;
-
-  /** The replies to one request arrive close together, and so cross little that leaves there. */
-  private static final double SECOND_REPLY = 0.28;
-
-  /** By hand, a message that takes more columns has waited, and arrives in a column of its own. */
-  static final double PROMPT = 2;
 
   final Timeline timeline;
 
@@ -65,16 +48,10 @@ public final class Axis {
    * @param marked the indexes of those that may get a number, which needs more
    */
   public Axis(Timeline timeline, BitSet kept, Set<Integer> marked) {
-    this(timeline, kept, marked, null);
-  }
-
-  /** The same, where only the lit events get a whole column; null stands for all. */
-  public Axis(Timeline timeline, BitSet kept, Set<Integer> marked, @Nullable BitSet lit) {
     this.timeline = timeline;
     this.middles = new double[timeline.columnCount()];
     for (int i = kept.nextSetBit(0); i >= 0; i = kept.nextSetBit(i + 1)) {
-      boolean dim = lit != null && !lit.get(i);
-      double wide = marked.contains(i) ? MARKED : timeline.isIdle(i) ? IDLE : dim ? DIM : 1;
+      double wide = marked.contains(i) ? MARKED : timeline.isIdle(i) ? IDLE : 1;
       middles[timeline.column(i)] = Math.max(middles[timeline.column(i)], wide);
     }
     int first = kept.nextSetBit(0);
@@ -94,48 +71,7 @@ public final class Axis {
     boolean tells = numbered && EventWords.inShort(timeline.event(last), timeline).contains(", ");
     after += tells ? MARKED : 0;
     this.end = last < 0 ? 0 : middles[timeline.column(last)] + after;
-    // Where some events are dimmed, the wait that follows them is what it is about.
-    List<Pause> all = Pause.among(kept, timeline, lit != null);
-    this.pauses =
-        all.stream().filter(one -> lit == null || lit.previousSetBit(one.before()) >= 0).toList();
-  }
-
-  /**
-   * Of a run by hand, in the columns of a textbook's picture: messages that leave together arrive
-   * together, unless something has happened in between.
-   *
-   * @param marked the events that have a number; without any, the oldest columns move out of sight
-   * @param columns so many are in sight then
-   */
-  public static Axis byHand(Timeline timeline, BitSet kept, Set<Integer> marked, int columns) {
-    double[] middles = new double[timeline.columnCount()];
-    Axis axis = new Axis(timeline, middles, 0, Pause.among(kept, timeline, true));
-    double place = 0;
-    double free = LEAD;
-    for (int first : kept.stream().filter(i -> i == timeline.firstOfStep(i)).toArray()) {
-      Arrow ends = timeline.arrows().ending(first).findFirst().orElse(null);
-      if (ends == null) {
-        boolean begins = timeline.event(first) instanceof TraceEvent.Call && marked.isEmpty();
-        place = place == 0 ? LEAD : Math.max(free, place + (begins ? NEW_BALLOT : 1));
-      } else if (!ends.loopback()) {
-        boolean numbered = marked.stream().anyMatch(i -> timeline.firstOfStep(i) == first);
-        place = Math.max(axis.arrival(ends, first - 1), numbered ? place + NUMBERED : free);
-        free = numbered ? place + NUMBERED : free;
-      }
-      Arrays.fill(middles, timeline.column(first), middles.length, place);
-    }
-    double hidden = marked.isEmpty() ? Math.max(0, Math.ceil(place - columns)) : 0;
-    return axis.until(place).leading(-hidden);
-  }
-
-  /** The place at which a message of a run by hand ends, if it does so right after an event. */
-  double arrival(Arrow message, int after) {
-    IntStream back = IntStream.iterate(after, i -> i >= 0, i -> i - 1);
-    IntStream there = back.filter(i -> timeline.lane(i) == message.to() && timeline.isStep(i));
-    double apart = message.kind() == Arrow.Kind.REPLY ? SECOND_REPLY : DIM;
-    double busy = there.mapToDouble(i -> at(i) + apart).findFirst().orElse(at(after));
-    double soonest = Math.max(at(message.start()) + 1, Math.max(at(after), busy));
-    return soonest - at(message.start()) > PROMPT ? Math.max(soonest, at(after) + 1) : soonest;
+    this.pauses = Pause.among(kept, timeline, false);
   }
 
   /** Where a long time takes no more room than a short one. */

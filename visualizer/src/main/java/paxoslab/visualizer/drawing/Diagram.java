@@ -267,7 +267,7 @@ public final class Diagram {
       return lanes;
     }
     double left = LaneHeads.names(sketch, timeline);
-    double right = lanes.right() - LastColumn.width(sketch, timeline);
+    double right = lanes.right() - LastColumn.width(sketch, timeline, look);
     return new Box(left, lanes.y(), Math.max(1, right - left), lanes.height());
   }
 
@@ -343,6 +343,7 @@ public final class Diagram {
     Strip.Choice choice = strip == null ? null : strip.choice();
     if (strip != null && choice != null && choice.byHand()) {
       new HandMarks(plan, strip, choice).draw();
+      events.drawPoints();
     } else if (parts != null) {
       parts.drawGroups();
       events.drawPoints();

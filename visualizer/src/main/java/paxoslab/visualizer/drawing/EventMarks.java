@@ -61,7 +61,7 @@ final class EventMarks extends Marks {
   }
 
   private void drawPoint(int i, TraceEvent e, Point at) {
-    boolean stays = look.parts() && (e instanceof TraceEvent.Kill || chosen(e));
+    boolean stays = look.strip() != null;
     boolean past = i <= plan.present() && (plan.isLit(i) || stays);
     int text = past ? theme.text() : theme.faint(theme.text(), 0.3);
     boolean completes = e instanceof TraceEvent.Result r && r.isStores();

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
@@ -11,11 +13,10 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.wire.Messages;
 
 /**
- * The messages of a run by hand, and the votes that they bring about. A message that others have
- * overtaken waits beside its sender's lane: a straight way would cross them all.
+ * The messages of a run by hand. A message that others have overtaken waits beside its sender's
+ * lane: a straight way would cross them all.
  */
 final class HandMarks extends Marks {
   /** The first message waits so far from its lane, and each further one as much farther. */
@@ -25,7 +26,6 @@ final class HandMarks extends Marks {
   private static final double AHEAD = 0.4;
 
   private static final double CROSS = 7;
-  private static final double VOTE = 6.5;
   private static final double TELLS = 2 * Labels.PROOF;
 
   private final Strip strip;
@@ -65,20 +65,6 @@ final class HandMarks extends Marks {
     words.forEach(this::write);
     earlier(earlier);
     choice.turns().forEach(this::turn);
-    new EventMarks(plan).drawPoints();
-    sent.stream().filter(a -> isVote(a) && view.shows(a.start())).forEach(this::vote);
-  }
-
-  private boolean isVote(Arrow reply) {
-    boolean counts = reply.phase() == Phase.PREPARE || reply.phase() == Phase.ACCEPT;
-    return counts && Messages.isYes(timeline.carries(reply.start()));
-  }
-
-  /** A proposer's own promise stands beside the sign of its start. */
-  private void vote(Arrow reply) {
-    boolean own = reply.loopback() && reply.phase() == Phase.PREPARE;
-    Point at = view.at(reply.start(), reply.from()).plus(own ? sketch.px(2.4 * VOTE) : 0, 0);
-    sketch.add(new Mark.Disc(at, sketch.px(VOTE), ink(reply)));
   }
 
   /** Says how many messages have moved out of sight, and what they have decided. */
@@ -107,7 +93,9 @@ final class HandMarks extends Marks {
     boolean late = choice.late().contains(arrow.start());
     boolean polite = arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE;
     if (arrow.start() == strip.asked()) {
-      double ahead = view.axis().arrival(arrow, plan.present()) - view.axis().at(plan.present());
+      Columns columns = new Columns(timeline, Objects.requireNonNull(look.kept()), Set.of());
+      double now = view.axis().at(plan.present());
+      double ahead = columns.arrival(view.axis(), arrow, plan.present(), now) - now;
       Point to = view.at(plan.present(), arrow.to()).plus(ahead * view.columnWidth(), 0);
       Point from = waits(arrow, to.x(), theme.text());
       new EndMarks(plan, strip).question(name(arrow), from, to, arrow.kind() == Kind.REPLY);
@@ -140,7 +128,7 @@ final class HandMarks extends Marks {
   private void arrives(Arrow arrow) {
     Point lane = view.at(arrow.end(), arrow.to());
     Point from = waits(arrow, lane.x(), ink(arrow));
-    double sign = sketch.px(plan.isNumbered(arrow.end()) ? FindingMarks.DISC : VOTE);
+    double sign = sketch.px(plan.isNumbered(arrow.end()) ? FindingMarks.DISC : EndMarks.VOTE);
     Point to = Sketch.back(lane, angle(from, lane), sign);
     sketch.line(from, to, arrow.kind() == Kind.REQUEST ? 2.5 : 1.75, ink(arrow));
     sketch.head(to, angle(from, lane), sketch.px(13), arrow.kind(), ink(arrow));
@@ -171,7 +159,7 @@ final class HandMarks extends Marks {
   /** Draws the wait of a message that ends in a column, and returns where it sets out. */
   private Point waits(Arrow arrow, double column, int ink) {
     Point start = new Point(view.clamp(view.x(arrow.start())), view.y(arrow.from()));
-    if (column - view.x(arrow.start()) <= Axis.PROMPT * view.columnWidth()) {
+    if (column - view.x(arrow.start()) <= Columns.PROMPT * view.columnWidth()) {
       return view.at(arrow.start(), arrow.from());
     }
     double until = Math.max(start.x(), column - view.columnWidth() / 2);

@@ -1,9 +1,11 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Holdings;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Timeline;
@@ -17,9 +19,14 @@ final class LastColumn extends Marks {
     super(plan);
   }
 
-  /** The room that it takes; none if the servers hold nothing to show. */
-  static double width(Sketch sketch, Timeline timeline) {
-    return new Holdings(timeline, 0).heads().isEmpty() ? 0 : sketch.px(WIDE);
+  /** The room that it takes. Beside a what-if, votes would tell of messages that aren't drawn. */
+  static double width(Sketch sketch, Timeline timeline, Look look) {
+    boolean votes =
+        timeline.table().log().isEmpty()
+            && (timeline.isPaxosAlone() || !timeline.roles().time().isEmpty());
+    boolean none =
+        new Holdings(timeline, 0).heads().isEmpty() || (look.parts() && !look.isByHand() && votes);
+    return none ? 0 : sketch.px(WIDE);
   }
 
   /** Two clusters may end with the same votes, although one has chosen two values. */
@@ -42,7 +49,7 @@ final class LastColumn extends Marks {
     Holdings holdings = new Holdings(timeline, plan.lastInstance());
     int column = holdings.heads().size() - 1;
     List<Integer> servers = view.lanes().stream().filter(lane -> !timeline.isClient(lane)).toList();
-    if (column < 0 || servers.isEmpty()) {
+    if (width(sketch, timeline, look) == 0 || servers.isEmpty()) {
       return;
     }
     double left = view.area().right() + sketch.px(APART);
@@ -50,16 +57,20 @@ final class LastColumn extends Marks {
       drawChosen(left, right);
       return;
     }
-    int now = plan.present();
+    // Two runs are compared by their last steps; that of a late message comes much later.
+    Map<Integer, String> signs = look.steps().signs();
+    Predicate<Integer> late = i -> plan.ending(i).filter(a -> a.isDelayed(timeline)).isPresent();
+    Optional<Integer> step =
+        signs.keySet().stream()
+            .filter(late.negate().and(i -> i < timeline.size()))
+            .max(Integer::compare);
+    int now = step.map(timeline::lastOfStep).orElse(plan.present());
     boolean logs =
         servers.stream().anyMatch(lane -> !timeline.table().log().at(now, lane).isEmpty());
     String head = logs ? timeline.table().log().head() : holdings.heads().get(column);
-    // Two pictures may end at different times.
-    int parting = look.strip() == null ? 0 : look.strip().parting();
-    long later = parting > 0 ? timeline.time(now) - timeline.time(parting - 1) : 0;
-    String when = later >= Arrow.DELAY ? Times.about(later) + " later:" : "";
+    head += step.map(i -> " at step " + signs.get(i)).orElse("");
     List<String> heads =
-        logs && look.strip() == null ? List.of("filled: committed", head) : List.of(head, when);
+        logs && look.strip() == null ? List.of("filled: committed", head) : List.of(head);
     for (int row = 0; row < heads.size(); row++) {
       double above = view.y(servers.get(0)) - sketch.px(18 + 16 * row);
       sketch.fitted(

@@ -35,10 +35,6 @@ final class Legend extends Marks {
       line("another " + part, theme.faint(theme.muted(), 0.3), 0);
       return;
     }
-    if (look.isByHand()) {
-      addVotes();
-      return;
-    }
     List<Plan> all = Stream.concat(Stream.of(plan), Stream.of(second)).toList();
     List<Arrow> drawn = all.stream().flatMap(Legend::drawn).toList();
     List<Phase> seen = drawn.stream().map(Arrow::phase).toList();
@@ -48,11 +44,20 @@ final class Legend extends Marks {
     if (timeline.hasClients() && timeline.roles().time().isEmpty()) {
       line(phases || decided ? "client's" : "message", theme.phase(Phase.STORE), 0);
     }
-    if (phases) {
-      line(look.strip() == null ? "phase 1, prepare" : "prepare", theme.phase(Phase.PREPARE), 0);
-      line(look.strip() == null ? "phase 2, accept" : "accept", theme.phase(Phase.ACCEPT), 0);
+    boolean dots = look.strip() != null && look.endsNow() && timeline.isPaxosAlone();
+    if (dots) {
+      sign("promises", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.prepare())));
+      sign("accepts", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.accept())));
+    } else if (phases) {
+      line("phase 1, prepare", theme.phase(Phase.PREPARE), 0);
+      line("phase 2, accept", theme.phase(Phase.ACCEPT), 0);
     }
-    if (decided) {
+    if (look.isByHand()) {
+      // There each message has its word, and so has its loss.
+      sign("learns", at -> sketch.diamond(at, 8 * unit, theme.decided()));
+      line("on its way", theme.second(), 4);
+      return;
+    } else if (decided && !dots) {
       line(look.strip() == null ? "decided" : "decision", theme.decided(), 0);
     }
     String time = timeline.roles().time();
@@ -108,21 +113,13 @@ final class Legend extends Marks {
     return all.anyMatch(index -> plan.isKept(index) && !plan.isNumbered(index));
   }
 
-  /** By hand every message has its word, but a peer's steps have none. */
-  private void addVotes() {
-    sign("promises", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.prepare())));
-    sign("accepts", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.accept())));
-    sign("learns", at -> sketch.diamond(at, 8 * unit, theme.decided()));
-    line("on its way", theme.second(), 4);
-  }
-
   /** Where somebody chooses, these signs have no words. */
   private void addSigns(List<Plan> all) {
     if (!timeline.table().log().isEmpty()) {
       int ink = theme.term(1);
       sign("committed entry", at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, ink));
     } else if (all.stream().anyMatch(Legend::learns)) {
-      sign("a peer learns", at -> sketch.diamond(at, 8 * unit, theme.decided()));
+      sign("learns", at -> sketch.diamond(at, 8 * unit, theme.decided()));
     }
   }
 

@@ -69,7 +69,7 @@ record Pause(int before, int after) {
     return all;
   }
 
-  private long micros(Timeline timeline) {
+  long micros(Timeline timeline) {
     return timeline.time(after) - timeline.time(before);
   }
 

@@ -26,7 +26,10 @@ final class PauseMarks extends Marks {
     for (Pause pause : view.axis().pauses()) {
       if (view.shows(pause.before()) && view.shows(pause.after())) {
         // Also before it is seen: in a lecture no word moves.
-        double middle = (view.x(pause.before()) + view.x(pause.after())) / 2;
+        double after = view.x(pause.after());
+        double before =
+            look.parts() ? after - Columns.PAUSE * view.columnWidth() : view.x(pause.before());
+        double middle = (before + after) / 2;
         view.lanes().forEach(lane -> labels.reserve(cut(middle, lane, 14)));
         if (!plan.isHidden(pause.after())) {
           draw(pause, middle);
@@ -58,7 +61,14 @@ final class PauseMarks extends Marks {
         places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
       }
     }
-    if (look.strip() == null || look.lit() == null) {
+    if (look.parts()) {
+      // The two runs have different time scales, and these words say so.
+      String time = Times.about(pause.micros(timeline)) + " later";
+      Point top = new Point(middle, view.y(view.lanes().get(0)) - sketch.px(24));
+      Point low =
+          new Point(middle, view.y(view.lanes().get(view.lanes().size() - 1)) + sketch.px(24));
+      labels.near(List.of(top, low), time, font, theme.second(), RANK);
+    } else if (look.strip() == null || look.lit() == null) {
       labels.near(
           places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
     }

@@ -72,6 +72,12 @@ record Plan(
     return shown == null || shown.get(index);
   }
 
+  /** True if any event of an event's step is drawn. */
+  boolean isInKeptStep(int index) {
+    return IntStream.rangeClosed(timeline.firstOfStep(index), timeline.lastOfStep(index))
+        .anyMatch(this::isKept);
+  }
+
   /** True for the message whose end somebody chooses, or has chosen; and for its copy. */
   boolean isChosen(Arrow arrow) {
     return look.message() == arrow.start();

@@ -92,11 +92,11 @@ record Route(Arrow arrow, List<Point> points) {
       for (int k = 0; k < ASIDE && route.isLoose() && route.points.size() == 2; k++) {
         boolean ring = route.arrow.start() == ringed;
         double size = ring ? 2 * cross : cross;
-        int steps = ring ? k : (k % 2 == 0 ? -1 : 1) * ((k + 1) / 2);
+        int steps = (k % 2 == 0 ? -1 : 1) * ((k + 1) / 2);
         Point end = route.end().plus(steps * cross / 2, 0);
         Route moved = new Route(route.arrow, List.of(route.start(), end));
         Predicate<Route> meets = o -> o.isCrossedOut(moved, size) || moved.isCrossedOut(o, cross);
-        if (end.x() > route.start().x() && others.stream().noneMatch(meets)) {
+        if (end.x() > route.start().x() + (ring ? size : 0) && others.stream().noneMatch(meets)) {
           placed.set(i, moved);
           break;
         }
@@ -162,7 +162,7 @@ record Route(Arrow arrow, List<Point> points) {
    */
   Route nearReceiver(Viewport view, boolean chosen) {
     double to = view.y(arrow.to());
-    double lost = Math.max(end().x(), view.x(Math.max(0, arrow.end())));
+    double lost = Math.max(start().x() + SHORTEST * view.scale(), view.x(Math.max(0, arrow.end())));
     double x =
         chosen ? lost : start().x() + Math.min(view.columnWidth(), SHORTEST * view.scale()) * STEEP;
     Point end = new Point(x, to - Math.signum(to - start().y()) * view.laneHeight() / 2);
@@ -225,9 +225,8 @@ record Route(Arrow arrow, List<Point> points) {
   private boolean meetsSign(int index, Plan plan, double room) {
     TraceEvent event = plan.timeline().event(index);
     boolean wide = event instanceof TraceEvent.Call || event instanceof TraceEvent.Result;
-    boolean disc =
-        plan.look().parts() && (plan.isNumbered(index) || plan.ending(index).isPresent());
-    double near = plan.sketch().px(room + (disc ? 2 * FindingMarks.DISC : wide ? WIDER : 0));
+    boolean disc = plan.look().parts() && plan.isNumbered(index);
+    double near = plan.sketch().px(room + (disc ? FindingMarks.DISC : wide ? WIDER : 0));
     Point at = plan.view().at(index, plan.timeline().lane(index));
     double share = (at.y() - start().y()) / (end().y() - start().y());
     return share > 0 && share < 1 && Math.abs(along(share).x() - at.x()) < near;

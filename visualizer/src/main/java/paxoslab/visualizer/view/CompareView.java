@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
@@ -18,6 +17,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Axis;
+import paxoslab.visualizer.drawing.Columns;
 import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Evidence;
@@ -32,19 +32,22 @@ import paxoslab.visualizer.playback.Timeline;
  * each other, or with many lanes one at a time.
  */
 final class CompareView extends BorderPane {
-  /** Beside the pictures, letters are at most this share of the width, and at least so large. */
-  private static final double LARGEST = 1 / 66.0;
+  /** Beside the pictures, letters are at least so large; at most larger by a share of the width. */
+  private static final int SMALLEST = 11;
 
-  private static final int SMALLEST = 12;
+  private static final double LARGER = 1 / 140.0;
 
   /** The words take this share of the width. */
-  private static final double WORDS = 0.25;
+  private static final double WORDS = 0.28;
 
   /** A lower lane has no room for words between itself and the next one. */
   private static final double LOWEST = 60;
 
   /** By hand, a ballot takes so many columns from its start until all have learned its value. */
   private static final double BALLOT = 6.5;
+
+  /** Two runs may get so much longer if an event that both have stands at one place then. */
+  private static final double SQUEEZE = 1.25;
 
   final HeadlinePane headline = new HeadlinePane();
   private final TaleView above = new TaleView("↑", () -> prefer(true));
@@ -104,12 +107,12 @@ final class CompareView extends BorderPane {
     Styles.shown(lower, !alone || !wantsUpper);
     Styles.shown(shown, alone);
     shown.setText("Shown here: " + (wantsUpper ? said.upper() : said.lower()).title());
-    shown.setStyle("-fx-font-size: " + (int) (getWidth() * LARGEST) + "px;");
+    int size = SMALLEST + (int) (getWidth() * LARGER);
+    shown.setStyle("-fx-font-size: " + size + "px;");
     boolean repeats = said.upper().broken() && said.lower().broken() && said.lower().shared() < 1;
     above.stand(alone, upper.isVisible(), repeats);
     below.stand(alone, lower.isVisible(), repeats);
     double wide = WORDS * getWidth();
-    int size = Math.max(SMALLEST, (int) (getWidth() * LARGEST));
     double needs;
     do {
       tales.setStyle("-fx-font-size: " + size + "px;");
@@ -183,7 +186,9 @@ final class CompareView extends BorderPane {
     }
     BitSet kept = run.timeline().selection().all();
     BitSet others = compared().timeline().selection().all();
-    Axes axes = axes(kept, others, null, -1);
+    share(kept, others);
+    Axis own = new Axis(run.timeline(), kept, Set.of()).pausing();
+    Axes axes = Axes.asLong(own, new Axis(compared().timeline(), others, Set.of()).pausing());
     double place = run.timeline().size() == 0 ? 0 : axes.own.at(run.index());
     int shown =
         run.playhead().atEnd() ? others.length() : axes.theirs.firstFrom(Math.nextUp(place));
@@ -204,8 +209,8 @@ final class CompareView extends BorderPane {
     BitSet kept = byHand ? played(timeline).get(0, run.index() + 1) : excerpt.before(run.index());
     Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
     int steps = getScene().getWidth() < LanesView.HAND ? 12 : 14;
-    Axis axis =
-        byHand ? Axis.byHand(timeline, kept, proof, steps) : new Axis(timeline, kept, proof);
+    Columns columns = new Columns(timeline, kept, proof);
+    Axis axis = byHand ? columns.byHand(steps) : columns.parting(0);
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
     double free = place + (!choice.asks() ? 0 : byHand ? 1.5 : Math.max(4, place / 3));
     double length = Math.max(byHand ? BALLOT : axis.length(), free);
@@ -229,9 +234,8 @@ final class CompareView extends BorderPane {
   void drawClusters(Strip.Choice choice) {
     Timeline own = run.timeline();
     Timeline their = compared().timeline();
-    Axis axis = Axis.byHand(own, played(own), marked(said.lower(), said.upper(), List.of()), 0);
-    Axis theirs =
-        Axis.byHand(their, played(their), marked(said.upper(), said.lower(), List.of()), 0);
+    Axis axis = new Columns(own, played(own), marked(said.lower(), said.upper())).byHand(0);
+    Axis theirs = new Columns(their, played(their), marked(said.upper(), said.lower())).byHand(0);
     double length = Math.max(axis.length(), theirs.length());
     drawCluster(lower, run, said.lower(), axis.until(length), choice);
     drawCluster(upper, compared(), said.upper(), theirs.until(length), choice);
@@ -253,14 +257,12 @@ final class CompareView extends BorderPane {
     Excerpt own = new Excerpt(run.timeline(), message, first, said.lower());
     Excerpt their =
         new Excerpt(compared().timeline(), message < first ? message : -1, first, said.upper());
-    BitSet lit = own.lit();
-    lit.or(their.lit());
     boolean clients = own.needsClients() || their.needsClients();
     BitSet kept = own.around(clients, own.late() >= 0);
     BitSet others = their.around(clients, own.late() >= 0);
     own.follow(kept, their.run(), others);
     their.follow(others, own.run(), kept);
-    Axes axes = axes(kept, others, lit, their.message());
+    Axes axes = axes(kept, others);
     lanes = (clients ? run.timeline().laneNames() : run.timeline().peerLanes()).size();
     fit();
     lower.strip(run, own.last(kept), look(own, kept, axes.own));
@@ -283,52 +285,55 @@ final class CompareView extends BorderPane {
   }
 
   /** The places of the events of the open run and of the other one. */
-  private record Axes(Axis own, Axis theirs) {}
+  private record Axes(Axis own, Axis theirs) {
+    static Axes asLong(Axis own, Axis theirs) {
+      double length = Math.max(own.length(), theirs.length());
+      return new Axes(own.until(length), theirs.until(length));
+    }
+  }
 
-  /**
-   * Until they part, both get the same events and columns; and both are equally long.
-   *
-   * @param wide the events that get a whole column; null for all
-   * @param message the index of the event at which the chosen message leaves; else -1
-   */
-  private Axes axes(BitSet kept, BitSet others, @Nullable BitSet wide, int message) {
-    Timeline own = run.timeline();
-    Timeline their = compared().timeline();
+  /** Until they part, both runs get the same events. */
+  private void share(BitSet kept, BitSet others) {
     kept.or(others.get(0, parting.index()));
     others.or(kept.get(0, parting.index()));
-    List<Integer> ours = together ? List.of() : scripted(own, kept, message);
-    List<Integer> same = together ? List.of() : scripted(their, others, message);
-    Axis axis = new Axis(own, kept, marked(said.lower(), said.upper(), ours), wide).pausing();
-    Axis theirs = new Axis(their, others, marked(said.upper(), said.lower(), same), wide).pausing();
-    for (int one : ours) {
-      for (int twin : same) {
+  }
+
+  /** A crash, timeout or proposal that both runs have stands at the same place in both. */
+  private Axes axes(BitSet kept, BitSet others) {
+    Timeline own = run.timeline();
+    Timeline their = compared().timeline();
+    share(kept, others);
+    Axis axis = new Columns(own, kept, marked(said.lower(), said.upper())).parting(fork());
+    Axis theirs = new Columns(their, others, marked(said.upper(), said.lower())).parting(fork());
+    for (int one : scripted(own, kept)) {
+      for (int twin : scripted(their, others)) {
         long apart = Math.abs(own.time(one) - their.time(twin));
         boolean alike = own.event(one).getClass() == their.event(twin).getClass();
+        Axis moved = axis.from(one, theirs.at(twin));
+        Axis twins = theirs.from(twin, axis.at(one));
         // A wide gap would squeeze all that follows it.
-        alike &= Math.abs(axis.at(one) - theirs.at(twin)) < (axis.length() + theirs.length()) / 8;
+        double longest = SQUEEZE * Math.max(axis.length(), theirs.length());
+        alike &= Math.max(moved.length(), twins.length()) < longest;
         if (alike && own.lane(one) == their.lane(twin) && apart < Milestone.AT_ONCE) {
-          axis = axis.from(one, theirs.at(twin));
-          theirs = theirs.from(twin, axis.at(one));
+          axis = moved;
+          theirs = twins;
           break;
         }
       }
     }
-    double length = Math.max(axis.length(), theirs.length());
-    return new Axes(axis.until(length), theirs.until(length));
+    return Axes.asLong(axis, theirs);
   }
 
-  /** The chosen message, and later crashes, timeouts and proposals: both runs may have them. */
-  private List<Integer> scripted(Timeline timeline, BitSet kept, int message) {
+  /** The crashes, timeouts and proposals after the runs have parted. */
+  private int[] scripted(Timeline timeline, BitSet kept) {
     BitSet done = timeline.where(e -> e instanceof TraceEvent.Kill || Origins.endsWait(e));
     done.or(timeline.where(e -> e instanceof TraceEvent.Call && timeline.isPaxosAlone()));
-    IntPredicate shared = i -> i == message || (i >= parting.index() && done.get(i));
-    return kept.stream().filter(shared).boxed().toList();
+    return kept.stream().filter(i -> i >= parting.index() && done.get(i)).toArray();
   }
 
-  /** The events with a number or a sign; before the runs part, those of either run. */
-  private Set<Integer> marked(Tale tale, Tale other, List<Integer> signs) {
+  /** The events with a number; before the runs part, those of either run. */
+  private Set<Integer> marked(Tale tale, Tale other) {
     Set<Integer> marked = new HashSet<>(tale.events());
-    marked.addAll(signs);
     other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);
     return marked;
   }

@@ -215,8 +215,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     // A short run is drawn whole, as in its lecture.
     int steps = first(kept, 2 * ASKED) == 0 ? 2 * ASKED : ASKED;
     kept.clear(0, message < 0 ? 0 : Math.min(first(kept, steps), begin()));
-    // Earlier losses, and what a lab's server sends itself, would compete with the question.
-    Predicate<Arrow> competes = a -> a.loopback() ? !run.isPaxos() : a.isLost() && !isBeside(a);
+    // Earlier losses, and what a server sends itself, would compete with the question.
+    Predicate<Arrow> competes = a -> a.loopback() || (a.isLost() && !isBeside(a));
     run.arrows().stream().filter(competes).map(Arrow::end).filter(i -> i >= 0).forEach(kept::clear);
     addRequest(kept, message);
     // A client's answer needs the majority that came before it.

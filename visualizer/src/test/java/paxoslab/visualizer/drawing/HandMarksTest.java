@@ -50,7 +50,7 @@ class HandMarksTest {
     Timeline timeline = run.timeline();
     BitSet kept = timeline.selection().all();
     kept.or(timeline.arrows().events(arrow -> !arrow.loopback()));
-    Axis axis = Axis.byHand(timeline, kept, Set.of(), columns);
+    Axis axis = new Columns(timeline, kept, Set.of()).byHand(columns);
     Strip.Choice choice = new Strip.Choice(false, true, run.delayed(), HandWords.turns(timeline));
     Look look = Look.ALL.marking(List.of()).keeping(kept).in(new Strip(axis, 0, -1, choice));
     DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);

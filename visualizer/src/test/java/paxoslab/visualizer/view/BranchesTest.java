@@ -336,7 +336,7 @@ class BranchesTest {
         .contains("term", "leader", "time passes", "committed entry")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
-        .contains("prepare", "accept")
+        .contains("promises", "accepts")
         .doesNotContain("term", "committed entry");
   }
 
