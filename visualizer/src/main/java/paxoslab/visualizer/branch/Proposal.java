@@ -63,9 +63,9 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
 
   /** Its words where a mistake makes the peer that reports the value lose it. */
   String inTime() {
-    String words = "%s made its promise while it still had %s, so %s proposes it";
+    String words = "%s proposes %s, which %s still had when it promised";
     String who = run.laneName(proposer());
-    return reporter().map(peer -> words.formatted(peer, value(), who)).orElse(words());
+    return reporter().map(peer -> words.formatted(who, value(), peer)).orElse(words());
   }
 
   String words() {

@@ -16,7 +16,7 @@ import paxoslab.visualizer.playback.Timeline;
 /**
  * One of two runs in a few words, which stand beside its picture.
  *
- * @param given what happens in it where two recorded runs part; else empty
+ * @param given what else is to be said: where two recorded runs part, or after its picture ends
  * @param verdict how it ends; empty while it goes on
  * @param broken true if it breaks a rule, which its steps prove
  * @param also the indexes of the events that are drawn without a number, so that both pictures go
@@ -70,6 +70,10 @@ public record Tale(
       String so = run.event(at) instanceof TraceEvent.Reply ? ", so " + by : "";
       steps.merge(step, chosen.step(), (words, own) -> step < parting ? own : words + so);
     }
+  }
+
+  Tale adding(String sentence) {
+    return new Tale(title, sentence, verdict, broken, steps, also, wrong, shared);
   }
 
   Tale showing(List<Integer> events) {

@@ -106,7 +106,7 @@ final class WayWords {
   private String follows(Arrow retry, Milestone answer) {
     boolean asksForEntry = run.isClient(retry.from()) && !run.table().log().isEmpty();
     boolean follows = asksForEntry && !run.roles().at(answer.index(), retry.to()).leads();
-    String knows = " doesn't lead, but has applied that entry, and knows the result.";
+    String knows = " doesn't lead then, but has applied that entry.";
     return follows ? " " + run.laneName(retry.to()) + knows : "";
   }
 
@@ -144,14 +144,23 @@ final class WayWords {
     (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
     for (Arrow one :
         chosen == null ? List.<Arrow>of() : run.arrows().leaving(chosen.start()).toList()) {
-      if (one.end() >= 0 && way.choice() == (one.copy() ? Kind.TWICE : Kind.DELAY)) {
+      if (one.end() >= 0
+          && !isIdle(one)
+          && way.choice() == (one.copy() ? Kind.TWICE : Kind.DELAY)) {
         add(steps, one.end(), end(one));
       } else if (broken == null && !one.copy() && way.refusal(one).isPresent()) {
         add(steps, one.end(), run.laneName(one.to()) + " refuses it" + since(one));
       }
     }
     String name = title + (way.choice() == null ? fate() : "");
-    return Tale.of(name, verdict, broken != null, steps, proof);
+    Tale tale = Tale.of(name, verdict, broken != null, steps, proof);
+    boolean after = chosen != null && way.choice() == Kind.DELAY && isIdle(chosen);
+    return after ? tale.adding(end(chosen) + ".") : tale;
+  }
+
+  /** True for a late message that nobody hears: the second before its end needs no picture. */
+  private boolean isIdle(Arrow message) {
+    return !message.copy() && !message.isHeard() && goal != null && goal.index() < message.end();
   }
 
   /** Where no rule breaks, the milestone tells two runs apart. */

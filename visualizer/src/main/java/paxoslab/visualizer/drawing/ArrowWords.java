@@ -1,7 +1,6 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import paxoslab.visualizer.playback.Arrow;
@@ -71,7 +70,7 @@ final class ArrowWords extends Marks {
   /** True for what took far longer than others do, so that the run went on without it. */
   private boolean isSlow(Arrow arrow) {
     boolean late = arrow.isHeard() && micros(arrow) >= Pause.LEAST;
-    if (!late || look.parts() || !timeline.isPaxosAlone()) {
+    if (!late || !timeline.isPaxosAlone()) {
       return false;
     }
     long[] times = drawn.stream().mapToLong(this::micros).sorted().toArray();
@@ -92,25 +91,6 @@ final class ArrowWords extends Marks {
     boolean polite = text.equals("ok") || text.endsWith(" ok");
     boolean signed = !explains(arrow) && !plan.inShort(arrow.start()).isEmpty();
     return (idle && !arrow.rejected()) || named || polite || signed;
-  }
-
-  /**
-   * While somebody chooses, the requests and values that led there are named where there is room.
-   */
-  boolean isRecalled(Arrow arrow) {
-    Strip strip = look.strip();
-    boolean before = strip != null && (strip.open() || look.parts());
-    boolean tells = arrow.kind() == Kind.REQUEST || timeline.bringsValue(arrow.start());
-    return before && tells && !arrow.loopback();
-  }
-
-  /** True for a message that is decided about, or told, and the same to others: it has its word. */
-  boolean isLikeChosen(Arrow arrow) {
-    int sent = arrow.start();
-    return (!arrow.copy() || plan.isChosen(arrow))
-        && IntStream.rangeClosed(timeline.firstOfStep(sent), timeline.lastOfStep(sent))
-            .filter(i -> i == look.message() || (look.parts() && plan.topic().contains(i)))
-            .anyMatch(i -> Objects.equals(timeline.carries(i), timeline.carries(sent)));
   }
 
   /** True if the peer that tells a decision has the word at its sign. */

@@ -2,10 +2,12 @@ package paxoslab.visualizer.drawing;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -16,13 +18,10 @@ import paxoslab.visualizer.playback.Timeline;
 /**
  * The places of events where somebody chooses, as in a textbook: the steps that different peers
  * take at once stand above each other, so messages that leave together arrive together.
- *
- * @param kept the indexes of the events that are drawn
- * @param marked those of them that have a number
  */
-public record Columns(Timeline run, BitSet kept, Set<Integer> marked) {
+public final class Columns {
   /** A message that takes more columns has waited, and arrives in a column of its own. */
-  static final double PROMPT = 2;
+  static final double PROMPT = 2.2;
 
   /** Two steps of one peer are so far apart. */
   private static final double NEXT = 0.6;
@@ -42,70 +41,82 @@ public record Columns(Timeline run, BitSet kept, Set<Integer> marked) {
   /** In virtual microseconds: of two runs, a shorter wait gets no sign. */
   private static final long WAIT = 50_000;
 
+  private final Timeline run;
+  private final boolean byHand;
+  private final Set<Integer> numbered;
+  private final List<Pause> pauses;
+  private final double[] middles;
+
+  /** By lane, the place of its last step, and of its last one with a number. */
+  private final Map<Integer, Double> last = new HashMap<>();
+
+  private final Map<Integer, Double> lastNumber = new HashMap<>();
+
+  /** The rightmost place so far, and the leftmost one that the next step may have. */
+  private double end;
+
+  private double floor;
+
   /**
-   * Of a run by hand, where a peer's messages to itself take no room.
+   * Places the steps of some events.
    *
-   * @param most so many columns are in sight, unless some steps have numbers
+   * @param marked the indexes of those that have a number
+   * @param byHand true if a peer's messages to itself take no room
+   * @param parting the index at which another run parts from this one; else 0
    */
-  public Axis byHand(int most) {
-    Axis axis = axis(true, 0);
-    return axis.leading(marked.isEmpty() ? -Math.max(0, Math.ceil(axis.length() - most)) : 0);
-  }
-
-  /** Of a recorded run or its branch; an index says where another run parts from it, if any. */
-  public Axis parting(int index) {
-    Axis axis = axis(false, index);
-    return axis.until(axis.length() + (Silence.of(run).isEmpty() ? 0 : NUMBERED));
-  }
-
-  private Axis axis(boolean byHand, int parting) {
-    double[] middles = new double[run.columnCount()];
+  public Columns(Timeline run, BitSet kept, Set<Integer> marked, boolean byHand, int parting) {
+    this.run = run;
+    this.byHand = byHand;
+    this.numbered =
+        marked.stream()
+            .filter(i -> i >= 0 && i < run.size())
+            .map(run::column)
+            .collect(Collectors.toSet());
     // The waits that two runs share tell no difference, nor do short ones.
     Predicate<Pause> tells =
         one -> parting == 0 || (one.after() >= parting && one.micros(run) >= WAIT);
-    Axis axis =
-        new Axis(run, middles, 0, Pause.among(kept, run, true).stream().filter(tells).toList());
-    double end = 0;
-    double floor = 0;
+    this.pauses = Pause.among(kept, run, true).stream().filter(tells).toList();
+    this.middles = new double[run.columnCount()];
     int before = -1;
-    for (int step : kept.stream().filter(this::beginsStep).toArray()) {
+    for (int step = kept.nextSetBit(0);
+        step >= 0;
+        step = kept.nextSetBit(run.lastOfStep(step) + 1)) {
       Arrow ends = run.arrows().ending(step).findFirst().orElse(null);
-      boolean waits = axis.pauses().stream().anyMatch(pause -> pause.after() == step);
-      double ahead = waits ? PAUSE : ahead(step, ends, before, byHand);
-      if (ahead > 0 && !byHand) {
-        // Events that aren't drawn may still begin a term, or heal a cut.
-        Arrays.fill(
-            middles,
-            before < 0 ? 0 : run.column(before) + 1,
-            middles.length,
-            before < 0 ? 0 : end + ahead / 2);
-      }
+      double ahead = ahead(step, ends, before);
+      // Events that aren't drawn may still begin a term, or heal a cut.
+      double between = before < 0 ? 0 : ahead > 0 && !byHand ? end + ahead / 2 : at(before);
+      Arrays.fill(middles, before < 0 ? 0 : run.column(before) + 1, run.column(step), between);
       // Two runs are in sight as a whole, so there a step may stand left of an earlier one.
-      floor = ahead > 0 ? end + ahead : parting > 0 ? floor : end;
-      double place = floor;
-      if (ends == null) {
-        place =
-            Math.max(
-                next(axis, run.lane(step), before, NEXT), pastNumbers(axis, step, run.lane(step)));
-      } else if (byHand ? !ends.loopback() : !ends.isLost()) {
-        place = Math.max(arrival(axis, ends, before, floor), pastNumbers(axis, step, ends.to()));
-      } else if (!byHand) {
-        place = axis.at(ends.start());
-      }
-      place = Math.max(place, floor);
-      Arrays.fill(middles, run.column(step), middles.length, place);
-      end = Math.max(end, place);
+      floor = ahead > 0 || parting == 0 ? end + ahead : floor;
+      place(step, ends);
       before = step;
     }
-    return axis.until(end);
+    Arrays.fill(middles, before < 0 ? 0 : run.column(before) + 1, middles.length, end);
+    floor = end;
+  }
+
+  public Axis axis() {
+    return new Axis(run, middles, end + (Silence.of(run).isEmpty() ? 0 : NUMBERED), pauses);
+  }
+
+  /** The same with only the last columns in sight, unless some steps have numbers. */
+  public Axis last(int columns) {
+    return axis().leading(numbered.isEmpty() ? -Math.max(0, Math.ceil(end - columns)) : 0);
+  }
+
+  /** So many columns right of all steps a message would arrive, if it came next. */
+  public double ahead(Arrow message) {
+    return arrival(message) - end;
   }
 
   /** The columns by which a step lies right of all before it; 0 if it may stand among them. */
-  private double ahead(int step, @Nullable Arrow ends, int before, boolean byHand) {
+  private double ahead(int step, @Nullable Arrow ends, int before) {
     boolean calls = run.event(step) instanceof TraceEvent.Call;
     if (before < 0) {
       return calls ? 1 : NEXT;
-    } else if (byHand && calls && marked.isEmpty()) {
+    } else if (pauses.stream().anyMatch(pause -> pause.after() == step)) {
+      return PAUSE;
+    } else if (byHand && calls && numbered.isEmpty()) {
       return NEW_BALLOT;
     }
     boolean later = run.time(step) - run.time(before) >= Milestone.AT_ONCE;
@@ -113,36 +124,40 @@ public record Columns(Timeline run, BitSet kept, Set<Integer> marked) {
     return later || calls || stops || (byHand && ends == null) ? 1 : 0;
   }
 
-  private boolean beginsStep(int index) {
-    return kept.previousSetBit(index - 1) < run.firstOfStep(index);
+  private void place(int step, @Nullable Arrow ends) {
+    double place = floor;
+    // Unless it is played by hand, a loss is drawn right where the message leaves.
+    if (ends == null || (byHand ? !ends.loopback() : !ends.isLost())) {
+      int lane = ends == null ? run.lane(step) : ends.to();
+      boolean number = numbered.contains(run.column(step));
+      place = Math.max(place, ends == null ? past(last, lane, NEXT) : arrival(ends));
+      place = Math.max(place, number ? past(last, lane, 1) : past(lastNumber, lane, NEXT));
+      if (number) {
+        place =
+            lastNumber.values().stream()
+                .map(at -> at + NUMBERED + (byHand ? NEXT : 0))
+                .reduce(place, Math::max);
+        lastNumber.put(lane, place);
+      }
+      last.put(lane, place);
+    }
+    middles[run.column(step)] = place;
+    end = Math.max(end, place);
   }
 
-  /**
-   * The place at which a message ends if it does so right after an event, and not before a place.
-   */
-  double arrival(Axis axis, Arrow message, int after, double floor) {
-    double sent = axis.at(message.start());
-    double apart = message.kind() == Arrow.Kind.REPLY ? SECOND_REPLY : NEXT;
-    double soonest = Math.max(Math.max(sent + 1, floor), next(axis, message.to(), after, apart));
-    return soonest - sent > PROMPT ? Math.max(soonest, axis.at(after) + 1) : soonest;
+  private double arrival(Arrow message) {
+    double sent = at(message.start());
+    double free =
+        past(last, message.to(), message.kind() == Arrow.Kind.REPLY ? SECOND_REPLY : NEXT);
+    double soonest = Math.max(sent + 1, Math.max(floor, free));
+    return soonest - sent > PROMPT ? Math.max(soonest, end + 1) : soonest;
   }
 
-  /** The place that lies so far from a peer's last step up to an event. */
-  private double next(Axis axis, int lane, int after, double apart) {
-    IntStream own =
-        kept.stream().filter(i -> after >= 0 && i <= run.lastOfStep(after) && run.lane(i) == lane);
-    return own.mapToDouble(i -> axis.at(i) + apart).reduce(0, Math::max);
+  private static double past(Map<Integer, Double> places, int lane, double apart) {
+    return places.getOrDefault(lane, -apart) + apart;
   }
 
-  /** The first place for a step that leaves room for its own number's words, and for others'. */
-  private double pastNumbers(Axis axis, int step, int lane) {
-    IntPredicate numbered = i -> marked.stream().anyMatch(one -> run.column(one) == run.column(i));
-    boolean own = numbered.test(step);
-    IntPredicate near =
-        i -> run.lane(i) == lane ? own || numbered.test(i) : own && numbered.test(i);
-    return kept.get(0, step).stream()
-        .filter(near)
-        .mapToDouble(i -> axis.at(i) + (own && numbered.test(i) ? NUMBERED : 1))
-        .reduce(0, Math::max);
+  private double at(int index) {
+    return middles[run.column(index)];
   }
 }

@@ -309,7 +309,7 @@ public final class Diagram {
     new LaneHeads(plan, plan.view().area().x()).draw();
     Strip strip = plan.look().strip();
     if (strip != null) {
-      new EndMarks(plan, strip).drawParting();
+      new ChoiceMarks(plan, strip).drawParting();
     } else if (hasObject(timeline)) {
       new OperationMarks(plan).drawObject(plan.view().area().bottom() + plan.sketch().px(14));
     }
@@ -339,16 +339,15 @@ public final class Diagram {
     }
     GroupRows rows = plan.view().rows();
     PartMarks parts = rows == null ? null : new PartMarks(plan, rows);
-    List<Route> routes = List.of();
-    Strip.Choice choice = strip == null ? null : strip.choice();
-    if (strip != null && choice != null && choice.byHand()) {
-      new HandMarks(plan, strip, choice).draw();
+    if (strip != null && plan.look().endsNow() && !plan.view().dense()) {
+      new ChoiceArrows(plan, strip).draw();
       events.drawPoints();
+      new ChoiceMarks(plan, strip).draw();
     } else if (parts != null) {
       parts.drawGroups();
       events.drawPoints();
     } else if (!plan.view().dense()) {
-      routes = new ArrowMarks(plan).draw();
+      new ArrowMarks(plan).draw();
       events.drawPoints();
     } else {
       new DenseMarks(plan).draw();
@@ -359,9 +358,6 @@ public final class Diagram {
         parts.drawEffects();
       }
       new OperationMarks(plan).draw();
-    }
-    if (strip != null) {
-      new EndMarks(plan, strip).draw(routes);
     }
     new FindingMarks(plan).draw();
     events.label(whole);

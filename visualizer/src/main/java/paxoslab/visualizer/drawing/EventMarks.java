@@ -61,8 +61,7 @@ final class EventMarks extends Marks {
   }
 
   private void drawPoint(int i, TraceEvent e, Point at) {
-    boolean stays = look.strip() != null;
-    boolean past = i <= plan.present() && (plan.isLit(i) || stays);
+    boolean past = i <= plan.present() && plan.isLit(i);
     int text = past ? theme.text() : theme.faint(theme.text(), 0.3);
     boolean completes = e instanceof TraceEvent.Result r && r.isStores();
     boolean barred = isOperation(e) && plan.hasBars(); // Its bar begins or ends here.
@@ -82,6 +81,8 @@ final class EventMarks extends Marks {
         || e instanceof TraceEvent.Deaf
         || e instanceof TraceEvent.Restart) {
       sketch.add(new Mark.Ring(at, sketch.px(6), sketch.px(2), text));
+    } else if (look.parts() && !look.isByHand() && !timeline.table().beginsElection(i)) {
+      return; // Of two runs so much is left out that a dot would raise questions.
     } else if ((e instanceof TraceEvent.Reply reply && reply.from() != reply.to())
         || beginsStep(i)
             && (e instanceof TraceEvent.Send
@@ -169,8 +170,8 @@ final class EventMarks extends Marks {
     boolean turns = starts || e instanceof TraceEvent.Kill || chosen(e);
     if (text.isEmpty() || !plan.inShort(i).isEmpty() || view.isFolded(lane) || !plan.isKept(i)) {
       return;
-    } else if (look.parts() && !plan.isLit(i) && !turns) {
-      return; // Two runs have room only for words on what is bright, and on how they go on.
+    } else if (look.parts() && !turns && !timeline.table().beginsElection(i)) {
+      return; // Two runs have room only for words on how they go on.
     }
     boolean now = i == plan.present() && !look.isForClass();
     Set<Integer> stops = look.stops();

@@ -210,6 +210,15 @@ final class LaneHeads extends Marks {
     if (group != null) {
       String servers = group.nodes().size() + " servers";
       sketch.fitted(left, next, width - left, servers, sketch.font(14, false), theme.second());
+    } else if (stopped && look.parts() && !crossed) {
+      // Below its name the word would seem to belong to the next lane.
+      Point on = new Point(view.area().x(), baseline);
+      Font font = sketch.font(14, false);
+      sketch.box(
+          new Box(on.x(), baseline - size, sketch.width("stopped ", font), 1.4 * size),
+          0,
+          theme.ground());
+      sketch.words(on.x(), view.y(lane) + font.size() * 0.36, "stopped", font, theme.second());
     } else if (second && !meetsThinRow() && (stopped || timeline.isClient(lane))) {
       String role = stopped ? "stopped" : "client";
       sketch.fitted(left, next, room, role, sketch.font(14, false), theme.second());

@@ -4,10 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Holdings;
-import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Right of lanes that have no room for a table: each server's log, or else its last column. */
@@ -19,30 +17,13 @@ final class LastColumn extends Marks {
     super(plan);
   }
 
-  /** The room that it takes. Beside a what-if, votes would tell of messages that aren't drawn. */
+  /** The room that it takes. Beside two runs, votes would tell of messages that aren't drawn. */
   static double width(Sketch sketch, Timeline timeline, Look look) {
     boolean votes =
         timeline.table().log().isEmpty()
             && (timeline.isPaxosAlone() || !timeline.roles().time().isEmpty());
-    boolean none =
-        new Holdings(timeline, 0).heads().isEmpty() || (look.parts() && !look.isByHand() && votes);
+    boolean none = new Holdings(timeline, 0).heads().isEmpty() || (look.parts() && votes);
     return none ? 0 : sketch.px(WIDE);
-  }
-
-  /** Two clusters may end with the same votes, although one has chosen two values. */
-  private void drawChosen(double left, double right) {
-    List<Milestone> chosen = Milestone.decisions(timeline, 0);
-    int ink = chosen.size() > 1 ? theme.violation() : theme.text();
-    double y = view.area().y() + view.area().height() / 2 - sketch.px(10);
-    // In a box, as it is no single peer's.
-    sketch.box(
-        new Box(left - sketch.px(6), y - sketch.px(22), right - left - sketch.px(6), sketch.px(64)),
-        4,
-        theme.now());
-    sketch.words(left, y, "chosen", sketch.font(14, false), theme.second());
-    Stream<String> values = chosen.stream().map(one -> one.words().replace(Milestone.CHOSEN, ""));
-    String words = chosen.isEmpty() ? "nothing" : String.join(", ", values.toList());
-    sketch.fitted(left, y + sketch.px(28), right - left, words, sketch.font(20, true), ink);
   }
 
   void draw(double right) {
@@ -53,10 +34,6 @@ final class LastColumn extends Marks {
       return;
     }
     double left = view.area().right() + sketch.px(APART);
-    if (look.isByHand() && look.parts()) {
-      drawChosen(left, right);
-      return;
-    }
     // Two runs are compared by their last steps; that of a late message comes much later.
     Map<Integer, String> signs = look.steps().signs();
     Predicate<Integer> late = i -> plan.ending(i).filter(a -> a.isDelayed(timeline)).isPresent();

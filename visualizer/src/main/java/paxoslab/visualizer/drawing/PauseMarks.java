@@ -47,7 +47,9 @@ final class PauseMarks extends Marks {
     boolean last = pause.after() == timeline.size();
     Font font = sketch.font(last ? 16 : FONT, last);
     List<Point> places = new ArrayList<>();
-    String words = pause.words(timeline);
+    // Two runs have different time scales, and these words say so.
+    String words =
+        look.parts() ? Times.about(pause.micros(timeline)) + " later" : pause.words(timeline);
     int waits = last ? -1 : timeline.lane(pause.after());
     for (int lane : view.lanes()) {
       double y = view.y(lane);
@@ -57,18 +59,17 @@ final class PauseMarks extends Marks {
       sketch.box(cut(middle, lane, 8), 0, theme.ground());
       sign(sketch, new Point(middle, y));
       // On another lane words with a name would tell of the wrong peer.
-      if (lane == waits || last || words.endsWith(Pause.PASS)) {
+      if (look.parts()) {
+        places.add(new Point(middle, y - sketch.px(ASIDE) - font.size() / 2));
+      } else if (lane == waits || last || words.endsWith(Pause.PASS)) {
         places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
       }
     }
     if (look.parts()) {
-      // The two runs have different time scales, and these words say so.
-      String time = Times.about(pause.micros(timeline)) + " later";
-      Point top = new Point(middle, view.y(view.lanes().get(0)) - sketch.px(24));
-      Point low =
-          new Point(middle, view.y(view.lanes().get(view.lanes().size() - 1)) + sketch.px(24));
-      labels.near(List.of(top, low), time, font, theme.second(), RANK);
-    } else if (look.strip() == null || look.lit() == null) {
+      places.add(
+          Math.min(1, places.size()), new Point(middle, view.area().bottom() - font.size() / 2));
+    }
+    if (look.isByHand() || look.strip() == null || !look.strip().open()) {
       labels.near(
           places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
     }

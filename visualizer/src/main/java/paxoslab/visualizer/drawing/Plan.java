@@ -186,7 +186,11 @@ record Plan(
     // Of two pictures each has room for the point alone.
     boolean proves = proof.numbers().containsKey(index) || shared.containsKey(index);
     boolean brief = look.parts() && timeline.isPaxosAlone() && proves;
-    return brief ? words.replaceFirst("^promises \\d+, ", "") : words;
+    // The reply that leaves there may still bring what the peer forgets.
+    String first = timeline.bringsValue(index) ? "replies, then forgets" : "$0";
+    return brief
+        ? words.replaceFirst("^promises \\d+, ", "").replaceFirst("^forgets.*", first)
+        : words;
   }
 
   private String ownWords(int index) {
@@ -232,7 +236,6 @@ record Plan(
     boolean tells = (asks && !leads) || (focus.isEmpty() && timeline.bringsValue(index) && differs);
     return Milestone.decisions(timeline, acceptors().instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
-        .filter(any -> !look.isByHand() || !isWith(parting, index)) // There the deed says more.
         .map(Milestone::words)
         .findFirst()
         .orElse(sent != null && tells ? timeline.label(sent) : EventWords.inShort(event, timeline));

@@ -19,7 +19,6 @@ record Route(Arrow arrow, List<Point> points) {
 
   private static final double LOST_AT = 0.55;
   private static final double SHORTEST = 44;
-  private static final double STEEP = 0.6;
 
   /** The same before a client's lane, whose bar would hide the cross. */
   private static final double BEFORE_BAR = 0.4;
@@ -81,22 +80,19 @@ record Route(Arrow arrow, List<Point> points) {
    * Moves each loose end off the ways of other messages, which would seem to end there.
    *
    * @param cross the width of a cross, with the room around it
-   * @param ringed the index at which a message leaves whose end has a ring, and so needs more
    */
-  static List<Route> apart(List<Route> routes, double cross, int ringed) {
+  static List<Route> apart(List<Route> routes, double cross) {
     List<Route> placed = new ArrayList<>(routes);
     for (int i = 0; i < placed.size(); i++) {
       Route route = placed.get(i);
       List<Route> others = new ArrayList<>(placed);
       others.remove(i);
       for (int k = 0; k < ASIDE && route.isLoose() && route.points.size() == 2; k++) {
-        boolean ring = route.arrow.start() == ringed;
-        double size = ring ? 2 * cross : cross;
         int steps = (k % 2 == 0 ? -1 : 1) * ((k + 1) / 2);
         Point end = route.end().plus(steps * cross / 2, 0);
         Route moved = new Route(route.arrow, List.of(route.start(), end));
-        Predicate<Route> meets = o -> o.isCrossedOut(moved, size) || moved.isCrossedOut(o, cross);
-        if (end.x() > route.start().x() + (ring ? size : 0) && others.stream().noneMatch(meets)) {
+        Predicate<Route> meets = o -> o.isCrossedOut(moved, cross) || moved.isCrossedOut(o, cross);
+        if (end.x() > route.start().x() && others.stream().noneMatch(meets)) {
           placed.set(i, moved);
           break;
         }
@@ -153,40 +149,11 @@ record Route(Arrow arrow, List<Point> points) {
         .toList();
   }
 
-  /**
-   * The same for a message that doesn't arrive, up to the last gap between lanes: it is plain where
-   * it went.
-   *
-   * @param chosen true if somebody has lost it: it ends where they did; others are steep, and so
-   *     part from those that arrive
-   */
-  Route nearReceiver(Viewport view, boolean chosen) {
-    double to = view.y(arrow.to());
-    double lost = Math.max(start().x() + SHORTEST * view.scale(), view.x(Math.max(0, arrow.end())));
-    double x =
-        chosen ? lost : start().x() + Math.min(view.columnWidth(), SHORTEST * view.scale()) * STEEP;
-    Point end = new Point(x, to - Math.signum(to - start().y()) * view.laneHeight() / 2);
-    return isCut(arrow, view.timeline()) ? this : new Route(arrow, List.of(start(), end));
-  }
-
   /** The same to the edge of a bar, which would hide its head. */
   Route endingAt(double edge) {
     double way = Math.abs(end().y() - start().y());
     boolean meets = arrow.isHeard() && way > edge;
     return meets ? new Route(arrow, List.of(start(), along(1 - edge / way))) : this;
-  }
-
-  /** The same to the edge of a disc. */
-  Route shortOf(double radius) {
-    return endingAt(radius * Math.abs(end().y() - start().y()) / end().distance(start()));
-  }
-
-  /** The same for a long way: it keeps off the signs and words at its receiver's lane. */
-  Route beside(Viewport view, double radius) {
-    double side = Math.signum(start().y() - end().y());
-    Point turn = end().plus(0, side * 0.7 * view.laneHeight());
-    Point first = new Point(Math.min(start().x() + 2 * radius, turn.x()), turn.y());
-    return new Route(arrow, List.of(start(), first, turn, end().plus(0, side * radius)));
   }
 
   /** The same in a bow if it would run through another's sign, as if that one handed it on. */
@@ -195,10 +162,8 @@ record Route(Arrow arrow, List<Point> points) {
       return this;
     }
     double far = Math.min(plan.sketch().px(BOW), (end().x() - start().x()) * STEEPEST);
-    // Between the low lanes of two runs, ways are flat.
-    double down = plan.look().parts() ? Math.signum(end().y() - start().y()) * far : 0;
-    Route right = bow(far, -down);
-    Route left = bow(-far, down);
+    Route right = bow(far, 0);
+    Route left = bow(-far, 0);
     return right.meetsOthers(plan, CLEAR) && !left.meetsOthers(plan, CLEAR) ? left : right;
   }
 
@@ -225,8 +190,7 @@ record Route(Arrow arrow, List<Point> points) {
   private boolean meetsSign(int index, Plan plan, double room) {
     TraceEvent event = plan.timeline().event(index);
     boolean wide = event instanceof TraceEvent.Call || event instanceof TraceEvent.Result;
-    boolean disc = plan.look().parts() && plan.isNumbered(index);
-    double near = plan.sketch().px(room + (disc ? FindingMarks.DISC : wide ? WIDER : 0));
+    double near = plan.sketch().px(room + (wide ? WIDER : 0));
     Point at = plan.view().at(index, plan.timeline().lane(index));
     double share = (at.y() - start().y()) / (end().y() - start().y());
     return share > 0 && share < 1 && Math.abs(along(share).x() - at.x()) < near;

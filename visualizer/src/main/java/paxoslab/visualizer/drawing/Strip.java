@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * How a run is drawn where somebody chooses how it goes on: alone, or as one of two that have the
  * same columns until they part.
  *
- * @param middle the place in sight; the same for both
+ * @param middle the place in sight, the same for both; by hand, where the next message would arrive
  * @param message the index of the event at which the message leaves whose end is chosen, or was; -1
  *     for none
  * @param choice null unless the run may still go on in several ways: then its future isn't drawn
@@ -21,10 +21,19 @@ public record Strip(
     Axis axis, double middle, int message, @Nullable Choice choice, int parting, Steps steps) {
   /**
    * By the indexes of their events: the signs of the steps, those that have a part in a mistake,
-   * and the words that a run can't find itself.
+   * the words that a run can't find itself, and those for its turns, which need no sign.
    */
-  public record Steps(Map<Integer, String> signs, Set<Integer> wrong, Map<Integer, String> words) {
-    static final Steps NONE = new Steps(Map.of(), Set.of(), Map.of());
+  public record Steps(
+      Map<Integer, String> signs,
+      Set<Integer> wrong,
+      Map<Integer, String> words,
+      Map<Integer, String> turns) {
+    static final Steps NONE = of(Map.of());
+
+    /** Those of a run without words beside it. */
+    public static Steps of(Map<Integer, String> turns) {
+      return new Steps(Map.of(), Set.of(), Map.of(), turns);
+    }
   }
 
   /**
@@ -34,10 +43,8 @@ public record Strip(
    * @param byHand true if they decide about every message
    * @param late the indexes of the events at which messages leave that they have put off, the last
    *     first
-   * @param turns by their indexes, words for the events at which a run by hand takes a turn
    */
-  public record Choice(
-      boolean asks, boolean byHand, List<Integer> late, Map<Integer, String> turns) {}
+  public record Choice(boolean asks, boolean byHand, List<Integer> late) {}
 
   /** One without words beside it. */
   public Strip(Axis axis, double middle, int message, @Nullable Choice choice) {

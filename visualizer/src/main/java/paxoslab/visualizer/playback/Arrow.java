@@ -50,12 +50,6 @@ public record Arrow(
     return new Arrow(kind, phase, rejected, from, to, start, -1, known, copy);
   }
 
-  /** The same up to its receiver's lane, also if nobody listens there. */
-  public Arrow arriving() {
-    Outcome drawn = outcome == Outcome.UNHEARD ? Outcome.DELIVERED : outcome;
-    return new Arrow(kind, phase, rejected, from, to, start, end, drawn, copy);
-  }
-
   /** Adds the events at which it leaves and ends to those of a picture. */
   public void addTo(BitSet events) {
     events.set(start);

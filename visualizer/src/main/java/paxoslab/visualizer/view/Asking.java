@@ -43,7 +43,8 @@ final class Asking {
   private static final String WITHOUT = " The picture shows the cluster without it.";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
-  private static final String NEXT = "The last message went as it ran. This is the next one.";
+  private static final String NEXT =
+      "That message went as it ran, so nothing changes. Here is the next one:";
   private static final String LATER = "As it ran, other things happened before it arrived. ";
 
   private final Branches branches;
@@ -125,12 +126,15 @@ final class Asking {
     // A rule that only one of two clusters breaks doesn't end the run.
     Finding wrong = words.lower().broken() ? shown.trace().findings().get(0) : broken;
     view.tell(words, wrong, boxes);
-    if (message != null && now.isByHand() && now.two() == null) {
-      view.headline.leadWithDetail(HandWords.turn(shown).isPresent());
+    if ((now.isByHand() && shown.number() > 0) || (followed && message != null)) {
+      // The rule that is switched off stands out like a turn.
+      view.headline.leadWithDetail(
+          followed || now.two() != null || HandWords.turn(shown).isPresent());
     }
     String chosen =
         Milestone.chosen(run.timeline()).filter(any -> now.isByHand() && !both && end).orElse("");
-    view.headline.recall((words.heading() + words.detail()).contains(chosen) ? "" : chosen);
+    view.headline.recall(
+        words.heading().contains(chosen) || words.detail().startsWith(chosen) ? "" : chosen);
     branches.tools.show(shown, moment, message);
     int decided = shown.change() == null ? TraceEvent.NONE : shown.change().message();
     // A prepared step shows its message like one that is asked about.
@@ -140,8 +144,7 @@ final class Asking {
 
   private void draw(Branch shown, int sent, boolean ahead, boolean both) {
     boolean byHand = shown.isByHand();
-    Map<Integer, String> turns = byHand && !both ? HandWords.turns(shown.timeline()) : Map.of();
-    Strip.Choice choice = new Strip.Choice(ahead, byHand, shown.delayed(), turns);
+    Strip.Choice choice = new Strip.Choice(ahead, byHand, shown.delayed());
     if (!both) {
       view.draw(sent, choice);
     } else if (byHand) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Axis;
 import paxoslab.visualizer.drawing.Columns;
@@ -35,7 +36,7 @@ final class CompareView extends BorderPane {
   /** Beside the pictures, letters are at least so large; at most larger by a share of the width. */
   private static final int SMALLEST = 11;
 
-  private static final double LARGER = 1 / 140.0;
+  private static final double LARGER = 1 / 120.0;
 
   /** The words take this share of the width. */
   private static final double WORDS = 0.28;
@@ -206,21 +207,30 @@ final class CompareView extends BorderPane {
     boolean byHand = choice.byHand();
     Timeline timeline = run.timeline();
     Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), Tale.NONE);
-    BitSet kept = byHand ? played(timeline).get(0, run.index() + 1) : excerpt.before(run.index());
+    BitSet kept = (byHand ? played(timeline) : excerpt.before(run.index())).get(0, run.index() + 1);
     Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
     int steps = getScene().getWidth() < LanesView.HAND ? 12 : 14;
-    Columns columns = new Columns(timeline, kept, proof);
-    Axis axis = byHand ? columns.byHand(steps) : columns.parting(0);
+    Columns columns = new Columns(timeline, kept, proof, byHand, 0);
+    Axis axis = byHand ? columns.last(steps) : columns.axis();
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
-    double free = place + (!choice.asks() ? 0 : byHand ? 1.5 : Math.max(4, place / 3));
+    double free = place;
+    if (choice.asks()) {
+      // After a long run, the question still needs room for its words.
+      double least = byHand ? 0 : Math.min(1.6, place / 6);
+      double ahead = timeline.arrows().leaving(message).findFirst().map(columns::ahead).orElse(0.0);
+      place = Math.max(place + ahead, axis.at(message) + least);
+      free += 1.5 + 1.5 * least;
+    }
     double length = Math.max(byHand ? BALLOT : axis.length(), free);
 
     // Numbers in the picture need words that speak of them.
     boolean proves = timeline.trace().failure().isPresent() && !choice.asks();
     Look look = (proves ? Look.ALL : Look.ALL.marking(List.of())).keeping(kept);
-    BitSet lit = message >= 0 && !byHand ? excerpt.lit() : null;
-    Strip strip = new Strip(axis.until(length), place, message, choice);
-    lower.strip(run, run.index(), look.dimming(lit).in(strip));
+    Strip.Steps turns = Strip.Steps.of(HandWords.turns(timeline));
+    lower.strip(
+        run,
+        run.index(),
+        look.in(new Strip(axis.until(length), place, message, choice, -1, turns)));
   }
 
   /** By hand every message is somebody's choice, so all are drawn. */
@@ -234,15 +244,17 @@ final class CompareView extends BorderPane {
   void drawClusters(Strip.Choice choice) {
     Timeline own = run.timeline();
     Timeline their = compared().timeline();
-    Axis axis = new Columns(own, played(own), marked(said.lower(), said.upper())).byHand(0);
-    Axis theirs = new Columns(their, played(their), marked(said.upper(), said.lower())).byHand(0);
+    Axis axis =
+        new Columns(own, played(own), marked(said.lower(), said.upper(), -1), true, 0).axis();
+    Axis theirs =
+        new Columns(their, played(their), marked(said.upper(), said.lower(), -1), true, 0).axis();
     double length = Math.max(axis.length(), theirs.length());
     drawCluster(lower, run, said.lower(), axis.until(length), choice);
     drawCluster(upper, compared(), said.upper(), theirs.until(length), choice);
   }
 
   private void drawCluster(LanesView in, RunScreen of, Tale tale, Axis axis, Strip.Choice choice) {
-    Strip.Steps steps = new Strip.Steps(tale.signs(), tale.wrong(), Map.of());
+    Strip.Steps steps = new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), Map.of());
     Look look = Look.ALL.marking(tale.events()).keeping(played(of.timeline()));
     in.strip(of, of.timeline().size() - 1, look.in(new Strip(axis, 0, -1, choice, fork(), steps)));
   }
@@ -258,11 +270,12 @@ final class CompareView extends BorderPane {
     Excerpt their =
         new Excerpt(compared().timeline(), message < first ? message : -1, first, said.upper());
     boolean clients = own.needsClients() || their.needsClients();
-    BitSet kept = own.around(clients, own.late() >= 0);
-    BitSet others = their.around(clients, own.late() >= 0);
+    boolean crashes = own.crashes() || their.crashes();
+    BitSet kept = own.around(clients, own.late() >= 0, crashes);
+    BitSet others = their.around(clients, own.late() >= 0, crashes);
     own.follow(kept, their.run(), others);
     their.follow(others, own.run(), kept);
-    Axes axes = axes(kept, others);
+    Axes axes = axes(kept, others, their.message());
     lanes = (clients ? run.timeline().laneNames() : run.timeline().peerLanes()).size();
     fit();
     lower.strip(run, own.last(kept), look(own, kept, axes.own));
@@ -272,7 +285,7 @@ final class CompareView extends BorderPane {
   private Look look(Excerpt excerpt, BitSet kept, Axis axis) {
     Strip.Steps steps = excerpt.steps(compared().timeline());
     Strip strip = new Strip(axis, 0, excerpt.message(), null, fork(), steps);
-    return Look.ALL.marking(excerpt.told()).keeping(kept).dimming(excerpt.lit()).in(strip);
+    return Look.ALL.marking(excerpt.told()).keeping(kept).in(strip);
   }
 
   private int fork() {
@@ -299,12 +312,15 @@ final class CompareView extends BorderPane {
   }
 
   /** A crash, timeout or proposal that both runs have stands at the same place in both. */
-  private Axes axes(BitSet kept, BitSet others) {
+  private Axes axes(BitSet kept, BitSet others, int message) {
     Timeline own = run.timeline();
     Timeline their = compared().timeline();
     share(kept, others);
-    Axis axis = new Columns(own, kept, marked(said.lower(), said.upper())).parting(fork());
-    Axis theirs = new Columns(their, others, marked(said.upper(), said.lower())).parting(fork());
+    Axis axis =
+        new Columns(own, kept, marked(said.lower(), said.upper(), message), false, fork()).axis();
+    Axis theirs =
+        new Columns(their, others, marked(said.upper(), said.lower(), message), false, fork())
+            .axis();
     for (int one : scripted(own, kept)) {
       for (int twin : scripted(their, others)) {
         long apart = Math.abs(own.time(one) - their.time(twin));
@@ -331,10 +347,11 @@ final class CompareView extends BorderPane {
     return kept.stream().filter(i -> i >= parting.index() && done.get(i)).toArray();
   }
 
-  /** The events with a number; before the runs part, those of either run. */
-  private Set<Integer> marked(Tale tale, Tale other) {
+  /** The events with a number, before the runs part those of either run; and the chosen message. */
+  private Set<Integer> marked(Tale tale, Tale other, int message) {
     Set<Integer> marked = new HashSet<>(tale.events());
     other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);
+    marked.add(message);
     return marked;
   }
 

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.drawing.Strip;
@@ -48,7 +49,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Set<Integer> shared = tale.broken() ? Set.of() : tale.wrong();
     shared.forEach(step -> words.putIfAbsent(step, EventWords.inShort(other.event(step), other)));
     words.keySet().retainAll(shared);
-    return new Strip.Steps(tale.signs(), tale.wrong(), words);
+    return new Strip.Steps(tale.signs(), tale.wrong(), words, HandWords.turns(run));
   }
 
   /** Where logs show what clients have written, these need lanes only for what is told. */
@@ -64,6 +65,12 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   int late() {
     Stream<Arrow> chosen = message < 0 ? Stream.empty() : run.arrows().leaving(message);
     return chosen.filter(arrow -> arrow.isDelayed(run)).map(Arrow::end).findFirst().orElse(-1);
+  }
+
+  /** True if a server stops between the parting and the last step that is told. */
+  boolean crashes() {
+    int stops = run.where(TraceEvent.Kill.class::isInstance).nextSetBit(parting);
+    return stops >= 0 && told().stream().anyMatch(step -> step > stops);
   }
 
   /** All that matters up to an event. */
@@ -112,8 +119,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
    * The last steps before the runs part, and what leads to the events that are told.
    *
    * @param waits true if a message is delayed: of all that servers do meanwhile, milestones suffice
+   * @param crashes true if a server stops on the way of either run
    */
-  BitSet around(boolean withClients, boolean waits) {
+  BitSet around(boolean withClients, boolean waits, boolean crashes) {
     int first = first(until(parting - 1).get(0, parting), SHARED);
     BitSet kept = origins(told());
     List<Integer> also = tale.broken() ? List.of() : tale.also();
@@ -131,7 +139,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     int end = Math.max(parting, kept.previousSetBit(Math.max(0, bound)) + 1);
     // A crash or an answer that follows closely is seen in both runs.
     IntPredicate follows =
-        i -> run.event(i) instanceof TraceEvent.Kill || (withClients && isAnswer(i));
+        i -> (crashes && run.event(i) instanceof TraceEvent.Kill) || (withClients && isAnswer(i));
     IntStream next = all.stream().filter(i -> i >= end).limit(Look.STEPS);
     int last = next.filter(follows).limit(2).reduce(end, (any, i) -> i + 1);
     // A server's term or log would change without a cause, so there all that matters is drawn.
@@ -148,6 +156,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && told().contains(a.start());
     kept.or(run.arrows().events(heard.and(asks.or(a -> isBeside(a) && kept.get(a.end())))));
     kept.or(run.arrows().events(a -> isChosen(a) || (isBeside(a) && a.isLost())));
+    if (late() >= 0 && !isTold(late()) && tale.events().stream().allMatch(i -> i < late())) {
+      kept.clear(late());
+    }
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     for (Arrow a : run.arrows()) {
       boolean beside = isBeside(a) && run.killedAt(a.to()) > a.start() && tale.wrong().isEmpty();
@@ -216,8 +227,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     int steps = first(kept, 2 * ASKED) == 0 ? 2 * ASKED : ASKED;
     kept.clear(0, message < 0 ? 0 : Math.min(first(kept, steps), begin()));
     // Earlier losses, and what a server sends itself, would compete with the question.
-    Predicate<Arrow> competes = a -> a.loopback() || (a.isLost() && !isBeside(a));
-    run.arrows().stream().filter(competes).map(Arrow::end).filter(i -> i >= 0).forEach(kept::clear);
+    kept.andNot(run.arrows().events(Arrow::loopback));
+    Stream<Arrow> lost = run.arrows().stream().filter(a -> a.isLost() && !isBeside(a));
+    lost.map(Arrow::end).filter(i -> i >= 0).forEach(kept::clear);
     addRequest(kept, message);
     // A client's answer needs the majority that came before it.
     IntStream causes =
@@ -240,18 +252,5 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     // A Paxos peer's messages to itself need no arrows, nor does a store's agreement.
     way.and(run.isPaxos() ? few : way);
     return way;
-  }
-
-  /** The events that aren't dimmed: those told, and what leads to them after the parting. */
-  BitSet lit() {
-    BitSet lit = new BitSet();
-    if (parting < run.size()) {
-      lit.set(run.firstOfStep(parting), run.size());
-      lit.and(origins(told()));
-    }
-    told().forEach(index -> lit.set(run.firstOfStep(index), index + 1));
-    Predicate<Arrow> leads = a -> a.isHeard() && lit.get(a.end()) && !a.loopback();
-    lit.or(run.arrows().events(leads.or(this::isChosen)));
-    return lit;
   }
 }

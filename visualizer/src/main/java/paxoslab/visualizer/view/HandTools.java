@@ -85,7 +85,7 @@ final class HandTools extends VBox {
     row.getChildren().add(button("Do it", "Enter", this::step));
     Keys.on(row, KeyCode.ESCAPE, this::close);
     Styles.shown(row, false);
-    getChildren().addAll(row, new HBox(back, undo, another, propose, rules, more, legend));
+    getChildren().addAll(row, new HBox(back, undo, propose, another, rules, more, legend));
     getStyleClass().addAll("tools", "above");
   }
 

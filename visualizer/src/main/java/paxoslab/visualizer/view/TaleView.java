@@ -28,7 +28,7 @@ final class TaleView extends VBox {
     getStyleClass().setAll("tale", "above", tale.broken() ? "wrong" : "kept");
     Label given = Styles.text(tale.given(), "second");
     Styles.shown(given, !tale.given().isEmpty());
-    getChildren().setAll(Styles.text(tale.title(), "heading"), given);
+    getChildren().setAll(Styles.text(tale.title(), "heading"));
     // A step that says how the run ends stands out, and that isn't said twice.
     boolean endsWell = !tale.broken() && !tale.verdict().isEmpty();
     Predicate<ProofPoint> ends = step -> endsWell && step.words().contains(tale.verdict());
@@ -50,7 +50,7 @@ final class TaleView extends VBox {
       Styles.toggle(line, "outcome", ends.test(step));
       getChildren().add(line);
     }
-    getChildren().add(hint);
+    getChildren().addAll(given, hint);
   }
 
   /**

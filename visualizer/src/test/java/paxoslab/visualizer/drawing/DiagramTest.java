@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -170,8 +169,9 @@ class DiagramTest {
     Header header = Samples.healthy().header();
     Timeline run = new Timeline(new Trace(header, List.of(), List.of(), List.of(finding)));
     DrawingOptions frame = new DrawingOptions(800, 400, Theme.DARK, 1);
-    Strip.Choice choice = new Strip.Choice(false, true, List.of(), Map.of());
-    Strip strip = new Strip(new Columns(run, new BitSet(), Set.of()).byHand(1), 0, -1, choice);
+    Strip.Choice choice = new Strip.Choice(false, true, List.of());
+    Strip strip =
+        new Strip(new Columns(run, new BitSet(), Set.of(), true, 0).axis(), 0, -1, choice);
     Drawing drawing = new Diagram(run, MEASURE).drawLanes(frame, 0, Look.ALL.in(strip));
     assertThat(texts(drawing)).contains("p0", "p1", "p2");
     assertThat(new Diagram(run, MEASURE).drawSmall(frame).marks(Mark.Line.class)).hasSize(3);

@@ -235,7 +235,7 @@ class BranchesTest {
     press(pane, KeyCode.DIGIT1);
     assertThat(pane.branches().now().shown().number()).isZero();
     assertThat(pane.index()).isGreaterThan(before);
-    assertThat(said(pane).detail()).startsWith("The last message went as it ran.");
+    assertThat(said(pane).detail()).startsWith("That message went as it ran");
   }
 
   @Test

@@ -17,7 +17,7 @@ import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.playback.Timeline;
 
 /** The picture of a run by hand in which p2 proposes while an accept of p0 is late. */
-class HandMarksTest {
+class ChoiceArrowsTest {
   private static final TextMeasure MEASURE = (text, font) -> text.length() * font.size() * 0.5;
 
   private WhatIf live;
@@ -50,9 +50,13 @@ class HandMarksTest {
     Timeline timeline = run.timeline();
     BitSet kept = timeline.selection().all();
     kept.or(timeline.arrows().events(arrow -> !arrow.loopback()));
-    Axis axis = new Columns(timeline, kept, Set.of()).byHand(columns);
-    Strip.Choice choice = new Strip.Choice(false, true, run.delayed(), HandWords.turns(timeline));
-    Look look = Look.ALL.marking(List.of()).keeping(kept).in(new Strip(axis, 0, -1, choice));
+    Axis axis = new Columns(timeline, kept, Set.of(), true, 0).last(columns);
+    Strip.Choice choice = new Strip.Choice(false, true, run.delayed());
+    Look look =
+        Look.ALL
+            .marking(List.of())
+            .keeping(kept)
+            .in(new Strip(axis, 0, -1, choice, -1, Strip.Steps.of(HandWords.turns(timeline))));
     DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
     return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), look);
   }

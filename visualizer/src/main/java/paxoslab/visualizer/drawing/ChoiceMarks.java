@@ -1,0 +1,124 @@
+package paxoslab.visualizer.drawing;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.Mark.Font;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Milestone;
+import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.wire.Messages;
+
+/** Where somebody chooses how a run goes on: its votes and turns, and what it shares. */
+final class ChoiceMarks extends Marks {
+  static final double VOTE = 6.5;
+
+  private static final double RING = 14;
+  private static final double RANK = 3 * Labels.PROOF;
+
+  /** Leaves of an ink so little that all shines through. */
+  private static final int SHADE = 0x16ffffff;
+
+  private final Strip strip;
+
+  ChoiceMarks(Plan plan, Strip strip) {
+    super(plan);
+    this.strip = strip;
+  }
+
+  /** Shades what two runs share, also the ground of its words: a line would run through them. */
+  void drawParting() {
+    int last = IntStream.range(0, strip.parting()).filter(plan::isKept).max().orElse(-1);
+    IntStream told =
+        strip.steps().signs().keySet().stream().mapToInt(i -> i).filter(i -> i <= last);
+    // Steps that go on at once in both runs may stand right of the message.
+    int shared =
+        strip.message() < 0 ? last : told.reduce(Math.min(last, strip.message()), Math::max);
+    if (shared < 0) {
+      return;
+    }
+    Font font = sketch.font(14, false);
+    double right = view.x(shared) + Math.min(view.columnWidth() / 4, sketch.px(RING));
+    String words = strip.message() < 0 ? "same in both" : "before your choice";
+    labels.reserve(new Box(0, 0, sketch.width(words, font) + font.size(), font.size() * 1.4));
+    labels.write();
+    sketch.box(new Box(0, 0, right, sketch.frame().height()), 0, theme.muted() & SHADE);
+    sketch.words(font.size() / 2, font.size() * 1.15, words, font, theme.second());
+  }
+
+  void draw() {
+    if (timeline.isPaxosAlone()) {
+      timeline.arrows().stream().filter(this::isVote).forEach(this::vote);
+    }
+    strip.steps().turns().forEach(this::turn);
+    timeline.arrows().stream().filter(Arrow::rejected).forEach(this::refusal);
+    if (!look.parts()) {
+      Milestone.decisions(timeline, plan.lastInstance()).forEach(this::decision);
+    }
+  }
+
+  /** Names a step that has no number, on the side of its lane that is away from the middle. */
+  private void turn(int index, String words) {
+    boolean seen = plan.isInKeptStep(index) && !plan.isHidden(index) && view.shows(index);
+    if (seen && !plan.isNumbered(index)) {
+      Point at = view.at(index, timeline.lane(index));
+      // Between the low lanes of two runs it hides no message.
+      double rank = look.parts() ? Labels.PROOF + 1 : RANK;
+      Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
+      labels.at(at, sketch.px(RING - 2), side, words, sketch.font(16, true), theme.text(), rank);
+    }
+  }
+
+  private void refusal(Arrow reply) {
+    int got = Origins.trigger(timeline, reply.start());
+    if (got >= 0
+        && !reply.loopback()
+        && plan.isKept(timeline.sent(got))
+        && !reply.isOfClient(timeline)) {
+      turn(got, "refuses");
+    }
+  }
+
+  private boolean isVote(Arrow reply) {
+    boolean counts = reply.phase() == Phase.PREPARE || reply.phase() == Phase.ACCEPT;
+    return counts
+        && !plan.isHidden(reply.start())
+        && Messages.isYes(timeline.carries(reply.start()));
+  }
+
+  /** A proposer's own vote stands where it asks the others, or beside the sign of its start. */
+  private void vote(Arrow reply) {
+    int got = Origins.trigger(timeline, reply.start());
+    boolean own = reply.loopback() && got >= 0 && (look.isByHand() || !plan.isKept(got));
+    int index = own ? timeline.matter().sentAt(reply.start()) : got;
+    if (index >= 0 && plan.isInKeptStep(index) && view.shows(index)) {
+      int first = timeline.firstOfStep(index);
+      boolean starts = timeline.event(first) instanceof TraceEvent.Call && plan.isKept(first);
+      Point at = view.at(index, reply.from()).plus(starts ? sketch.px(2.4 * VOTE) : 0, 0);
+      sketch.add(new Mark.Disc(at, sketch.px(VOTE), theme.phase(reply.phase())));
+    }
+  }
+
+  /** The acceptances that make a majority: no peer knows of that yet, so no sign says it. */
+  private void decision(Milestone chosen) {
+    int index = chosen.index();
+    boolean seen = plan.isKept(index) && !plan.isHidden(index) && view.shows(index);
+    if (seen && timeline.isPaxosAlone() && timeline.event(index) instanceof TraceEvent.Reply) {
+      Point at = view.at(index, timeline.lane(index));
+      sketch.add(new Mark.Disc(at, sketch.px(7), theme.decided()));
+      sketch.add(new Mark.Ring(at, sketch.px(12), sketch.px(2), theme.decided()));
+      // Between the lanes, the words would hide the other acceptors' messages.
+      boolean above = view.y(0) + view.laneHeight() >= at.y();
+      Point outer = view.at(index, above ? 0 : timeline.peerLanes().size() - 1);
+      if (!outer.equals(at)) {
+        labels.line(List.of(at, outer));
+        sketch.dashed(
+            at.toward(outer, sketch.px(12) / at.distance(outer)), outer, 1.5, 2, theme.decided());
+      }
+      Font font = sketch.font(17, true);
+      Side side = above ? Side.MIDDLE : Side.BELOW;
+      labels.at(outer, sketch.px(RING - 2), side, chosen.words(), font, theme.decided(), RANK);
+    }
+  }
+}
