@@ -1,7 +1,9 @@
 package paxoslab.visualizer.view;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import javafx.application.Platform;
@@ -10,11 +12,19 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.EventQuery;
+import paxoslab.visualizer.playback.Timeline;
 
-/** All events in words, or those that a search finds. */
+/** The events in words, below a search that narrows them down and keeps filters. */
 final class EventList extends BorderPane {
   private static final double ROW = 28;
   private static final double EDGE = 9;
@@ -22,10 +32,31 @@ final class EventList extends BorderPane {
   /** So many rows has a search, with the line to write in: none is cut in half. */
   private static final int FOUND = 7;
 
+  /** To look through so many events may take longer than somebody who types would wait. */
+  private static final int LONG = 50_000;
+
+  private static final List<String> USUAL =
+      List.of("finding", "dropped", "kind:reject", "kind:timeout", "kind:choose");
+
+  private final TextField field = new TextField();
+  final Label outcome = new Label();
+  private final MenuButton filters = new MenuButton("Filters");
+  private final HBox bar = new HBox(Styles.growing(field), outcome, filters);
   private final ListView<Integer> list = new ListView<>();
-  private final SearchBar search;
+  private final IntConsumer goTo;
   private RunScreen run = RunScreen.NONE;
   private boolean following;
+
+  /** The result of the present text; null while that is being looked for, or if it asks nothing. */
+  private @Nullable EventQuery found;
+
+  /** Looks through a long run. */
+  private final Playing background = new Playing("search", outcome::setText);
+
+  /**
+   * The wish of whoever pressed Enter during a search: 1 for the next event, -1 for the previous.
+   */
+  private int goes;
 
   /**
    * An empty list.
@@ -33,7 +64,18 @@ final class EventList extends BorderPane {
    * @param home gets the focus when a search ends
    */
   EventList(IntConsumer goTo, Node home, Settings settings) {
-    search = new SearchBar(goTo, () -> endSearch(home), settings, this::filter);
+    this.goTo = goTo;
+    bar.getStyleClass().addAll("bar", "search-bar");
+    field.setId("search");
+    field.setPromptText("peer:p2 kind:promise n>=20 dropped, or words");
+    field.setAccessibleText("Search events");
+    outcome.setMinWidth(USE_PREF_SIZE);
+    filters.setAccessibleText("Saved filters");
+    filters.setMinWidth(USE_PREF_SIZE);
+    filters.setOnShowing(e -> fillFilters(settings));
+    field.textProperty().addListener((o, was, is) -> query());
+    field.addEventFilter(KeyEvent.KEY_PRESSED, key -> onKey(key, home));
+
     // Else it measures the rows above to know how far to scroll.
     list.setFixedCellSize(ROW);
     list.setAccessibleText("Events");
@@ -51,9 +93,22 @@ final class EventList extends BorderPane {
     setPrefHeight(FOUND * ROW + EDGE);
   }
 
+  void show(RunScreen newRun) {
+    run = newRun;
+    query();
+    filter(null);
+  }
+
+  // ---- the search ----
+
   void search() {
-    setTop(search);
-    search.open();
+    setTop(bar);
+    // After the key that asked for it was typed.
+    Platform.runLater(
+        () -> {
+          field.requestFocus();
+          field.selectAll();
+        });
   }
 
   /** True while only what a search finds is listed. */
@@ -61,16 +116,82 @@ final class EventList extends BorderPane {
     return getTop() != null;
   }
 
-  private void endSearch(Node home) {
-    setTop(null);
-    home.requestFocus();
+  private void fillFilters(Settings settings) {
+    List<String> all = new ArrayList<>(USUAL);
+    all.addAll(settings.filters());
+    filters.getItems().clear();
+    for (String text : all) {
+      filters.getItems().add(Styles.plainItem(text, () -> field.setText(text)));
+    }
+    MenuItem save =
+        Styles.item("Save this filter", () -> settings.addFilter(field.getText().strip()));
+    save.setDisable(field.getText().isBlank());
+    MenuItem clear = Styles.item("Show all events", field::clear);
+    filters.getItems().addAll(new SeparatorMenuItem(), clear, save);
   }
 
-  void show(RunScreen newRun) {
-    run = newRun;
-    search.show(newRun.playhead());
-    filter(null);
+  private void onKey(KeyEvent key, Node home) {
+    if (key.getCode() == KeyCode.ENTER) {
+      goes = key.isShiftDown() ? -1 : 1;
+      goOn();
+      key.consume();
+    } else if (key.getCode() == KeyCode.ESCAPE) {
+      field.clear();
+      setTop(null);
+      home.requestFocus();
+      key.consume();
+    }
   }
+
+  /** Goes where Enter asked to, once it is known what the text finds. */
+  private void goOn() {
+    if (found != null && goes != 0) {
+      int to = goes > 0 ? found.next(run.index()) : found.previous(run.index());
+      goes = 0;
+      if (to >= 0) {
+        goTo.accept(to);
+      }
+    }
+  }
+
+  /** Looks for what the text asks for; in a long run while the window goes on. */
+  private void query() {
+    background.forget();
+    found = null;
+    goes = 0;
+    if (field.getText().isBlank()) {
+      outcome.setText("");
+      filter(null);
+      return;
+    }
+    Timeline timeline = run.timeline();
+    String text = field.getText();
+    if (timeline.size() < LONG) {
+      search(text, timeline).run();
+    } else {
+      background.play("…", () -> search(text, timeline), Runnable::run);
+    }
+  }
+
+  /** Searches, and returns what shows the result. */
+  private Runnable search(String text, Timeline timeline) {
+    try {
+      EventQuery query = EventQuery.parse(text, timeline);
+      return () -> found(query);
+    } catch (IllegalArgumentException e) {
+      return () -> outcome.setText(e.getMessage());
+    }
+  }
+
+  private void found(EventQuery query) {
+    found = query;
+    int events = query.matches().size();
+    outcome.setText(String.format(Locale.ROOT, "%,d event%s", events, events == 1 ? "" : "s"));
+    filter(query);
+    goOn();
+  }
+
+  // ---- the list ----
 
   private void filter(@Nullable EventQuery query) {
     following = true;

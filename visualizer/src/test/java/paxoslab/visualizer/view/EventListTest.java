@@ -12,77 +12,75 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.visualizer.playback.Captions;
-import paxoslab.visualizer.playback.Playhead;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.LongSample;
 
 /** A search in a run so long that it takes a while. */
-class SearchBarTest {
+class EventListTest {
   private static final Timeline LONG = new Timeline(LongSample.of(60_000));
 
   @TempDir Path directory;
   private final BlockingQueue<Integer> gone = new LinkedBlockingQueue<>();
 
-  private SearchBar bar() {
-    SearchBar bar = new SearchBar(gone::add, () -> {}, new Settings(directory), query -> {});
-    bar.show(new Playhead(LONG));
-    return bar;
+  private EventList list() {
+    EventList list = new EventList(gone::add, new Label(), new Settings(directory));
+    list.show(RunScreen.of(LONG));
+    list.search();
+    return list;
   }
 
-  private static void type(SearchBar bar, String text) {
-    ((TextField) bar.getChildren().get(0)).setText(text);
+  private static void type(EventList list, String text) {
+    ((TextField) list.lookup("#search")).setText(text);
   }
 
-  private static void pressEnter(SearchBar bar) {
-    Toolkit.press(bar.getChildren().get(0), KeyCode.ENTER);
+  private static void pressEnter(EventList list) {
+    Toolkit.press(list.lookup("#search"), KeyCode.ENTER);
   }
 
   @Test
   void theWindowGoesOnMeanwhileAndEnterIsRemembered() throws Exception {
-    SearchBar[] bar = new SearchBar[1];
+    EventList[] list = new EventList[1];
     Toolkit.onScreen(
         () -> {
-          bar[0] = bar();
-          type(bar[0], "accepts");
-          pressEnter(bar[0]);
-          assertThat(bar[0].outcome.getText()).isEqualTo("…");
+          list[0] = list();
+          type(list[0], "accepts");
+          pressEnter(list[0]);
+          assertThat(list[0].outcome.getText()).isEqualTo("…");
           assertThat(gone).isEmpty();
         });
     Integer index = gone.poll(60, TimeUnit.SECONDS);
     assertThat(index).isNotNull();
     assertThat(new Captions(LONG).at(index)).contains("accepts");
-    Toolkit.onScreen(() -> assertThat(bar[0].outcome.getText()).matches("[0-9,]+ events"));
+    Toolkit.onScreen(() -> assertThat(list[0].outcome.getText()).matches("[0-9,]+ events"));
   }
 
   @Test
   void onlyTheLastTextCounts() throws Exception {
-    SearchBar[] bar = new SearchBar[1];
+    EventList[] list = new EventList[1];
     Toolkit.onScreen(
         () -> {
-          bar[0] = bar();
-          type(bar[0], "accepts");
-          pressEnter(bar[0]);
-          type(bar[0], "finding");
-          pressEnter(bar[0]);
+          list[0] = list();
+          type(list[0], "accepts");
+          pressEnter(list[0]);
+          type(list[0], "finding");
+          pressEnter(list[0]);
         });
     assertThat(gone.poll(60, TimeUnit.SECONDS))
         .isEqualTo(LONG.indexOf(LONG.trace().findings().get(0)));
-    Toolkit.onScreen(() -> assertThat(bar[0].outcome.getText()).isEqualTo("1 event"));
+    Toolkit.onScreen(() -> assertThat(list[0].outcome.getText()).isEqualTo("1 event"));
     assertThat(gone).isEmpty();
   }
 
   @Test
   void whatCannotBeUnderstoodIsSaid() throws Exception {
-    SearchBar[] bar = new SearchBar[1];
+    EventList[] list = new EventList[1];
     BlockingQueue<String> said = new LinkedBlockingQueue<>();
     Toolkit.onScreen(
         () -> {
-          bar[0] = bar();
-          type(bar[0], "n>many");
-          pressEnter(bar[0]);
-          ((Label) bar[0].getChildren().get(1))
-              .textProperty()
-              .addListener((o, was, is) -> said.add(is));
+          list[0] = list();
+          type(list[0], "n>many");
+          pressEnter(list[0]);
+          list[0].outcome.textProperty().addListener((o, was, is) -> said.add(is));
         });
     assertThat(said.poll(60, TimeUnit.SECONDS)).contains("write n, seq or t");
   }
