@@ -47,7 +47,7 @@ final class LabPane extends BorderPane implements Opener.Window {
     this.settings = settings;
     controls = new Controls(this, new RunFiles(this, settings, gallery));
     Background reader = new Background("trace reader");
-    opener = new Opener(this, settings, reader, Platform::runLater, Opener.LONG_BYTES);
+    opener = new Opener(this, settings, reader, Platform::runLater);
     branches = new Branches(solutions, this);
     screens = new Screens(this, settings);
     top = new TopBar(this, course);

@@ -20,13 +20,12 @@ import paxoslab.visualizer.playback.TraceFile;
  */
 final class Opener {
   /** A larger file takes so long that the window would seem to hang. */
-  static final long LONG_BYTES = 200_000;
+  private static final long LONG_BYTES = 200_000;
 
   private final Window window;
   private final Settings settings;
   private final Executor background;
   private final Executor foreground;
-  private final long longBytes;
 
   /** The file that is being read; its thread looks whether it is still wanted. */
   private volatile @Nullable Reading reading;
@@ -48,14 +47,12 @@ final class Opener {
     void beside(RunScreen other);
   }
 
-  /** Reads files of so many bytes in the background. */
-  Opener(
-      Window window, Settings settings, Executor background, Executor foreground, long longBytes) {
+  /** Long files are read in the background. */
+  Opener(Window window, Settings settings, Executor background, Executor foreground) {
     this.window = window;
     this.settings = settings;
     this.background = background;
     this.foreground = foreground;
-    this.longBytes = longBytes;
   }
 
   /**
@@ -116,7 +113,7 @@ final class Opener {
     }
 
     boolean isLong() {
-      return bytes >= longBytes;
+      return bytes >= LONG_BYTES;
     }
 
     void run() {

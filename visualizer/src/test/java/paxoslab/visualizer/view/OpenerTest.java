@@ -35,10 +35,10 @@ class OpenerTest {
   void writeTrace() throws IOException {
     trace = directory.resolve("long.jsonl");
     TraceWriter.write(trace, LongSample.of(EVENTS));
-    opener = opener(1);
+    opener = opener();
   }
 
-  private Opener opener(long longBytes) {
+  private Opener opener() {
     Opener.Window window =
         new Opener.Window() {
           @Override
@@ -62,7 +62,7 @@ class OpenerTest {
           }
         };
     Settings settings = new Settings(directory);
-    return new Opener(window, settings, background::add, foreground::add, longBytes);
+    return new Opener(window, settings, background::add, foreground::add);
   }
 
   private static void run(Deque<Runnable> queue) {
@@ -119,18 +119,19 @@ class OpenerTest {
   @Test
   void anotherFileTakesTheFirstOnesPlace() throws IOException {
     Path other = directory.resolve("other.jsonl");
-    TraceWriter.write(other, LongSample.of(2_000));
+    TraceWriter.write(other, LongSample.of(5_000));
     opener.open(trace, TraceEvent.NONE);
     opener.open(other, TraceEvent.NONE);
     run(background);
     run(foreground);
     assertThat(opened).containsExactly(other);
-    assertThat(size(shown.get(shown.size() - 1))).isEqualTo(2_000);
+    assertThat(size(shown.get(shown.size() - 1))).isEqualTo(5_000);
   }
 
   @Test
-  void shortFileIsShownAtOnce() {
-    opener(Long.MAX_VALUE).open(trace, 12);
+  void shortFileIsShownAtOnce() throws IOException {
+    TraceWriter.write(trace, LongSample.of(200));
+    opener.open(trace, 12);
     assertThat(background).isEmpty();
     assertThat(shown).hasSize(1);
     assertThat(shown.get(0).index()).isEqualTo(12);
@@ -139,9 +140,11 @@ class OpenerTest {
 
   @Test
   void anEventThatIsNotThereIsSaid() {
-    opener(Long.MAX_VALUE).open(trace, 99_999);
+    opener.open(trace, 99_999);
+    run(background);
+    run(foreground);
     assertThat(shown.get(0).index()).isEqualTo(EVENTS - 1);
-    assertThat(said).containsExactly("there is no event 99999 in " + trace + "; shown is 19999");
+    assertThat(said).endsWith("there is no event 99999 in " + trace + "; shown is 19999");
   }
 
   @Test
@@ -187,7 +190,7 @@ class OpenerTest {
   @Test
   void openingAnotherEndsReadingTheRunToCompareWith() throws IOException {
     Path other = directory.resolve("other.jsonl");
-    TraceWriter.write(other, LongSample.of(2_000));
+    TraceWriter.write(other, LongSample.of(5_000));
     opener.openBeside(trace);
     opener.open(other, TraceEvent.NONE);
     run(background);
@@ -199,12 +202,12 @@ class OpenerTest {
   @Test
   void anotherRunToCompareWithTakesTheFirstOnesPlace() throws IOException {
     Path other = directory.resolve("other.jsonl");
-    TraceWriter.write(other, LongSample.of(2_000));
+    TraceWriter.write(other, LongSample.of(5_000));
     opener.openBeside(trace);
     opener.openBeside(other);
     run(background);
     run(foreground);
-    assertThat(beside).extracting(OpenerTest::size).containsExactly(2_000);
+    assertThat(beside).extracting(OpenerTest::size).containsExactly(5_000);
   }
 
   @Test
