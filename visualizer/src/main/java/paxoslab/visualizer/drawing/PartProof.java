@@ -7,7 +7,6 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Difference;
-import paxoslab.visualizer.playback.PartEvents;
 import paxoslab.visualizer.playback.PartHistory;
 import paxoslab.visualizer.playback.PartHistory.Move;
 import paxoslab.visualizer.playback.PartHistory.Wait;
@@ -31,10 +30,9 @@ final class PartProof extends Marks {
     difference.ifPresent(this::prove);
     int proven = difference.map(Difference::index).orElse(-1);
     plan.told().keySet().stream().filter(index -> index != proven).forEach(this::read);
-    PartEvents events = new PartEvents(timeline, parts);
-    events.news().filter(index -> !plan.isHidden(index) && view.shows(index)).forEach(this::hear);
+    parts.news().filter(index -> !plan.isHidden(index) && view.shows(index)).forEach(this::hear);
     parts.waits().stream().filter(wait -> wait.index() <= plan.present()).forEach(this::await);
-    plan.findings().stream().flatMapToInt(events::refusals).forEach(this::refuse);
+    plan.findings().stream().flatMapToInt(parts::refusals).forEach(this::refuse);
   }
 
   /** Leads from a wrong answer to the value that it gave, and from a late message to its effect. */

@@ -13,9 +13,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Parts;
+import paxoslab.rules.Severity;
+import paxoslab.trace.Finding;
 import paxoslab.trace.Header.Group;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.LabRequest;
@@ -355,5 +358,23 @@ public final class PartHistory {
   /** True if an operation took effect more than once, or the next owner doesn't know of it. */
   public boolean isAccused(ClientOperation operation) {
     return topic.operations().contains(operation);
+  }
+
+  /** The indexes at which a server of a group hears news that prove the run's finding. */
+  public IntStream news() {
+    return Evidence.main(timeline.trace()).stream()
+        .flatMap(finding -> finding.evidence().stream())
+        .mapToInt(timeline::indexOf)
+        .filter(i -> i >= 0 && timeline.event(i) instanceof TraceEvent.DeliverReply)
+        .filter(i -> groupOf(timeline.lane(i)) >= 0 && timeline.sent(i) >= 0);
+  }
+
+  /** The indexes of the groups' answers that keep a client waiting in vain. */
+  public IntStream refusals(Finding finding) {
+    boolean inVain = finding.severity() == Severity.BOUND && waits.isEmpty();
+    return finding.evidence().stream()
+        .mapToInt(timeline::indexOf)
+        .filter(i -> inVain && i >= 0)
+        .filter(i -> timeline.answersClient(i) && groupOf(timeline.lane(i)) >= 0);
   }
 }

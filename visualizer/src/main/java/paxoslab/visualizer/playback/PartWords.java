@@ -68,7 +68,7 @@ public record PartWords(Timeline timeline, PartHistory parts) {
     return parts.groups().get(group).name();
   }
 
-  /** Such as {@code g1a hears of configuration 1}, for one of {@link PartEvents#news}. */
+  /** Such as {@code g1a hears of configuration 1}, for one of {@link PartHistory#news}. */
   public String hears(int index) {
     Record answer = Objects.requireNonNull(timeline.carries(timeline.sent(index)));
     return timeline.laneName(timeline.lane(index)) + " hears of " + StoreText.outcome(answer);
@@ -109,7 +109,7 @@ public record PartWords(Timeline timeline, PartHistory parts) {
   /** True for a server that keeps a client waiting, since it knows nothing of the part. */
   private boolean refuses(int lane) {
     return Evidence.main(timeline.trace()).stream()
-        .flatMapToInt(new PartEvents(timeline, parts)::refusals)
+        .flatMapToInt(parts::refusals)
         .anyMatch(index -> timeline.lane(index) == lane);
   }
 }
