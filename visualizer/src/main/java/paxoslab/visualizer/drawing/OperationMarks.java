@@ -218,7 +218,7 @@ final class OperationMarks extends Marks {
 
   /** From a wrong answer back to the value that it gave, if the object ever held it. */
   private void back(ClientOperation wrong, double top) {
-    int place = object.source(timeline, wrong).map(object.values()::indexOf).orElse(-1);
+    int place = object.source(timeline, wrong);
     Box bar = box(wrong);
     Point from = new Point(bar.x() + sketch.px(PAD), bar.bottom());
     String client = timeline.laneName(wrong.client());

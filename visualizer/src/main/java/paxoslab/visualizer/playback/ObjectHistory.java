@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.history.Model;
 import paxoslab.history.Model.State;
@@ -135,17 +136,15 @@ public record ObjectHistory(String name, List<Held> values) {
 
   /** The operations that made the value which another one was told, and that ended it. */
   List<ClientOperation> around(Timeline timeline, ClientOperation told) {
-    int place = source(timeline, told).map(values::indexOf).orElse(-1);
+    int place = source(timeline, told);
     List<Held> both =
         place < 0 ? List.of() : values.subList(place, Math.min(place + 2, values.size()));
     return both.stream().map(Held::by).filter(Objects::nonNull).toList();
   }
 
-  /** The last value before an operation began that is what it was told. */
-  public Optional<Held> source(Timeline timeline, ClientOperation operation) {
-    String told = answer(timeline, operation);
-    return values.stream()
-        .filter(held -> held.value().equals(told) && held.from() < operation.call())
-        .reduce((earlier, later) -> later);
+  /** The place of the last value before an operation began that is what it was told; or -1. */
+  public int source(Timeline timeline, ClientOperation operation) {
+    Stream<Held> before = values.stream().takeWhile(held -> held.from() < operation.call());
+    return before.map(Held::value).toList().lastIndexOf(answer(timeline, operation));
   }
 }
