@@ -79,14 +79,17 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         result = chosen + " so far, but a rule still breaks";
         detail = cause.isEmpty() ? LIGHT : EARLY;
       } else {
-        String now = again && !same ? " This time " + verdict + "." : "";
         String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : EARLY;
-        detail = why + now;
-        detail = !detail.isEmpty() ? detail : again ? "Once more, " + verdict + "." : LIGHT;
+        String at = where(is.trace().failure().orElseThrow());
+        String rest =
+            at.isEmpty() || noted.notes() != null ? "" : " The mistake is in the code" + at + ".";
+        detail = why.isEmpty() && rest.isEmpty() ? LIGHT : why + rest;
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      detail = hidden(broke);
+      boolean once = upper.steps().isEmpty() || Milestone.choosesTwice(was);
+      detail = once ? "No rule breaks" : "Without step " + upper.steps().size() + " nobody notices";
+      detail += ", but the code is still wrong" + where(broke) + ".";
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.
       result = Objects.requireNonNull(after.goal()).words() + " by a second try";
@@ -155,13 +158,12 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     return run.trace().failure().map(Finding::rule);
   }
 
-  /** That a mistake is there, although it doesn't show. */
-  private static String hidden(Finding broke) {
+  /** The line to blame, after a comma; or "". */
+  private static String where(Finding broke) {
     // Where two values are reported, no line is to blame.
     boolean blames = !broke.rule().equals(Rules.AGREEMENT.id());
     Optional<Line> line = Line.of(broke.where()).filter(any -> blames);
-    String where = line.map(at -> ", at " + at.file() + ":" + at.number()).orElse("");
-    return "No rule breaks this time, but the code is still wrong" + where + ".";
+    return line.map(at -> ", at " + at.file() + ":" + at.number()).orElse("");
   }
 
   private static String result(Way before, Way after) {

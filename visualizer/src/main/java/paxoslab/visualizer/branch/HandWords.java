@@ -113,7 +113,7 @@ public record HandWords(String heading, String detail) {
   }
 
   /** True for a reply that arrives when a majority has said yes without it. */
-  private static boolean isSpare(Timeline run, int index) {
+  static boolean isSpare(Timeline run, int index) {
     Stream<Arrow> yes =
         Round.heard(index, run, List.of()).stream().flatMap(one -> one.yes().stream());
     return run.isIdle(index)

@@ -75,7 +75,7 @@ public final class TwoClusters {
 
   /** The rule in a sentence. */
   public String rule() {
-    return "Switched off: " + Rules.find(rule.rule()).orElseThrow().sentence();
+    return "These peers ignore a rule: " + Rules.find(rule.rule()).orElseThrow().sentence();
   }
 
   /** The cluster with the rule, once the two have parted. */

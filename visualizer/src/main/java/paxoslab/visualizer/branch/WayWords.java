@@ -76,6 +76,10 @@ final class WayWords {
       return "";
     }
     if (other.refusal(chosen).isEmpty()) {
+      int got = other.chosen() == null ? -1 : other.chosen().end();
+      if (got >= 0 && HandWords.isSpare(other.run(), got)) {
+        return asker + " has a majority without it.";
+      }
       return chosen.rejected()
           ? "It is a refusal, so " + asker + " needn't hear it."
           : "That doesn't depend on this message.";
@@ -106,7 +110,7 @@ final class WayWords {
   private String follows(Arrow retry, Milestone answer) {
     boolean asksForEntry = run.isClient(retry.from()) && !run.table().log().isEmpty();
     boolean follows = asksForEntry && !run.roles().at(answer.index(), retry.to()).leads();
-    String knows = " doesn't lead then, but has applied that entry.";
+    String knows = " knows the result, although it doesn't lead.";
     return follows ? " " + run.laneName(retry.to()) + knows : "";
   }
 

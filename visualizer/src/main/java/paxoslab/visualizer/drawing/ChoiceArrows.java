@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,19 +27,20 @@ final class ChoiceArrows extends Marks {
   private static final double AHEAD = 0.4;
 
   private static final double CROSS = 7;
-  private static final double HEAVY = 3.5;
-  private static final double TELLS = 2 * Labels.PROOF;
+
+  /** The rank of a word that matters: it chooses early, but hides no other message. */
+  private static final double TELLS = 2 * Labels.PROOF - 2;
 
   private final Strip strip;
   private final Font font;
   private final Font strong;
-  private final List<Wait> waits = new ArrayList<>();
+  private final Map<Arrow, Wait> waits = new HashMap<>();
 
   /** Messages of one ballot that say the same have one word. */
   private final Map<Word, List<Line>> words = new LinkedHashMap<>();
 
-  /** The dotted line of what leaves a place, at a height and up to a place. */
-  private record Wait(Point start, double y, double until, Line line) {}
+  /** The dotted line of what leaves a place, and where that sets out to its receiver. */
+  private record Wait(Point start, Point end, Line line) {}
 
   private record Word(String text, int ballot, double rank) {}
 
@@ -51,9 +53,10 @@ final class ChoiceArrows extends Marks {
 
   void draw() {
     int earlier = 0;
-    for (Arrow arrow :
-        timeline.arrows().stream().filter(a -> isSeen(a.start()) && !a.loopback()).toList()) {
-      if (arrow.start() == strip.asked()) {
+    for (Arrow arrow : timeline.arrows()) {
+      if (arrow.loopback() || !isSeen(arrow.start())) {
+        continue;
+      } else if (arrow.start() == strip.asked()) {
         asked(arrow);
       } else if (!isSeen(arrow.end())) {
         underWay(arrow);
@@ -80,8 +83,12 @@ final class ChoiceArrows extends Marks {
   }
 
   private boolean isLate(Arrow arrow) {
-    Strip.Choice choice = strip.choice();
-    return choice != null && choice.late().contains(arrow.start());
+    return strip.choice() != null && strip.choice().late().contains(arrow.start());
+  }
+
+  private int ink(Arrow arrow) {
+    boolean own = isChosen(arrow) || arrow.start() == strip.asked();
+    return own ? theme.text() : theme.message(arrow, timeline);
   }
 
   /** Says how many messages have moved out of sight, and what they have decided. */
@@ -97,43 +104,37 @@ final class ChoiceArrows extends Marks {
     }
   }
 
+  // ---- ways ----
+
   private void asked(Arrow arrow) {
     double ahead = strip.middle() - view.axis().at(plan.present());
     Point to = view.at(plan.present(), arrow.to()).plus(ahead * view.columnWidth(), 0);
-    Point from = waits(arrow, to.x(), theme.text());
-    Point tip = tip(arrow, from, to, 0);
-    sketch.dashed(
-        from, Sketch.back(tip, angle(from, to), sketch.px(2 * CROSS)), 3, 6, theme.text());
-    sketch.head(tip, angle(from, to), sketch.px(20), Kind.REQUEST, theme.text());
-    labels.line(List.of(from, tip));
-
+    Point from = setsOut(arrow, to.x());
+    Line line = point(arrow, from, tip(arrow, from, to, 0), 3, 6);
     // Requests part towards their receivers, and replies meet there.
     double share = Math.min(0.5, view.laneHeight() / 2 / Math.abs(to.y() - from.y()));
     Point sign = to.toward(from, arrow.kind() == Kind.REPLY ? 1 - share : share);
     double disc = sketch.px(FindingMarks.DISC);
     FindingMarks.disc(sketch, sign, "?", FindingMarks.DISC, theme.text());
     labels.reserve(Box.around(sign, 2 * disc, 2 * disc));
-    labels.at(sign, disc, Side.AFTER, name(arrow), sketch.font(18, true), theme.text(), 2 * TELLS);
+    labels.atOrBeside(sign, disc, Side.AFTER, line, name(arrow), sketch.font(18, true), TELLS + 1);
   }
 
   /** By hand it points to its receiver, unless it only confirms a decision. */
   private void underWay(Arrow arrow) {
     boolean polite = arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isLate(arrow);
     Point from = view.at(arrow.start(), arrow.from());
-    Point to = shortOf(from, new Point(from.x() + view.columnWidth(), view.y(arrow.to())));
+    Point to = shortOf(arrow, from, from.x() + view.columnWidth());
     if (isChosen(arrow) && !arrow.copy()) {
-      Point end =
-          waits(arrow, view.area().right() + view.columnWidth() * Columns.PROMPT, theme.text());
-      sketch.head(end, 0, sketch.px(13), Kind.REQUEST, theme.text());
-      labels.on(List.of(lastWait()), "still under way", strong, theme.text(), 2 * TELLS);
-      nameChosen(arrow);
+      Wait wait = waits(arrow, view.area().right());
+      sketch.head(wait.end(), 0, sketch.px(13), Kind.REQUEST, theme.text());
+      labels.on(List.of(wait.line()), "still under way", strong, theme.text(), 2 * TELLS);
+      nameChosen(arrow, wait.line());
     } else if (look.isByHand() && !look.parts() && view.shows(arrow.start()) && !polite) {
-      sketch.dashed(from, to, 2, 4, ink(arrow));
-      sketch.head(to, angle(from, to), sketch.px(12), arrow.kind(), ink(arrow));
+      name(arrow, point(arrow, from, to, 2, 4), "");
       if (isLate(arrow)) {
-        labels.at(to, sketch.px(CROSS), Side.AFTER, "late", strong, theme.text(), TELLS + 1);
+        say(to, Side.AFTER, "late");
       }
-      name(arrow, labels.line(List.of(from, to)), "");
     }
   }
 
@@ -143,164 +144,138 @@ final class ChoiceArrows extends Marks {
     double wide = view.columnWidth() * (look.isByHand() ? 1 : isChosen(arrow) ? own : 0.5);
     double column = Math.max(view.x(arrow.end()), view.x(arrow.start()) + wide);
     boolean cut = Route.isCut(arrow, timeline);
-    Point from = cut ? view.at(arrow.start(), arrow.from()) : waits(arrow, column, ink(arrow));
-    Point to =
-        cut ? Route.of(arrow, view).end() : shortOf(from, new Point(column, view.y(arrow.to())));
+    Point from = setsOut(arrow, cut ? 0 : column);
+    Point to = cut ? Route.of(arrow, view).end() : shortOf(arrow, from, column);
     boolean told = look.isByHand() || isChosen(arrow);
-    Line line = line(arrow, from, to);
     double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS : CROSS);
-    sketch.add(
-        new Mark.Cross(
-            to, size, sketch.px(isChosen(arrow) ? 4 : 2.5), told ? theme.text() : ink(arrow)));
+    sketch.line(from, to, width(arrow), ink(arrow));
+    sketch.add(new Mark.Cross(to, size, 0.4 * size, told ? theme.text() : ink(arrow)));
     labels.reserve(Box.around(to, 2 * size, 2 * size));
+    Line line = labels.line(List.of(from, to));
     if (told) {
-      labels.at(
-          to,
-          size,
-          Side.AFTER,
-          arrow.isLost() ? "lost" : "unheard",
-          strong,
-          theme.text(),
-          2 * TELLS);
+      say(to, Side.AFTER, arrow.isLost() ? "lost" : "unheard");
       name(arrow, line, "");
     }
   }
 
   private void arrives(Arrow arrow) {
+    boolean numbered = plan.isNumbered(arrow.end());
     Point lane = view.at(arrow.end(), arrow.to());
-    Point from = waits(arrow, lane.x(), ink(arrow));
-    Point tip =
-        tip(arrow, from, lane, plan.isNumbered(arrow.end()) ? FindingMarks.DISC : ChoiceMarks.VOTE);
-    Line line = line(arrow, from, tip);
-    sketch.head(
-        tip, angle(from, lane), sketch.px(isChosen(arrow) ? 16 : 13), arrow.kind(), ink(arrow));
-    if (!arrow.isHeard() && !plan.isNumbered(arrow.end()) && !timeline.isClient(arrow.to())) {
-      labels.at(lane, sketch.px(CROSS), Side.MIDDLE, "too late", strong, theme.text(), TELLS);
+    Point from = setsOut(arrow, lane.x());
+    Point tip = tip(arrow, from, lane, numbered ? FindingMarks.DISC : ChoiceMarks.VOTE);
+    name(arrow, point(arrow, from, tip, width(arrow), 0), isLate(arrow) ? ", late" : "");
+    if (!arrow.isHeard() && !numbered && !timeline.isClient(arrow.to())) {
+      say(lane, Side.MIDDLE, "too late");
     }
-    // The word of one that has waited stands at its wait, near its sender.
-    name(
-        arrow, from.y() == view.y(arrow.from()) ? line : lastWait(), isLate(arrow) ? ", late" : "");
   }
 
-  private Line line(Arrow arrow, Point from, Point to) {
-    double usual = arrow.kind() == Kind.REQUEST ? 2.5 : 2;
-    sketch.line(from, to, isChosen(arrow) ? HEAVY : usual, ink(arrow));
-    for (double far = 0; isChosen(arrow) && far < from.distance(to); far += font.size()) {
-      labels.reserve(Box.around(from.toward(to, far / from.distance(to)), 1, 1)); // Never hidden.
+  private double width(Arrow arrow) {
+    return isChosen(arrow) ? 3.5 : arrow.kind() == Kind.REQUEST ? 2.5 : 2;
+  }
+
+  /** Draws a line with a head; it has dashes of some length, or none. */
+  private Line point(Arrow arrow, Point from, Point tip, double width, double dash) {
+    double angle = from.angleTo(tip);
+    sketch.dashed(from, Sketch.back(tip, angle, sketch.px(width)), width, dash, ink(arrow));
+    sketch.head(tip, angle, sketch.px(width > 2.5 ? 17 : 13), arrow.kind(), ink(arrow));
+    if (isChosen(arrow)) {
+      labels.reserve(Box.around(from.toward(tip, 0.5), 1, 1)); // No word may hide it.
     }
-    return labels.line(List.of(from, to));
+    return labels.line(List.of(from, tip));
   }
 
   /** The head of a message stays outside of a sign of some radius, and of a client's bar. */
   private Point tip(Arrow arrow, Point from, Point lane, double radius) {
-    boolean barred = plan.hasBars() && timeline.isClient(arrow.to());
-    double bar =
-        barred
-            ? OperationMarks.height(sketch, view) / 2 / Math.abs(Math.sin(angle(from, lane)))
-            : 0;
-    return Sketch.back(lane, angle(from, lane), Math.max(bar, sketch.px(radius)));
+    double bar = bar(arrow) / Math.abs(Math.sin(from.angleTo(lane)));
+    return Sketch.back(lane, from.angleTo(lane), Math.max(bar, sketch.px(radius)));
   }
 
-  private Point shortOf(Point from, Point lane) {
-    return lane.toward(from, AHEAD * view.laneHeight() / Math.abs(lane.y() - from.y()));
+  /** The end of a message that doesn't get to its receiver's lane in a column. */
+  private Point shortOf(Arrow arrow, Point from, double column) {
+    Point lane = new Point(column, view.y(arrow.to()));
+    double ahead = AHEAD * (view.laneHeight() - bar(arrow)) + bar(arrow);
+    return lane.toward(from, ahead / Math.abs(lane.y() - from.y()));
   }
 
-  private static double angle(Point from, Point to) {
-    return Math.atan2(to.y() - from.y(), to.x() - from.x());
+  /** So far the bar of a client reaches from the receiver's lane. */
+  private double bar(Arrow arrow) {
+    return timeline.isClient(arrow.to()) ? OperationMarks.height(sketch, view) / 2 : 0;
   }
 
-  private int ink(Arrow arrow) {
-    return isChosen(arrow) ? theme.text() : theme.message(arrow, timeline);
-  }
-
-  /** Draws the wait of a message that ends in a column, and returns where it sets out. */
-  private Point waits(Arrow arrow, double column, int ink) {
-    Point start = new Point(view.clamp(view.x(arrow.start())), view.y(arrow.from()));
+  /** The point from which a message goes straight to a column: after its wait, if it has one. */
+  private Point setsOut(Arrow arrow, double column) {
+    Point start = view.at(arrow.start(), arrow.from());
     // Between the low lanes of a what-if there is room for the wait of a late message alone.
     boolean straight = look.parts() && !look.isByHand() && !arrow.isDelayed(timeline);
-    if (straight || column - view.x(arrow.start()) <= Columns.PROMPT * view.columnWidth()) {
-      return view.at(arrow.start(), arrow.from());
-    }
-    double until = view.clamp(column - view.columnWidth() / 2);
-    Predicate<Wait> meets =
-        o -> o.until() > start.x() && o.start().x() < until && !o.start().equals(start);
-    List<Double> taken = waits.stream().filter(meets).map(Wait::y).toList();
+    straight |= column - start.x() <= Columns.PROMPT * view.columnWidth();
+    return straight ? start : waits(arrow, view.clamp(column - view.columnWidth() / 2)).end();
+  }
+
+  private Wait waits(Arrow arrow, double until) {
+    Point start = new Point(view.clamp(view.x(arrow.start())), view.y(arrow.from()));
+    Predicate<Wait> meets = o -> o.end().x() > start.x() && o.start().x() < until;
+    Stream<Wait> others = waits.values().stream().filter(o -> !o.start().equals(start));
+    List<Double> taken = others.filter(meets).map(o -> o.end().y()).toList();
     double apart = Math.signum(view.y(arrow.to()) - start.y()) * sketch.px(TRACK);
-    // Where lanes have the colours of terms, a wait keeps off them and their words.
+    // Where lanes have the colours of terms, a wait keeps off them.
     double y = start.y() + apart * (timeline.isPaxosAlone() ? 1 : 2);
     while (taken.contains(y)) {
       y += apart / 2;
     }
     Point bend = new Point(Math.min(until, start.x() + sketch.px(TRACK)), y);
     List<Point> way = List.of(view.shows(arrow.start()) ? start : bend, bend, new Point(until, y));
-    sketch.add(new Mark.Path(way, sketch.px(2), sketch.px(4), ink));
-    waits.add(new Wait(start, y, until, labels.line(way)));
-    return way.get(2);
+    sketch.add(new Mark.Path(way, sketch.px(2), sketch.px(4), ink(arrow)));
+    return waits.computeIfAbsent(arrow, any -> new Wait(start, way.get(2), labels.line(way)));
   }
 
-  private Line lastWait() {
-    return waits.get(waits.size() - 1).line();
+  // ---- words ----
+
+  private void say(Point at, Side side, String fate) {
+    labels.at(at, sketch.px(1.3 * CROSS), side, fate, strong, theme.text(), 2 * TELLS);
   }
 
-  private void name(Arrow arrow, Line line, String fate) {
+  /** The word of a message that has waited stands at its wait, near its sender. */
+  private void name(Arrow arrow, Line way, String fate) {
+    Line line = waits.containsKey(arrow) ? waits.get(arrow).line() : way;
     String text = name(arrow);
-    // The question or the choice names what its step sends to others; a number, what leaves there.
-    boolean said =
-        (plan.isWith(strip.asked(), arrow.start()) && fate.isEmpty())
-            || (isBesideChosen(arrow) && !arrow.copy())
-            || (look.parts()
-                && plan.isNumbered(arrow.start())
-                && plan.inShort(arrow.start()).contains(text));
-    boolean polite = !look.isByHand() && (text.equals("ok") || text.endsWith(" ok"));
     boolean tells = !fate.isEmpty() || timeline.bringsValue(arrow.start()) || arrow.copy();
-    if (isChosen(arrow) && !waits.isEmpty() && line == lastWait()) {
-      labels.on(List.of(line), text, strong, theme.text(), TELLS);
-    } else if (isChosen(arrow)) {
-      nameChosen(arrow);
-    } else if (!said && !polite && !plan.isInBar(arrow) && !arrow.rejected()) {
-      // Between low lanes the words on terms and steps come before those on replies.
-      double rank =
-          tells
-              ? TELLS
-              : look.isByHand()
-                  ? Labels.PROOF
-                  : arrow.kind() == Kind.REQUEST ? Labels.PROOF - 2 : 0;
-      Word word = new Word(text + fate, timeline.matter().ballot(arrow.start()), rank);
+    // Between low lanes the words on terms and steps come before those on replies.
+    double usual = arrow.kind() == Kind.REQUEST || look.isByHand() ? Labels.PROOF - 2 : 0;
+    if (isChosen(arrow)) {
+      nameChosen(arrow, way);
+    } else if (!fate.isEmpty() || !isSaid(arrow, text)) {
+      Word word =
+          new Word(text + fate, timeline.matter().ballot(arrow.start()), tells ? TELLS : usual);
       words.computeIfAbsent(word, any -> new ArrayList<>()).add(line);
     }
   }
 
-  private boolean isBesideChosen(Arrow arrow) {
-    return !look.isByHand()
-        && plan.isWith(strip.message(), arrow.start())
-        && Objects.equals(timeline.carries(strip.message()), timeline.carries(arrow.start()));
+  /** True if a choice, a number, a refusal's sign or a bar has its word, or if it needs none. */
+  private boolean isSaid(Arrow arrow, String text) {
+    int sent = arrow.start();
+    int own = look.isByHand() ? strip.asked() : strip.message();
+    boolean alike =
+        plan.isWith(own, sent) && Objects.equals(timeline.carries(own), timeline.carries(sent));
+    boolean told = plan.isNumbered(sent) && plan.inShort(sent).contains(text);
+    boolean polite = !look.isByHand() && (text.equals("ok") || text.endsWith(" ok"));
+    return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
   }
 
-  /**
-   * Its word stands where it leaves, the same in both runs; a client's bar has that word already.
-   */
-  private void nameChosen(Arrow arrow) {
+  /** Its word stands where it leaves, the same in both runs, unless a client's bar has it. */
+  private void nameChosen(Arrow arrow, Line line) {
     if (!arrow.copy() && (!plan.isOfBar(arrow) || arrow.kind() == Kind.REPLY)) {
-      Side side = view.y(arrow.to()) < view.y(arrow.from()) ? Side.BELOW : Side.MIDDLE;
-      String text = name(arrow);
-      labels.at(
-          view.at(arrow.start(), arrow.from()),
-          sketch.px(plan.isNumbered(arrow.start()) ? FindingMarks.DISC : ChoiceMarks.VOTE),
-          side,
-          text,
-          strong,
-          theme.text(),
-          2 * TELLS + 1);
+      Point start = view.at(arrow.start(), arrow.from());
+      Side side = view.y(arrow.to()) < start.y() ? Side.BELOW : Side.MIDDLE;
+      double sign = plan.isNumbered(arrow.start()) ? FindingMarks.DISC : CROSS;
+      labels.atOrBeside(start, sketch.px(sign), side, line, name(arrow), strong, TELLS + 1);
     }
   }
 
-  /** The request says already what is promised; the value that comes with it is news. */
   private String name(Arrow arrow) {
-    String label = plan.label(arrow).replaceFirst("^refused,.*", "refused");
     // An answer that is only a value doesn't say what it is.
-    label = label.replaceFirst("^(?=[\"\\d])", "the reply ");
-    return arrow.copy()
-        ? "a copy"
-        : look.parts() ? label.replaceFirst("promise \\d+, ", "") : label;
+    String label = plan.label(arrow).replaceFirst("^(?=[\"\\d])", "the reply ");
+    // Two runs have room only for the value that comes with a promise.
+    label = look.parts() ? label.replaceFirst("promise \\d+, ", "") : label;
+    return arrow.copy() ? "a copy" : label.replaceFirst("^refused,.*", "refused");
   }
 }

@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
@@ -15,7 +16,9 @@ final class ChoiceMarks extends Marks {
   static final double VOTE = 6.5;
 
   private static final double RING = 14;
-  private static final double RANK = 3 * Labels.PROOF;
+
+  /** The word of a turn chooses its place early, but hides no message. */
+  private static final double TURN = 2 * Labels.PROOF - 1;
 
   /** Leaves of an ink so little that all shines through. */
   private static final int SHADE = 0x16ffffff;
@@ -30,11 +33,10 @@ final class ChoiceMarks extends Marks {
   /** Shades what two runs share, also the ground of its words: a line would run through them. */
   void drawParting() {
     int last = IntStream.range(0, strip.parting()).filter(plan::isKept).max().orElse(-1);
-    IntStream told =
-        strip.steps().signs().keySet().stream().mapToInt(i -> i).filter(i -> i <= last);
+    Stream<Integer> told = strip.steps().signs().keySet().stream().filter(i -> i <= last);
     // Steps that go on at once in both runs may stand right of the message.
     int shared =
-        strip.message() < 0 ? last : told.reduce(Math.min(last, strip.message()), Math::max);
+        told.reduce(strip.message() < 0 ? last : Math.min(last, strip.message()), Math::max);
     if (shared < 0) {
       return;
     }
@@ -63,28 +65,23 @@ final class ChoiceMarks extends Marks {
     boolean seen = plan.isInKeptStep(index) && !plan.isHidden(index) && view.shows(index);
     if (seen && !plan.isNumbered(index)) {
       Point at = view.at(index, timeline.lane(index));
-      // Between the low lanes of two runs it hides no message.
-      double rank = look.parts() ? Labels.PROOF + 1 : RANK;
       Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
-      labels.at(at, sketch.px(RING - 2), side, words, sketch.font(16, true), theme.text(), rank);
+      labels.at(at, sketch.px(RING - 2), side, words, sketch.font(16, true), theme.text(), TURN);
     }
   }
 
   private void refusal(Arrow reply) {
     int got = Origins.trigger(timeline, reply.start());
-    if (got >= 0
-        && !reply.loopback()
-        && plan.isKept(timeline.sent(got))
-        && !reply.isOfClient(timeline)) {
+    boolean inner = !reply.loopback() && !reply.isOfClient(timeline);
+    if (inner && got >= 0 && timeline.sent(got) >= 0 && plan.isKept(timeline.sent(got))) {
       turn(got, "refuses");
     }
   }
 
   private boolean isVote(Arrow reply) {
     boolean counts = reply.phase() == Phase.PREPARE || reply.phase() == Phase.ACCEPT;
-    return counts
-        && !plan.isHidden(reply.start())
-        && Messages.isYes(timeline.carries(reply.start()));
+    boolean yes = Messages.isYes(timeline.carries(reply.start()));
+    return counts && yes && !plan.isHidden(reply.start());
   }
 
   /** A proposer's own vote stands where it asks the others, or beside the sign of its start. */
@@ -112,13 +109,13 @@ final class ChoiceMarks extends Marks {
       boolean above = view.y(0) + view.laneHeight() >= at.y();
       Point outer = view.at(index, above ? 0 : timeline.peerLanes().size() - 1);
       if (!outer.equals(at)) {
-        labels.line(List.of(at, outer));
-        sketch.dashed(
-            at.toward(outer, sketch.px(12) / at.distance(outer)), outer, 1.5, 2, theme.decided());
+        List<Point> lead = List.of(at.toward(outer, sketch.px(12) / at.distance(outer)), outer);
+        sketch.add(new Mark.Path(lead, sketch.px(1.5), sketch.px(2), theme.decided()));
+        labels.line(lead);
       }
       Font font = sketch.font(17, true);
       Side side = above ? Side.MIDDLE : Side.BELOW;
-      labels.at(outer, sketch.px(RING - 2), side, chosen.words(), font, theme.decided(), RANK);
+      labels.at(outer, sketch.px(RING - 2), side, chosen.words(), font, theme.decided(), 2 * TURN);
     }
   }
 }

@@ -68,10 +68,7 @@ public final class Columns {
     this.run = run;
     this.byHand = byHand;
     this.numbered =
-        marked.stream()
-            .filter(i -> i >= 0 && i < run.size())
-            .map(run::column)
-            .collect(Collectors.toSet());
+        marked.stream().filter(i -> i < run.size()).map(run::column).collect(Collectors.toSet());
     // The waits that two runs share tell no difference, nor do short ones.
     Predicate<Pause> tells =
         one -> parting == 0 || (one.after() >= parting && one.micros(run) >= WAIT);

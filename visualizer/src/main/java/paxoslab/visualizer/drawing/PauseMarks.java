@@ -2,6 +2,8 @@ package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 
 /** Breaks the lanes where a long time passes, and says how long. */
@@ -47,9 +49,7 @@ final class PauseMarks extends Marks {
     boolean last = pause.after() == timeline.size();
     Font font = sketch.font(last ? 16 : FONT, last);
     List<Point> places = new ArrayList<>();
-    // Two runs have different time scales, and these words say so.
-    String words =
-        look.parts() ? Times.about(pause.micros(timeline)) + " later" : pause.words(timeline);
+    String words = pause.words(timeline);
     int waits = last ? -1 : timeline.lane(pause.after());
     for (int lane : view.lanes()) {
       double y = view.y(lane);
@@ -59,17 +59,18 @@ final class PauseMarks extends Marks {
       sketch.box(cut(middle, lane, 8), 0, theme.ground());
       sign(sketch, new Point(middle, y));
       // On another lane words with a name would tell of the wrong peer.
-      if (look.parts()) {
-        places.add(new Point(middle, y - sketch.px(ASIDE) - font.size() / 2));
-      } else if (lane == waits || last || words.endsWith(Pause.PASS)) {
+      if (lane == waits || last || words.endsWith(Pause.PASS)) {
         places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
       }
     }
     if (look.parts()) {
-      places.add(
-          Math.min(1, places.size()), new Point(middle, view.area().bottom() - font.size() / 2));
-    }
-    if (look.isByHand() || look.strip() == null || !look.strip().open()) {
+      // Two runs have different time scales, and these words say so.
+      String later = String.format(Locale.ROOT, "%.1f s later", pause.micros(timeline) / 1e6);
+      double off = view.laneHeight() / 2 - sketch.px(ASIDE) - font.size() / 2;
+      Stream<Double> outside = Stream.of(view.area().y() + off, view.area().bottom() - off);
+      labels.near(
+          outside.map(y -> new Point(middle, y)).toList(), later, font, theme.second(), RANK);
+    } else if (look.isByHand() || look.message() < 0) {
       labels.near(
           places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
     }

@@ -15,4 +15,8 @@ public record Point(double x, double y) {
   double distance(Point there) {
     return Math.hypot(there.x - x, there.y - y);
   }
+
+  double angleTo(Point other) {
+    return Math.atan2(other.y - y, other.x - x);
+  }
 }

@@ -129,7 +129,7 @@ record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks, boole
 
   /** A red arrow to what is wrong. */
   void blame(Point from, Point tip, double dash) {
-    double angle = Math.atan2(tip.y() - from.y(), tip.x() - from.x());
+    double angle = from.angleTo(tip);
     dashed(from, back(tip, angle, px(10)), 3, dash, theme().violation());
     head(tip, angle, px(14), Arrow.Kind.REQUEST, theme().violation());
   }

@@ -40,12 +40,13 @@ final class Asking {
   private static final String OPENING =
       "Page Down shows what goes wrong, and then compares that with peers that keep the rule.";
   private static final String PARTED = "The clusters do different things";
-  private static final String WITHOUT = " The picture shows the cluster without it.";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
   private static final String NEXT =
       "That message went as it ran, so nothing changes. Here is the next one:";
   private static final String LATER = "As it ran, other things happened before it arrived. ";
+
+  private static final String[] TURN = {"turn", "good"};
 
   private final Branches branches;
   private final CompareView view;
@@ -109,8 +110,6 @@ final class Asking {
     } else if (!next.isEmpty()) {
       String step =
           Objects.requireNonNull(now.two()).progress(shown) + ": " + HandWords.plain(next);
-      // Two clusters that have parted may propose different values.
-      step = both ? step.replaceFirst("(accept \\d+) \"[^\"]*\"", "$1") : step;
       boxes.add(Boxes.choice("▸", step + " (Page Down)", () -> branches.walk(true), "open"));
     } else if (broken != null && !both) {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));
@@ -124,22 +123,34 @@ final class Asking {
           .forEach((text, action) -> boxes.add(offer("" + (boxes.size() + 1), text, action)));
     }
     // A rule that only one of two clusters breaks doesn't end the run.
-    Finding wrong = words.lower().broken() ? shown.trace().findings().get(0) : broken;
+    boolean shows = words.lower().broken() || (message == null && breaks(now));
+    Finding wrong = shows ? shown.trace().findings().get(0) : broken;
     view.tell(words, wrong, boxes);
-    if ((now.isByHand() && shown.number() > 0) || (followed && message != null)) {
-      // The rule that is switched off stands out like a turn.
-      view.headline.leadWithDetail(
-          followed || now.two() != null || HandWords.turn(shown).isPresent());
+    if ((now.two() != null && shown.number() > 0) || (followed && message != null)) {
+      view.headline.leadWithDetail("turn");
+    } else if (now.isByHand() && shown.number() > 0) {
+      view.headline.leadWithDetail(HandWords.turn(shown).map(any -> TURN).orElse(new String[0]));
     }
     String chosen =
-        Milestone.chosen(run.timeline()).filter(any -> now.isByHand() && !both && end).orElse("");
+        Milestone.chosen(run.timeline())
+            .filter(any -> now.isByHand() && now.two() == null && end)
+            .orElse("");
     view.headline.recall(
         words.heading().contains(chosen) || words.detail().startsWith(chosen) ? "" : chosen);
     branches.tools.show(shown, moment, message);
     int decided = shown.change() == null ? TraceEvent.NONE : shown.change().message();
     // A prepared step shows its message like one that is asked about.
-    boolean ahead = message != null || (!both && asked().filter(one -> one.has(next)).isPresent());
+    boolean ahead =
+        message != null || (!both && !shows && asked().filter(one -> one.has(next)).isPresent());
     draw(shown, run.timeline().indexOf(ahead ? asked : decided), ahead, both);
+  }
+
+  /** True if the cluster without a rule has broken one for the first time in its last step. */
+  private static boolean breaks(Session now) {
+    Predicate<Branch> kept = run -> run.trace().findings().isEmpty();
+    return now.two() != null
+        && !kept.test(now.shown())
+        && now.shown().parent().filter(kept).isPresent();
   }
 
   private void draw(Branch shown, int sent, boolean ahead, boolean both) {
@@ -173,10 +184,10 @@ final class Asking {
     return actions;
   }
 
-  /** The arrival of the first message that waits, and is more than polite. */
+  /** The arrival of a message that waits, and is more than polite; a late one comes first. */
   private Optional<Change> rest() {
     Stream<InFlight> waiting = moment.waiting().stream().filter(one -> !one.isPolite());
-    return waiting.min(Comparator.comparing(InFlight::due)).flatMap(one -> one.end(Kind.DELIVER));
+    return waiting.max(Comparator.comparing(InFlight::due)).flatMap(one -> one.end(Kind.DELIVER));
   }
 
   private static String arrives(Change delivery) {
@@ -216,18 +227,22 @@ final class Asking {
     String question =
         message == null ? "" : "What becomes of " + HandWords.plain(message.text()) + late + "?";
     String verdict = broken == null ? "" : Evidence.of(broken, run.timeline()).verdict();
+    boolean over = broken != null || now.upcoming().isEmpty();
     if (proposes) {
       return new Words("Which peer proposes a value?", "The messages under way wait meanwhile.");
-    } else if (two != null && two.part(shown) && message == null) {
+    } else if (two != null && two.part(shown) && message == null && (over || breaks(now))) {
       Tale without = two.without(shown);
       String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
-      return new Words(without.broken() ? heading : PARTED, two.rule(), two.with(shown), without);
+      heading = without.broken() ? heading : PARTED;
+      // Until the prepared steps are over, a class follows one picture.
+      return over
+          ? new Words(heading, two.rule(), two.with(shown), without)
+          : new Words(heading, two.rule());
     } else if (two != null && shown.number() == 0) {
       return new Words(two.rule().replaceFirst("\\.$", ""), OPENING);
     } else if (two != null) {
       String told = HandWords.plain(HandWords.lastStep(shown));
-      String which = two.part(shown) ? WITHOUT : "";
-      return new Words(message == null ? told : question, two.rule() + which);
+      return new Words(message == null ? told : question, two.rule());
     } else if (now.isByHand()) {
       String detail = String.join(" ", moment.fixed());
       HandWords told = HandWords.of(shown, question);

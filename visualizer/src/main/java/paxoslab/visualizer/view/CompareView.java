@@ -244,10 +244,9 @@ final class CompareView extends BorderPane {
   void drawClusters(Strip.Choice choice) {
     Timeline own = run.timeline();
     Timeline their = compared().timeline();
-    Axis axis =
-        new Columns(own, played(own), marked(said.lower(), said.upper(), -1), true, 0).axis();
+    Axis axis = new Columns(own, played(own), marked(said.lower(), said.upper()), true, 0).axis();
     Axis theirs =
-        new Columns(their, played(their), marked(said.upper(), said.lower(), -1), true, 0).axis();
+        new Columns(their, played(their), marked(said.upper(), said.lower()), true, 0).axis();
     double length = Math.max(axis.length(), theirs.length());
     drawCluster(lower, run, said.lower(), axis.until(length), choice);
     drawCluster(upper, compared(), said.upper(), theirs.until(length), choice);
@@ -275,7 +274,7 @@ final class CompareView extends BorderPane {
     BitSet others = their.around(clients, own.late() >= 0, crashes);
     own.follow(kept, their.run(), others);
     their.follow(others, own.run(), kept);
-    Axes axes = axes(kept, others, their.message());
+    Axes axes = axes(kept, others);
     lanes = (clients ? run.timeline().laneNames() : run.timeline().peerLanes()).size();
     fit();
     lower.strip(run, own.last(kept), look(own, kept, axes.own));
@@ -312,15 +311,13 @@ final class CompareView extends BorderPane {
   }
 
   /** A crash, timeout or proposal that both runs have stands at the same place in both. */
-  private Axes axes(BitSet kept, BitSet others, int message) {
+  private Axes axes(BitSet kept, BitSet others) {
     Timeline own = run.timeline();
     Timeline their = compared().timeline();
     share(kept, others);
-    Axis axis =
-        new Columns(own, kept, marked(said.lower(), said.upper(), message), false, fork()).axis();
+    Axis axis = new Columns(own, kept, marked(said.lower(), said.upper()), false, fork()).axis();
     Axis theirs =
-        new Columns(their, others, marked(said.upper(), said.lower(), message), false, fork())
-            .axis();
+        new Columns(their, others, marked(said.upper(), said.lower()), false, fork()).axis();
     for (int one : scripted(own, kept)) {
       for (int twin : scripted(their, others)) {
         long apart = Math.abs(own.time(one) - their.time(twin));
@@ -340,18 +337,18 @@ final class CompareView extends BorderPane {
     return Axes.asLong(axis, theirs);
   }
 
-  /** The crashes, timeouts and proposals after the runs have parted. */
+  /** The crashes, timeouts, proposals and healings after the runs have parted. */
   private int[] scripted(Timeline timeline, BitSet kept) {
     BitSet done = timeline.where(e -> e instanceof TraceEvent.Kill || Origins.endsWait(e));
     done.or(timeline.where(e -> e instanceof TraceEvent.Call && timeline.isPaxosAlone()));
+    done.or(timeline.where(TraceEvent.Heal.class::isInstance));
     return kept.stream().filter(i -> i >= parting.index() && done.get(i)).toArray();
   }
 
-  /** The events with a number, before the runs part those of either run; and the chosen message. */
-  private Set<Integer> marked(Tale tale, Tale other, int message) {
+  /** The events with a number; before the runs part, those of either run. */
+  private Set<Integer> marked(Tale tale, Tale other) {
     Set<Integer> marked = new HashSet<>(tale.events());
     other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);
-    marked.add(message);
     return marked;
   }
 

@@ -179,9 +179,12 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return asked < 0 ? run.size() : run.firstOfStep(asked);
   }
 
-  /** True for a crash and for an election timeout: a lane would change without a cause. */
+  /** True for a crash, a healing and an election timeout: else lanes change without a cause. */
   private boolean explains(int index) {
-    return run.event(index) instanceof TraceEvent.Kill || run.table().beginsElection(index);
+    TraceEvent event = run.event(index);
+    return event instanceof TraceEvent.Kill
+        || event instanceof TraceEvent.Heal
+        || run.table().beginsElection(index);
   }
 
   /** No reply shall come from nowhere. */

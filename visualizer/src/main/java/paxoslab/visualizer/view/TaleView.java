@@ -3,6 +3,7 @@ package paxoslab.visualizer.view;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -30,9 +31,13 @@ final class TaleView extends VBox {
     Styles.shown(given, !tale.given().isEmpty());
     getChildren().setAll(Styles.text(tale.title(), "heading"));
     // A step that says how the run ends stands out, and that isn't said twice.
-    boolean endsWell = !tale.broken() && !tale.verdict().isEmpty();
-    Predicate<ProofPoint> ends = step -> endsWell && step.words().contains(tale.verdict());
-    if (!tale.verdict().isEmpty() && tale.steps().stream().noneMatch(ends)) {
+    Predicate<ProofPoint> ends =
+        step ->
+            tale.broken()
+                ? tale.verdict().startsWith(step.words())
+                : step.words().contains(tale.verdict());
+    boolean told = !tale.verdict().isEmpty();
+    if (told && tale.steps().stream().skip(Math.max(0, tale.shared())).noneMatch(ends)) {
       Label verdict = Styles.text(tale.verdict(), "verdict");
       Icon sign = tale.broken() ? Icon.WRONG : Icon.RIGHT;
       verdict.setGraphic(tale.verdict().equals(Tale.HIDDEN) ? null : sign.node());
@@ -45,9 +50,11 @@ final class TaleView extends VBox {
       getChildren().add(Styles.styled(line, "proves"));
     }
     for (ProofPoint step : tale.steps().subList(shared, tale.steps().size())) {
-      HBox line = Styles.step(tale.signs().getOrDefault(step.index(), ""), step.words());
+      boolean last = told && ends.test(step);
+      String words = last && tale.broken() ? tale.verdict() : step.words();
+      HBox line = Styles.step(tale.signs().getOrDefault(step.index(), ""), words);
       Styles.toggle(line, "proves", tale.wrong().contains(step.index()));
-      Styles.toggle(line, "outcome", ends.test(step));
+      Styles.toggle(line, "outcome", last);
       getChildren().add(line);
     }
     getChildren().addAll(given, hint);
@@ -62,7 +69,9 @@ final class TaleView extends VBox {
    */
   void stand(boolean alone, boolean drawn, boolean repeats) {
     Styles.shown(hint, !drawn);
-    lookupAll(".step").forEach(step -> Styles.shown(step, drawn || !repeats));
+    for (Node step : lookupAll(".step")) {
+      Styles.shown(step, drawn || !repeats || step.getStyleClass().contains("outcome"));
+    }
     setPrefHeight(alone ? USE_COMPUTED_SIZE : 0);
     getStyleClass().removeAll("drawn", "aside");
     getStyleClass().addAll(alone ? List.of(drawn ? "drawn" : "aside") : List.of());

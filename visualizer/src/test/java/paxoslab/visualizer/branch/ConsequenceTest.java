@@ -109,7 +109,10 @@ class ConsequenceTest {
   @Test
   void aMistakeThatStillShowsHasTheSecondTryAmongItsSteps() throws Exception {
     Consequence came = of("labs/raft/gallery/figure-8", "drop entry \"old\" from s1 to s2");
-    assertThat(came.detail()).isEqualTo("s1 waits, and tries again.");
+    assertThat(came.heading()).endsWith("s1 still makes its mistake");
+    assertThat(came.detail())
+        .startsWith("s1 waits, and tries again.")
+        .contains("in the code, at RaftServer.java:");
     assertThat(steps(came.after()).get(0)).matches("After \\d+ ms, s1 sends entry \"old\" again");
   }
 
@@ -194,7 +197,24 @@ class ConsequenceTest {
   @Test
   void aLateMessageThatTheBrokenRuleOvertakesIsSaidNotToArrive() throws Exception {
     Consequence came = of("labs/raft/gallery/figure-8", "delay entry \"old\" from s1 to s2 by 1 s");
-    assertThat(came.detail()).endsWith("The rule breaks before the late message arrives.");
+    assertThat(came.detail()).contains("The rule breaks before the late message arrives.");
+  }
+
+  @Test
+  void aLateMessageThatNobodyHearsIsToldAfterTheSteps() throws Exception {
+    Consequence came =
+        of(
+            "labs/raft/gallery/01-election",
+            "delay the reply \"yes in term 1\" from s0 to s1 by 1 s");
+    assertThat(steps(came.after())).containsExactly("s1 leads term 1, with the answer of s2");
+    assertThat(came.after().given())
+        .isEqualTo("The late message comes when s1 no longer waits for it.");
+  }
+
+  @Test
+  void aReplyBeyondTheMajorityIsSaidToBeSpare() throws Exception {
+    Consequence came = of("docs/gallery/05-duel", "drop promise 4 from p2 to p1");
+    assertThat(came.detail()).isEqualTo("p1 has a majority without it.");
   }
 
   @Test

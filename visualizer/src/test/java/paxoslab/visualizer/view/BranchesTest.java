@@ -341,6 +341,14 @@ class BranchesTest {
   }
 
   @Test
+  void aLostMessageAndALateOneSayWhatBecameOfThem() throws Exception {
+    assertThat(drawn("labs/raft/gallery/03-next-leader", false, KeyCode.DIGIT2)).contains("lost");
+    assertThat(drawn("labs/raft/gallery/01-election", false, KeyCode.DIGIT3))
+        .containsAnyOf("late", "still under way")
+        .doesNotContain("lost");
+  }
+
+  @Test
   void aPartitionNamesNoClientThatHasNoLane() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8", false, KeyCode.DIGIT2))
         .contains("s0 is cut off")
