@@ -105,6 +105,6 @@ public record Look(
 
   /** True if nothing is drawn of what comes after the present event. */
   boolean endsNow() {
-    return isForClass() || quiz || parts() || (strip != null && strip.open());
+    return isForClass() || quiz || parts() || (strip != null && strip.choice() != null);
   }
 }

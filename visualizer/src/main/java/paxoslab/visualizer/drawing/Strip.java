@@ -51,10 +51,6 @@ public record Strip(
     this(axis, middle, message, choice, -1, Steps.NONE);
   }
 
-  boolean open() {
-    return choice != null;
-  }
-
   /** The index of the event at which the message leaves that is asked about; -1 for none. */
   int asked() {
     return choice != null && choice.asks() ? message : -1;
