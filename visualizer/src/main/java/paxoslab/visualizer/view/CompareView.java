@@ -227,10 +227,8 @@ final class CompareView extends BorderPane {
     boolean proves = timeline.trace().failure().isPresent() && !choice.asks();
     Look look = (proves ? Look.ALL : Look.ALL.marking(List.of())).keeping(kept);
     Strip.Steps turns = Strip.Steps.of(HandWords.turns(timeline));
-    lower.strip(
-        run,
-        run.index(),
-        look.in(new Strip(axis.until(length), place, message, choice, -1, turns)));
+    Strip strip = new Strip(axis.until(length), place, message, choice, -1, turns);
+    lower.strip(run, run.index(), look.in(strip));
   }
 
   /** By hand every message is somebody's choice, so all are drawn. */
@@ -244,12 +242,10 @@ final class CompareView extends BorderPane {
   void drawClusters(Strip.Choice choice) {
     Timeline own = run.timeline();
     Timeline their = compared().timeline();
-    Axis axis = new Columns(own, played(own), marked(said.lower(), said.upper()), true, 0).axis();
-    Axis theirs =
-        new Columns(their, played(their), marked(said.upper(), said.lower()), true, 0).axis();
-    double length = Math.max(axis.length(), theirs.length());
-    drawCluster(lower, run, said.lower(), axis.until(length), choice);
-    drawCluster(upper, compared(), said.upper(), theirs.until(length), choice);
+    Axis axis = axis(own, played(own), said.lower(), said.upper(), true);
+    Axes axes = Axes.asLong(axis, axis(their, played(their), said.upper(), said.lower(), true));
+    drawCluster(lower, run, said.lower(), axes.own, choice);
+    drawCluster(upper, compared(), said.upper(), axes.theirs, choice);
   }
 
   private void drawCluster(LanesView in, RunScreen of, Tale tale, Axis axis, Strip.Choice choice) {
@@ -315,9 +311,8 @@ final class CompareView extends BorderPane {
     Timeline own = run.timeline();
     Timeline their = compared().timeline();
     share(kept, others);
-    Axis axis = new Columns(own, kept, marked(said.lower(), said.upper()), false, fork()).axis();
-    Axis theirs =
-        new Columns(their, others, marked(said.upper(), said.lower()), false, fork()).axis();
+    Axis axis = axis(own, kept, said.lower(), said.upper(), false);
+    Axis theirs = axis(their, others, said.upper(), said.lower(), false);
     for (int one : scripted(own, kept)) {
       for (int twin : scripted(their, others)) {
         long apart = Math.abs(own.time(one) - their.time(twin));
@@ -345,11 +340,11 @@ final class CompareView extends BorderPane {
     return kept.stream().filter(i -> i >= parting.index() && done.get(i)).toArray();
   }
 
-  /** The events with a number; before the runs part, those of either run. */
-  private Set<Integer> marked(Tale tale, Tale other) {
+  /** The places of one run, with room for its numbers; before the runs part, for those of both. */
+  private Axis axis(Timeline of, BitSet kept, Tale tale, Tale other, boolean byHand) {
     Set<Integer> marked = new HashSet<>(tale.events());
     other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);
-    return marked;
+    return new Columns(of, kept, marked, byHand, byHand ? 0 : fork()).axis();
   }
 
   /** Both have the same columns. */
