@@ -36,19 +36,14 @@ public final class TwoClusters {
   private final WhatIf right;
   private final Map<Branch, Timeline> played = new ConcurrentHashMap<>();
 
-  private TwoClusters(WithoutRule rule, WhatIf live, WhatIf right) {
+  /** Creates both clusters, in which nothing has happened yet. */
+  public TwoClusters(WithoutRule rule, Path root) throws NoWhatIfException {
     this.rule = rule;
-    this.live = live;
-    this.right = right;
-  }
-
-  public static TwoClusters begin(WithoutRule rule, Path root) throws NoWhatIfException {
     Solution reference = SolutionFinder.find("reference", root);
     try (CarrierPool pool = new CarrierPool()) {
       Solution broken = rule.solution(root);
-      WhatIf live = WhatIf.of(LiveRun.begin(broken, pool, PEERS, rule.rule()), broken);
-      WhatIf right = WhatIf.of(LiveRun.begin(reference, pool, PEERS), reference);
-      return new TwoClusters(rule, live, right);
+      live = WhatIf.of(LiveRun.begin(broken, pool, PEERS, rule.rule()), broken);
+      right = WhatIf.of(LiveRun.begin(reference, pool, PEERS), reference);
     } catch (IOException e) {
       throw new NoWhatIfException("the reference can't be read: " + e.getMessage(), e);
     }

@@ -166,7 +166,7 @@ final class Branches {
     Path root = ProjectRoot.ofProcess();
     playing.play(
         "Creating two clusters, one without " + rule + " …",
-        () -> TwoClusters.begin(WithoutRule.find(rule, root), root),
+        () -> new TwoClusters(WithoutRule.find(rule, root), root),
         two -> begun(new Session(two.live(), two), 0));
   }
 

@@ -39,7 +39,7 @@ class TwoClustersTest {
   @ParameterizedTest
   @MethodSource("rules")
   void thePreparedScheduleLeadsToTwoValuesWithoutTheRuleOnly(WithoutRule rule) throws Exception {
-    TwoClusters two = TwoClusters.begin(rule, ROOT);
+    TwoClusters two = new TwoClusters(rule, ROOT);
     Branch run = two.live().original();
 
     Set<String> told = new LinkedHashSet<>();
@@ -63,7 +63,7 @@ class TwoClustersTest {
 
   @Test
   void aRunThatLeftTheScheduleGoesBackToIt() throws Exception {
-    TwoClusters two = TwoClusters.begin(WithoutRule.find("promise-kept", ROOT), ROOT);
+    TwoClusters two = new TwoClusters(WithoutRule.find("promise-kept", ROOT), ROOT);
     Branch first = two.next(two.live().original()).orElseThrow();
     Branch elsewhere = two.live().play(first, Runs.changes(first, first.lastStep()).get(1));
     Branch second = two.next(elsewhere).orElseThrow();
@@ -74,7 +74,7 @@ class TwoClustersTest {
   @Test
   void aSavedRunWithoutARuleIsPlayedAgain() throws Exception {
     WithoutRule rule = WithoutRule.find("promise-honest", ROOT);
-    TwoClusters two = TwoClusters.begin(rule, ROOT);
+    TwoClusters two = new TwoClusters(rule, ROOT);
     Branch run = two.live().original();
     for (int step = 0; step < 7; step++) {
       run = two.next(run).orElseThrow();
