@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Operations;
 import paxoslab.visualizer.playback.Selection;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -64,7 +65,7 @@ final class EventMarks extends Marks {
     boolean past = i <= plan.present() && plan.isLit(i);
     int text = past ? theme.text() : theme.faint(theme.text(), 0.3);
     boolean completes = e instanceof TraceEvent.Result r && r.isStores();
-    boolean barred = isOperation(e) && plan.hasBars(); // Its bar begins or ends here.
+    boolean barred = Operations.isAskedOrDone(e) && plan.hasBars(); // Its bar begins or ends here.
     if (!barred && (e instanceof TraceEvent.Call || completes)) {
       Box box = Box.around(at, sketch.px(12), sketch.px(12));
       sketch.box(box, 2, text);
@@ -97,11 +98,6 @@ final class EventMarks extends Marks {
     if (i == playhead && plan.hasPresent() && done) {
       sketch.add(new Mark.Ring(at, sketch.px(11), sketch.px(2.5), theme.text()));
     }
-  }
-
-  private static boolean isOperation(TraceEvent e) {
-    return (e instanceof TraceEvent.Call call && call.isStores())
-        || (e instanceof TraceEvent.Result result && result.isStores());
   }
 
   /** True for the first event of a step that is drawn. */
@@ -201,7 +197,7 @@ final class EventMarks extends Marks {
   }
 
   private String text(int i, TraceEvent e, boolean fully) {
-    if (isOperation(e) && plan.hasBars()) {
+    if (Operations.isAskedOrDone(e) && plan.hasBars()) {
       return "";
     } else if (e instanceof TraceEvent.Call call && call.isStores()) {
       return timeline.operations().at(i).map(o -> o.text(Wording.LABEL_VALUE)).orElse("");

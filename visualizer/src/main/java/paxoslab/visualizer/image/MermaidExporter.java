@@ -47,9 +47,7 @@ final class MermaidExporter {
 
   private void tell(int index, TraceEvent event) {
     if (event instanceof Deliver || event instanceof DeliverReply || event instanceof Drop) {
-      timeline.arrows().crossing(index, index).stream()
-          .filter(arrow -> arrow.end() == index)
-          .forEach(this::message);
+      timeline.arrows().ending(index).forEach(this::message);
     } else if (timeline.carries(index) == null && !saysLittle(event)) {
       note(timeline.lane(index), new Captions(timeline).at(index));
     }

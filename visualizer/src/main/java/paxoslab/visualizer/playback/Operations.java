@@ -50,9 +50,9 @@ public final class Operations {
   Operations(Timeline timeline) {
     this.timeline = timeline;
     if (timeline.hasClients()) {
-      ClientLog.of(timeline.trace().events())
-          .forEach(
-              seen -> add(seen.call(), seen.isComplete() ? seen.result() : null, seen.sends()));
+      for (var seen : ClientLog.of(timeline.trace().events())) {
+        add(seen.call(), seen.isComplete() ? seen.result() : null, seen.sends());
+      }
       name();
     }
   }
@@ -112,10 +112,9 @@ public final class Operations {
 
   /** What another lab's client does, in the lab's words; objects are names rather than texts. */
   private static String words(Call call, List<Send> requests, List<String> objects) {
-    String words =
-        !requests.isEmpty() && requests.get(0).msg() instanceof LabRequest request
-            ? Words.of(request.body()).orElseGet(() -> StoreText.call(call))
-            : StoreText.call(call);
+    Object first = requests.isEmpty() ? null : requests.get(0).msg();
+    Optional<String> own = first instanceof LabRequest r ? Words.of(r.body()) : Optional.empty();
+    String words = own.orElseGet(() -> StoreText.call(call));
     for (String object : objects) {
       // What is written there may be called the same.
       String inCall = "\\w+\\(" + Pattern.quote(object) + "[,)].*";
@@ -270,15 +269,18 @@ public final class Operations {
     if (all.isEmpty() || index < 0 || index >= timeline.size()) {
       return Optional.empty();
     }
-    TraceEvent event = timeline.event(index);
-    if ((event instanceof Call call && call.isStores())
-        || (event instanceof Result result && result.isStores())) {
+    if (isAskedOrDone(timeline.event(index))) {
       return all.stream().filter(o -> o.call() == index || o.result() == index).findFirst();
     }
     Asked sent = bySend.get(timeline.matter().sentAt(index));
     return Optional.ofNullable(sent)
         .or(() -> of(timeline.matter().value(index)).stream().findFirst())
         .map(Asked::operation);
+  }
+
+  /** True where a client's operation begins or ends. */
+  public static boolean isAskedOrDone(TraceEvent event) {
+    return event instanceof Call c ? c.isStores() : event instanceof Result r && r.isStores();
   }
 
   /** The operations that some events are about, each once. */
