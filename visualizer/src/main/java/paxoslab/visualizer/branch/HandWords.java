@@ -45,10 +45,8 @@ public record HandWords(String heading, String detail) {
   public static Optional<String> turn(Branch run) {
     Timeline timeline = run.timeline();
     int first = run.parent().map(before -> before.timeline().size()).orElse(0);
-    Stream<String> chosen =
-        Milestone.decisions(timeline, 0).stream()
-            .filter(one -> one.index() >= first)
-            .map(one -> one.step() + ".");
+    Stream<Milestone> all = Milestone.decisions(timeline, 0).stream();
+    Stream<String> chosen = all.filter(one -> one.index() >= first).map(one -> one.step() + ".");
     Stream<String> adopted =
         IntStream.range(first, timeline.size()).mapToObj(i -> adopts(timeline, i).strip());
     return Stream.concat(chosen, adopted).filter(words -> !words.isEmpty()).findFirst();
@@ -85,21 +83,16 @@ public record HandWords(String heading, String detail) {
       return change.words().substring("all ".length()) + " have arrived." + adopted;
     }
     boolean silent = timeline.where(e -> e instanceof Send).length() <= first;
-    if (silent
-        && change.words().contains(" start(0")
-        && learners(timeline).contains(timeline.lane(first))) {
+    boolean proposes = change.words().contains(" start(0");
+    if (silent && proposes && learners(timeline).contains(timeline.lane(first))) {
       return plain(change.words()) + ", but knows the decision, and sends nothing.";
     }
+    Captions captions = new Captions(timeline);
     boolean spare = first < timeline.size() && isSpare(timeline, first);
     String fate = change.fate() + (spare ? ", but a majority has answered already" : "");
     return IntStream.range(first, timeline.size())
         .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))
-        .mapToObj(
-            i ->
-                heard(timeline, i)
-                    + told(new Captions(timeline).at(i))
-                    + count(timeline, i)
-                    + adopted)
+        .mapToObj(i -> heard(timeline, i) + told(captions.at(i)) + count(timeline, i) + adopted)
         .findFirst()
         .orElse(Evidence.asHeadline(plain(change.words()) + " " + fate).strip() + ".");
   }
@@ -122,10 +115,9 @@ public record HandWords(String heading, String detail) {
 
   /** The promises on which a proposer acts, if it asks to accept at an event. */
   private static String heard(Timeline run, int index) {
-    Optional<Round> round = Round.heard(run.firstOfStep(index), run, List.of());
-    Stream<Arrow> yes =
-        round.filter(any -> run.carries(index) instanceof AcceptArgs).stream()
-            .flatMap(one -> one.yes().stream());
+    Stream<Round> round = Round.heard(run.firstOfStep(index), run, List.of()).stream();
+    boolean asks = run.carries(index) instanceof AcceptArgs;
+    Stream<Arrow> yes = round.filter(any -> asks).flatMap(one -> one.yes().stream());
     List<String> peers = yes.map(one -> run.laneName(one.from())).sorted().toList();
     return peers.isEmpty()
         ? ""

@@ -174,10 +174,8 @@ final class Offers {
         // What a peer sends itself meanwhile makes no other run.
         Predicate<Arrow> first = a -> !a.loopback() && a.end() > last && a.end() < arrow.end();
         boolean soon = heard && timeline.time(arrow.end()) - now < Milestone.AT_ONCE;
-        boolean ranSo =
-            heard
-                && (arrow.end() == last + 1
-                    || (soon && timeline.arrows().stream().noneMatch(first)));
+        boolean follows = heard && arrow.end() == last + 1;
+        boolean ranSo = follows || (soon && timeline.arrows().stream().noneMatch(first));
         ends.add(change(Kind.DELIVER, words, arrow, ranSo, next));
       }
       ends.add(change(Kind.DROP, words, arrow, arrow.isLost(), dropped(arrow, sent)));

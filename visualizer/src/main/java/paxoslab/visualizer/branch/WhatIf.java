@@ -84,9 +84,8 @@ public final class WhatIf {
     if (difference.isPresent()) {
       int left = difference.get().leftId();
       int event = left == TraceEvent.NONE ? difference.get().rightId() : left;
-      throw new NoWhatIfException(
-          "No what-if: %s plays another run, from event %d on%s"
-              .formatted(solution.name(), event, REMEDY));
+      String why = "No what-if: %s plays another run, from event %d on";
+      throw new NoWhatIfException(why.formatted(solution.name(), event) + REMEDY);
     }
     // Lines and log lines may have moved; else the recorded run is as good, and has its findings.
     boolean same = again.events().equals(trace.events());

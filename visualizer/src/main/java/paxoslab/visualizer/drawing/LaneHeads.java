@@ -214,10 +214,8 @@ final class LaneHeads extends Marks {
       // Below its name the word would seem to belong to the next lane.
       Point on = new Point(view.area().x(), baseline);
       Font font = sketch.font(14, false);
-      sketch.box(
-          new Box(on.x(), baseline - size, sketch.width("stopped ", font), 1.4 * size),
-          0,
-          theme.ground());
+      Box behind = new Box(on.x(), baseline - size, sketch.width("stopped ", font), 1.4 * size);
+      sketch.box(behind, 0, theme.ground());
       sketch.words(on.x(), view.y(lane) + font.size() * 0.36, "stopped", font, theme.second());
     } else if (second && !meetsThinRow() && (stopped || timeline.isClient(lane))) {
       String role = stopped ? "stopped" : "client";

@@ -74,9 +74,8 @@ record Line(List<Point> points, Box around) {
   }
 
   boolean isCrossedBy(Point from, Point to) {
-    return hasPiece(
-        (a, b) ->
-            Line2D.linesIntersect(a.x(), a.y(), b.x(), b.y(), from.x(), from.y(), to.x(), to.y()));
+    Line2D other = new Line2D.Double(from.x(), from.y(), to.x(), to.y());
+    return hasPiece((a, b) -> other.intersectsLine(a.x(), a.y(), b.x(), b.y()));
   }
 
   boolean touches(Box box) {

@@ -26,9 +26,8 @@ record RowWords(String text, int ink) {
       return Optional.of(new RowWords("not checked", theme.muted()));
     }
     boolean silent = state.np() < 0 && state.na() < 0 && state.chosen() == null;
-    boolean holds =
-        plan.acceptors().disks().at(plan.present(), lane).stream()
-            .anyMatch(entry -> entry.safe() != null);
+    var disk = plan.acceptors().disks().at(plan.present(), lane);
+    boolean holds = disk.stream().anyMatch(entry -> entry.safe() != null);
     return silent && holds
         ? crash(plan, lane).map(its -> new RowWords(its + ", disk only", theme.muted()))
         : Optional.empty();
