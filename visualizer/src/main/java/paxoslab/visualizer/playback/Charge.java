@@ -87,10 +87,8 @@ final class Charge {
       if (leader.matches() && field.value() instanceof Value.Text) {
         who = field.name();
         word = leader.group(1);
-      } else if (number.isEmpty()
-          && WHEN.matcher(field.name()).matches()
-          && Records.number(record, field.name()).isPresent()) {
-        number = field.name();
+      } else if (number.isEmpty() && WHEN.matcher(field.name()).matches()) {
+        number = Records.number(record, field.name()).isPresent() ? field.name() : "";
       }
     }
     // A part that is called number counts what its record is called.

@@ -60,10 +60,8 @@ public record Difference(
             .max(Comparator.comparing(Move::arrives));
     // A move is to blame if it came after the last change, and the answer isn't what that made.
     PartHistory.Effect effect = parts.latest(object, index - 1).orElse(null);
-    Optional<Move> blamed =
-        last.filter(
-            move ->
-                effect != null && move.arrives() > effect.index() && !effect.value().equals(value));
+    boolean differs = effect != null && !effect.value().equals(value);
+    Optional<Move> blamed = last.filter(move -> differs && move.arrives() > effect.index());
     int since = blamed.map(Move::arrives).orElse(index);
     Optional<Move> late = blamed.filter(parts.copies()::contains);
     return new Difference(index, group, client, object, value, since, late, "");
@@ -82,9 +80,8 @@ public record Difference(
       return Optional.empty();
     }
     String old = move.values().getOrDefault(object, value);
-    String words =
-        "%s hands over an older copy: \"%s\", not \"%s\""
-            .formatted(run.laneName(send.from()), old, value);
+    String who = run.laneName(send.from());
+    String words = "%s hands over an older copy: \"%s\", not \"%s\"".formatted(who, old, value);
     int since = parts.arrived(object, index - 1).map(Move::arrives).orElse(index);
     return Optional.of(
         parts.copies().contains(move)

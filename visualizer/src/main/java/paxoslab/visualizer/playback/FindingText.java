@@ -1,5 +1,6 @@
 package paxoslab.visualizer.playback;
 
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import paxoslab.diagnose.Verdict;
 import paxoslab.history.OperationText;
@@ -38,10 +39,8 @@ record FindingText(Finding finding, Timeline timeline) {
 
   /** Instances, times and operations are written as they are in the drawing. */
   private String inPicture(String words) {
-    String text =
-        SECONDS
-            .matcher(words)
-            .replaceAll(all -> Math.round(1000 * Double.parseDouble(all.group(1))) + " ms");
+    Matcher times = SECONDS.matcher(words);
+    String text = times.replaceAll(t -> Math.round(1000 * Double.parseDouble(t.group(1))) + " ms");
     if (timeline.hasClients()) {
       text = INSTANCES.matcher(text).replaceAll(all -> all.group().replaceAll("\\d+", "#$0"));
     }

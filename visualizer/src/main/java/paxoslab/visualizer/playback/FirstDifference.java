@@ -23,10 +23,8 @@ public record FirstDifference(int index, String left, String right) {
             || first.at(index).equals(second.at(index)))) {
       index++;
     }
-    return new FirstDifference(
-        index,
-        index < left.size() ? first.at(index) : END,
-        index < right.size() ? second.at(index) : END);
+    String there = index < left.size() ? first.at(index) : END;
+    return new FirstDifference(index, there, index < right.size() ? second.at(index) : END);
   }
 
   /**

@@ -19,9 +19,8 @@ public record Holdings(Timeline timeline, int instance) {
 
   /** The heads of the columns. */
   public List<String> heads() {
-    return !areVotes(timeline)
-        ? timeline.table().heads()
-        : instance < 0 ? List.of() : List.of("promised", "accepted");
+    List<String> votes = instance < 0 ? List.of() : List.of("promised", "accepted");
+    return areVotes(timeline) ? votes : timeline.table().heads();
   }
 
   /** What stands in a column right after an event. */

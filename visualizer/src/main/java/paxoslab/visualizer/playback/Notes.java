@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.grade.ResultsFile;
 import paxoslab.intake.DecodedText;
@@ -93,9 +94,8 @@ public final class Notes {
       List<String> choices = note.values("choices", TEXT, Optional::of);
       int right = Objects.requireNonNullElse(note.whole("right", 0), 0);
       if (right > choices.size()) {
-        note.wrong(
-            "right",
-            "right is %d, and there is no such choice; count them from 1".formatted(right));
+        String why = "right is %d, and there is no such choice; count them from 1";
+        note.wrong("right", why.formatted(right));
       }
       return new Note(
           words(note, "text"), words(note, "ask"), choices, right, words(note, "answer"), marks);
@@ -106,11 +106,8 @@ public final class Notes {
       JsonObject note = new JsonObject();
       note.add("event", ResultsFile.GSON.toJsonTree(event));
       ResultsFile.GSON.toJsonTree(this).getAsJsonObject().asMap().forEach(note::add);
-      note.entrySet()
-          .removeIf(
-              one ->
-                  EMPTY.contains(one.getValue().toString())
-                      && !(one.getKey().equals("event") && event instanceof Integer));
+      Predicate<String> stays = name -> name.equals("event") && event instanceof Integer;
+      note.keySet().removeIf(stays.negate().and(name -> EMPTY.contains(note.get(name).toString())));
       return note;
     }
 
@@ -171,9 +168,8 @@ public final class Notes {
   private Notes read(Fields all) {
     Integer version = all.whole("version", 1);
     if (version != null && version > VERSION) {
-      all.wrong(
-          "version",
-          "version is %d, and this lab knows %d; update the lab".formatted(version, VERSION));
+      String why = "version is %d, and this lab knows %d; update the lab";
+      all.wrong("version", why.formatted(version, VERSION));
       return this;
     }
     all.with("notes").only(Set.of("format", "version", "lecture", "notes"));
@@ -217,9 +213,8 @@ public final class Notes {
     int last = run.events().stream().mapToInt(TraceEvent::id).max().orElse(TraceEvent.NONE);
     for (int event : left) {
       String why = notes.containsKey(event) ? "has a note on" : "marks";
-      doubts.add(
-          "%s:%d: %s event %d, but the run ends with %d"
-              .formatted(file, lines.get(event), why, event, last));
+      String form = "%s:%d: %s event %d, but the run ends with %d";
+      doubts.add(form.formatted(file, lines.get(event), why, event, last));
     }
     return doubts;
   }

@@ -16,6 +16,7 @@ import paxoslab.history.Model.State;
 import paxoslab.history.Operation;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
+import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
@@ -63,20 +64,18 @@ public record ObjectHistory(String name, List<Held> values) {
       }
     }
     boolean told = values.stream().noneMatch(held -> held.value().matches("true|false|–"));
-    boolean proves = Evidence.isOfAnswers(timeline.trace()) && agrees(timeline);
+    boolean proves =
+        Evidence.isOfAnswers(timeline.trace())
+            && timeline.trace().findings().stream().allMatch(finding -> agrees(finding, timeline));
     return new ObjectHistory(key, told && proves ? values : List.of());
   }
 
   /** False if a finding says that the right answer would be another one. */
-  private static boolean agrees(Timeline timeline) {
-    return timeline.trace().findings().stream()
-        .filter(finding -> finding.text().contains(WOULD_BE))
-        .allMatch(
-            finding ->
-                timeline.operations().all().stream()
-                    .filter(one -> one.result() == timeline.indexOf(finding))
-                    .map(one -> rightAnswer(timeline, one))
-                    .allMatch(right -> finding.text().split(WOULD_BE, 2)[1].contains(right)));
+  private static boolean agrees(Finding finding, Timeline timeline) {
+    String[] parts = finding.text().split(WOULD_BE, 2);
+    return timeline.operations().all().stream()
+        .filter(one -> parts.length > 1 && one.result() == timeline.indexOf(finding))
+        .allMatch(one -> parts[1].contains(rightAnswer(timeline, one)));
   }
 
   /** The answer that a lab's client would get from one machine; "" if nothing tells that. */
