@@ -63,10 +63,8 @@ record OwnExhibits(Path root, Consumer<String> warnings) {
     } else if (!ask.isEmpty()) {
       Note there = words.getOrDefault(at, new Note(""));
       if (!there.equals(new Note(there.text()))) {
-        throw new UserError(
-            ("--ask puts its question at event %d, where the run's notes have one;"
-                    + " leave out --ask, or change theirs")
-                .formatted(at));
+        String clash = "--ask puts its question at event %d, where the run's notes have one;";
+        throw new UserError(clash.formatted(at) + " leave out --ask, or change theirs");
       }
       words.put(at, new Note(there.text(), (text + " " + ask).strip(), List.of(), 0, ""));
     }

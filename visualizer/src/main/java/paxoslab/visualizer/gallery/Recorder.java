@@ -89,10 +89,9 @@ record Recorder(Path root) {
    */
   static Trace again(Solution broken, Scope duel, Trace recorded) {
     try (CarrierPool pool = new CarrierPool()) {
-      Trace played =
-          new Schedules(broken, pool, duel, AGREEMENT::contains)
-              .replay(recorded.header().seed(), recorded.choiceValues(), Integer.MAX_VALUE)
-              .trace();
+      Schedules schedules = new Schedules(broken, pool, duel, AGREEMENT::contains);
+      long seed = recorded.header().seed();
+      Trace played = schedules.replay(seed, recorded.choiceValues(), Integer.MAX_VALUE).trace();
       Header header =
           header(played.header(), played.header().scenario(), recorded.header().title(), Map.of());
       List<Finding> findings =

@@ -69,9 +69,8 @@ final class GifWriter implements AutoCloseable {
   }
 
   private BufferedImage inTheseColours(BufferedImage image) {
-    BufferedImage painted =
-        new BufferedImage(
-            image.getWidth(), image.getHeight(), BufferedImage.TYPE_BYTE_INDEXED, colours);
+    int type = BufferedImage.TYPE_BYTE_INDEXED;
+    BufferedImage painted = new BufferedImage(image.getWidth(), image.getHeight(), type, colours);
     int[] from = pixels(image);
     byte[] to = ((DataBufferByte) painted.getRaster().getDataBuffer()).getData();
     for (int i = 0; i < to.length; i++) {

@@ -72,12 +72,11 @@ public record ImagePainter(Graphics2D graphics) {
 
   private void paint(Mark mark) {
     graphics.setColor(new Color(mark.ink(), true));
-    if (mark instanceof Mark.Box b) {
-      graphics.fill(
-          b.arc() > 0
-              ? new RoundRectangle2D.Double(
-                  b.x(), b.y(), b.width(), b.height(), 2 * b.arc(), 2 * b.arc())
-              : new Rectangle2D.Double(b.x(), b.y(), b.width(), b.height()));
+    if (mark instanceof Mark.Box b && b.arc() > 0) {
+      double arc = 2 * b.arc();
+      graphics.fill(new RoundRectangle2D.Double(b.x(), b.y(), b.width(), b.height(), arc, arc));
+    } else if (mark instanceof Mark.Box b) {
+      graphics.fill(new Rectangle2D.Double(b.x(), b.y(), b.width(), b.height()));
     } else if (mark instanceof Mark.Line l) {
       stroke(List.of(l.from(), l.to()), l.width(), l.dash());
     } else if (mark instanceof Mark.Path p) {

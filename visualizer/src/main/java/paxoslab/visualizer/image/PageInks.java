@@ -43,10 +43,9 @@ final class PageInks {
    * @param themes rules with a place for the inks of the dark theme, and one for those of the light
    */
   String style(String themes) {
-    String classes =
-        inks.keySet().stream()
-            .map("f%1$x{fill:var(--i%1$x)}.s%1$x{stroke:var(--i%1$x)}"::formatted)
-            .collect(Collectors.joining("\n.", ".", "\n"));
+    String rule = "f%1$x{fill:var(--i%1$x)}.s%1$x{stroke:var(--i%1$x)}";
+    Stream<String> rules = inks.keySet().stream().map(rule::formatted);
+    String classes = rules.collect(Collectors.joining("\n.", ".", "\n"));
     return themes.formatted(colours(Map.Entry::getKey), colours(Map.Entry::getValue)) + classes;
   }
 

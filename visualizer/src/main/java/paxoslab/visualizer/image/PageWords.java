@@ -73,10 +73,9 @@ final class PageWords {
     StringBuilder html = new StringBuilder("<ol class=\"code\">");
     for (Snippet.Row row : snippet.rows()) {
       html.append(row.gap() ? "<li><b>…</b></li>" : "");
-      html.append(
-          "<li class=\"%s\"><b>%d</b><code style=\"--in:%dch\">%s</code></li>"
-              .formatted(
-                  row.marked() ? marked : "", row.number(), row.indent(), escaped(row.text())));
+      String style = row.marked() ? marked : "";
+      String form = "<li class=\"%s\"><b>%d</b><code style=\"--in:%dch\">%s</code></li>";
+      html.append(form.formatted(style, row.number(), row.indent(), escaped(row.text())));
     }
     return html + "</ol>";
   }
