@@ -62,10 +62,9 @@ final class Boxes extends VBox {
   static List<Node> of(Slide slide, LabPane window, boolean withLine) {
     RunScreen run = window.run();
     Finding broken = slide.broken();
+    Finding own = run.code().staffs() ? null : broken;
     ProofPoint cause =
-        broken == null || run.code().staffs()
-            ? null
-            : cause(slide.boxes(), run.places().of(broken), run.timeline());
+        own == null ? null : cause(slide.boxes(), run.places().of(own), run.timeline());
     List<Node> boxes = new ArrayList<>();
     for (ProofPoint point : slide.boxes()) {
       int number = point.number();

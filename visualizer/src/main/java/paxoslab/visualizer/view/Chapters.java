@@ -39,10 +39,8 @@ final class Chapters {
    */
   static String current(Map<String, List<Path>> labs, List<Path> recent, List<Mistake> mistakes) {
     Optional<String> failed = mistakes.stream().findFirst().map(one -> lab(one.trace()));
-    Predicate<List<Path>> opened =
-        runs ->
-            !recent.isEmpty()
-                && runs.stream().map(Chapters::normal).anyMatch(recent.get(0)::equals);
+    List<Path> last = recent.stream().limit(1).toList();
+    Predicate<List<Path>> opened = runs -> runs.stream().anyMatch(r -> last.contains(normal(r)));
     return Stream.of(opened, runs -> failed.equals(Optional.of(lab(runs.get(0)))), runs -> true)
         .flatMap(wanted -> labs.entrySet().stream().filter(lab -> wanted.test(lab.getValue())))
         .map(Map.Entry::getKey)

@@ -80,14 +80,7 @@ final class EventList extends BorderPane {
     list.setFixedCellSize(ROW);
     list.setAccessibleText("Events");
     list.setCellFactory(view -> new EventCell());
-    list.getSelectionModel()
-        .selectedItemProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (!following && is != null) {
-                goTo.accept(is);
-              }
-            });
+    list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> selected(is));
     setCenter(list);
     getStyleClass().addAll("above", "events");
     setPrefHeight(FOUND * ROW + EDGE);
@@ -192,6 +185,12 @@ final class EventList extends BorderPane {
   }
 
   // ---- the list ----
+
+  private void selected(@Nullable Integer index) {
+    if (!following && index != null) {
+      goTo.accept(index);
+    }
+  }
 
   private void filter(@Nullable EventQuery query) {
     following = true;

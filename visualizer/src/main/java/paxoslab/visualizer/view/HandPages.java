@@ -3,6 +3,7 @@ package paxoslab.visualizer.view;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -33,10 +34,8 @@ final class HandPages {
     Map<String, String> solutions = Branches.solutions();
     ChoiceBox<String> solution = choice("Whose peers", solutions.keySet());
     solution.setId("live-solution");
-    Runnable begin =
-        () ->
-            live.begin(
-                solutions.getOrDefault(solution.getValue(), Branches.USUAL), peers.getValue());
+    Supplier<String> whose = () -> solutions.getOrDefault(solution.getValue(), Branches.USUAL);
+    Runnable begin = () -> live.begin(whose.get(), peers.getValue());
     String does = "Start with new peers, and deliver each message yourself";
     Button start = Styles.button(null, "Start ▸", does, begin, "primary");
     start.setId("start-live");

@@ -55,10 +55,8 @@ final class Keys {
 
   /** Does what a key asks for; false if it asks for nothing. */
   static boolean press(KeyEvent key, LabPane window) {
-    Runnable action =
-        key.isShortcutDown()
-            ? withControl(key, window.controls)
-            : window.watches() ? typed(key, window) : anywhere(key, window);
+    Runnable plain = window.watches() ? typed(key, window) : anywhere(key, window);
+    Runnable action = key.isShortcutDown() ? withControl(key, window.controls) : plain;
     if (action != null) {
       action.run();
     }
@@ -107,11 +105,9 @@ final class Keys {
     Controls controls = window.controls;
     Screens screens = window.screens();
     Transport player = window.player;
+    Runnable onLane = () -> player.move(run -> run.stepOnLane(direction));
     return switch (key.getCode()) {
-      case RIGHT, LEFT ->
-          shift
-              ? () -> player.move(run -> run.stepOnLane(direction))
-              : () -> player.step(direction);
+      case RIGHT, LEFT -> shift ? onLane : () -> player.step(direction);
       case HOME -> () -> player.goTo(0);
       case END -> () -> player.goTo(Integer.MAX_VALUE);
       case PAGE_DOWN -> () -> controls.walk(true);

@@ -153,9 +153,8 @@ final class ViewCommand implements Callable<Integer> {
   }
 
   private boolean screen() {
-    boolean needsDisplay =
-        System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("linux")
-            && System.getProperty("glass.platform") == null;
+    boolean linux = System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("linux");
+    boolean needsDisplay = linux && System.getProperty("glass.platform") == null;
     return !needsDisplay || !environment.getOrDefault("DISPLAY", "").isEmpty();
   }
 
