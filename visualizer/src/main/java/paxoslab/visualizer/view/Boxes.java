@@ -72,7 +72,7 @@ final class Boxes extends VBox {
         String state =
             slide.kind() == Slide.Kind.ASKS ? "open" : slide.right() == number ? "right" : "other";
         String key = state.equals("right") ? "✓" : String.valueOf(number);
-        boxes.add(choice(key, point.words(), () -> window.lecture().choose(number), state));
+        boxes.add(choice(key, point.words(), () -> window.lecture.choose(number), state));
         continue;
       }
       VBox words = new VBox(Styles.text(point.words()));

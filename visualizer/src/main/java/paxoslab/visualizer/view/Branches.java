@@ -83,7 +83,7 @@ final class Branches {
 
   /** True while somebody can choose. */
   boolean isOn() {
-    return session != null && window.screens().compares();
+    return session != null && window.screens.compares();
   }
 
   boolean isByHand() {
@@ -131,7 +131,7 @@ final class Branches {
       session = session.showing(session.tree().original());
       window.show(session.shown(), left, false);
     } else if (isOn()) {
-      window.screens().back();
+      window.screens.back();
     } else if (session != null) {
       left = window.index();
       show(session, session.shown(), session.isByHand() ? left : lastChoice(session));
@@ -152,7 +152,7 @@ final class Branches {
   }
 
   private int lastChoice(Session in) {
-    return in.lastChoice(window.index(), window.lecture().here() != null);
+    return in.lastChoice(window.index(), window.lecture.here() != null);
   }
 
   void begin(String solution, int peers) {
@@ -205,7 +205,7 @@ final class Branches {
     window.show(run, at, now.isByHand());
     session = now;
     view.show(window.run(), now.above(window.recorded.timeline()), false);
-    window.screens().put(view);
+    window.screens.put(view);
   }
 
   /** Shows what can be chosen at the present event. */

@@ -16,7 +16,7 @@ record Controls(LabPane window, RunFiles files) {
     if (presses || (!remote && key.getTarget() instanceof TextInputControl)) {
       return;
     }
-    if (window.branches().press(key) || Keys.press(key, window)) {
+    if (window.branches.press(key) || Keys.press(key, window)) {
       key.consume();
     }
   }
@@ -25,11 +25,11 @@ record Controls(LabPane window, RunFiles files) {
 
   /** Goes to the event at a point; without one, shows all events alike. */
   void click(double x, double y) {
-    OptionalInt event = window.screens().desk.lanes.touch().eventAt(x, y);
-    window.screens().spotlight.off();
+    OptionalInt event = window.screens.desk.lanes.touch().eventAt(x, y);
+    window.screens.spotlight.off();
     if (event.isPresent()) {
       window.player.goTo(event.getAsInt());
-      window.screens().spotlight.toggleCauses();
+      window.screens.spotlight.toggleCauses();
     }
     window.focus();
   }
@@ -38,13 +38,13 @@ record Controls(LabPane window, RunFiles files) {
 
   /** Walks through the lecture, or event by event where there is none. */
   void walk(boolean forwards) {
-    if (window.branches().walk(forwards)) {
+    if (window.branches.walk(forwards)) {
       return;
     }
-    if (window.lecture().isEmpty()) {
+    if (window.lecture.isEmpty()) {
       window.player.step(forwards ? 1 : -1);
     } else {
-      window.lecture().walk(forwards);
+      window.lecture.walk(forwards);
     }
   }
 
@@ -58,8 +58,8 @@ record Controls(LabPane window, RunFiles files) {
   }
 
   void toggleCompare() {
-    if (window.screens().compares()) {
-      window.screens().back();
+    if (window.screens.compares()) {
+      window.screens.back();
     } else if (window.watches()) {
       files.ask("Compare with another run").ifPresent(window.opener::openBeside);
     }
@@ -68,16 +68,16 @@ record Controls(LabPane window, RunFiles files) {
   void toggleWhatIf() {
     if (window.watches()) {
       window.player.pause();
-      if (window.screens().compares() && !window.branches().isOn()) {
-        window.screens().back();
+      if (window.screens.compares() && !window.branches.isOn()) {
+        window.screens.back();
       }
-      window.branches().toggle();
+      window.branches.toggle();
     }
   }
 
   /** Goes on with a run that is played by hand, or shows how to start one. */
   void playByHand() {
-    if (!window.branches().resume(window.starts()) && !window.starts()) {
+    if (!window.branches.resume(window.starts()) && !window.starts()) {
       window.toggleStart();
     }
   }

@@ -74,7 +74,7 @@ final class Keys {
   /** The keys that need no run. */
   private static @Nullable Runnable anywhere(KeyEvent key, LabPane window) {
     if (types(key, "?", KeyCode.SLASH, true)) {
-      return window.screens()::toggleHelp;
+      return window.screens::toggleHelp;
     }
     return switch (key.getCode()) {
       case ENTER -> key.getTarget() instanceof ButtonBase button ? button::fire : null;
@@ -82,28 +82,28 @@ final class Keys {
       case G -> window::toggleStart;
       case T -> window::otherTheme;
       case ESCAPE -> window::escape;
-      case F1 -> window.screens()::toggleHelp;
+      case F1 -> window.screens::toggleHelp;
       default -> null;
     };
   }
 
   private static @Nullable Runnable typed(KeyEvent key, LabPane window) {
     if (types(key, "/", KeyCode.SLASH, false)) {
-      return window.screens()::search;
+      return window.screens::search;
     } else if (types(key, "[", KeyCode.OPEN_BRACKET, false)) {
       return () -> window.bar.changeSpeed(-1);
     } else if (types(key, "]", KeyCode.CLOSE_BRACKET, false)) {
       return () -> window.bar.changeSpeed(1);
     }
     int digit = digit(key);
-    return digit > 0 ? () -> window.lecture().choose(digit) : inRun(key, window);
+    return digit > 0 ? () -> window.lecture.choose(digit) : inRun(key, window);
   }
 
   private static @Nullable Runnable inRun(KeyEvent key, LabPane window) {
     boolean shift = key.isShiftDown();
     int direction = key.getCode() == KeyCode.RIGHT ? 1 : -1;
     Controls controls = window.controls;
-    Screens screens = window.screens();
+    Screens screens = window.screens;
     Transport player = window.player;
     Runnable onLane = () -> player.move(run -> run.stepOnLane(direction));
     return switch (key.getCode()) {
@@ -118,7 +118,7 @@ final class Keys {
       // Space plays wherever the focus is; a button that has it is pressed with Enter.
       case SPACE -> player::playOrPause;
       case V -> () -> player.move(shift ? Playhead::previousFinding : Playhead::nextFinding);
-      case N -> () -> window.lecture().nextNote(!shift);
+      case N -> () -> window.lecture.nextNote(!shift);
       case F -> screens.spotlight::toggleCauses;
       case I -> () -> screens.spotlight.follow(By.INSTANCE);
       case B -> () -> screens.spotlight.follow(By.BALLOT);

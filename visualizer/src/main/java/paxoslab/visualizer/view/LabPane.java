@@ -26,14 +26,14 @@ final class LabPane extends BorderPane implements Opener.Window {
   private final Settings settings;
   private final Path gallery;
   final Transport player = new Transport(this);
-  private final Lecture lecture = new Lecture(this);
+  final Lecture lecture = new Lecture(this);
   final NoteBar notes = new NoteBar(this);
   final Notice notice = new Notice();
   final Controls controls;
   private final TopBar top;
   final Opener opener;
-  private final Branches branches;
-  private final Screens screens;
+  final Branches branches;
+  final Screens screens;
   final PlayerBar bar;
   private RunScreen run = RunScreen.NONE;
 
@@ -242,20 +242,6 @@ final class LabPane extends BorderPane implements Opener.Window {
   @Override
   public void say(String text) {
     notice.say(text);
-  }
-
-  // ---- parts ----
-
-  Screens screens() {
-    return screens;
-  }
-
-  Branches branches() {
-    return branches;
-  }
-
-  Lecture lecture() {
-    return lecture;
   }
 
   /** Writes down how the window is left, and a run by hand that is in no file. */

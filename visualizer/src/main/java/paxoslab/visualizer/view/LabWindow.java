@@ -44,7 +44,7 @@ public final class LabWindow extends Application {
     Branches.Opener whatIf = trace -> GalleryRuns.whatIf(trace, parameters.get("solution"), root);
     LabPane pane = new LabPane(course.title(), root.resolve("docs/gallery"), settings, whatIf);
     if (present) {
-      pane.screens().togglePresent();
+      pane.screens.togglePresent();
     }
     boolean live = Boolean.parseBoolean(parameters.get("live"));
     if (parameters.containsKey("trace")) {
@@ -54,10 +54,10 @@ public final class LabWindow extends Application {
         pane.controls.playByHand();
       }
     } else if (parameters.containsKey("without")) {
-      pane.branches().without(parameters.get("without"));
+      pane.branches.without(parameters.get("without"));
     } else if (live) {
       int peers = Integer.parseInt(parameters.getOrDefault("peers", "3"));
-      pane.branches().begin(parameters.getOrDefault("solution", Branches.USUAL), peers);
+      pane.branches.begin(parameters.getOrDefault("solution", Branches.USUAL), peers);
     } else {
       pane.toggleStart();
     }

@@ -46,13 +46,13 @@ final class NoteBar extends HBox {
     if (run.timeline().size() == 0) {
       return;
     }
-    if (!window.lecture().whyNone().isEmpty()) {
-      window.say(window.lecture().whyNone());
+    if (!window.lecture.whyNone().isEmpty()) {
+      window.say(window.lecture.whyNone());
       return;
     }
     window.player.pause();
     event = run.timeline().event(run.index()).id();
-    Note note = window.lecture().own(event);
+    Note note = window.lecture.own(event);
     before = note == null ? new Note("") : note;
     about.setText("Note on event " + event);
     field.setText(before.text());
@@ -80,7 +80,7 @@ final class NoteBar extends HBox {
   /** Keeps what was written; null removes the note. */
   private void keep(@Nullable Note note) {
     Styles.shown(this, false);
-    window.lecture().put(event, note);
+    window.lecture.put(event, note);
     window.switched();
   }
 }

@@ -26,7 +26,7 @@ final class Screens extends StackPane {
     this.window = window;
     this.slide = new SlideView(window);
     this.desk = new DeskView(window, settings);
-    this.compare = window.branches().view;
+    this.compare = window.branches.view;
     this.controls = new SlideControls(window, this::togglePresent);
     this.settings = settings;
     this.spotlight = new Spotlight(window, desk.lanes, slide);

@@ -28,7 +28,7 @@ final class TopBar extends HBox {
   TopBar(LabPane window, String course) {
     this.course = course;
     Controls controls = window.controls;
-    Screens screens = window.screens();
+    Screens screens = window.screens;
     Button open = Styles.button(Icon.OPEN, "Open", "Open a trace (Ctrl+O)", controls::chooseFile);
     String forClass = "The screen for a class (P)";
     present = Styles.button(Icon.PRESENT, "Present", forClass, screens::togglePresent);

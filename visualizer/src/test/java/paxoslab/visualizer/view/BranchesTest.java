@@ -46,7 +46,7 @@ class BranchesTest {
   /** Presses a key, and waits until what that plays has been played. */
   private static void press(LabPane pane, KeyCode key) throws Exception {
     Toolkit.onScreen(() -> Toolkit.press(pane.getCenter(), key));
-    pane.branches().work().get(60, TimeUnit.SECONDS);
+    pane.branches.work().get(60, TimeUnit.SECONDS);
   }
 
   private LabPane opened(int index) throws Exception {
@@ -61,7 +61,7 @@ class BranchesTest {
   }
 
   private static CompareView.Words said(LabPane pane) {
-    return pane.screens().compare.said;
+    return pane.screens.compare.said;
   }
 
   @Test
@@ -73,7 +73,7 @@ class BranchesTest {
     press(pane, KeyCode.TAB);
     assertThat(said(pane).heading()).isEqualTo("What becomes of promise 3 from p1 to p0?");
     press(pane, KeyCode.ESCAPE);
-    assertThat(pane.screens().compares()).isFalse();
+    assertThat(pane.screens.compares()).isFalse();
   }
 
   @Test
@@ -108,7 +108,7 @@ class BranchesTest {
   }
 
   private static String headline(LabPane pane) {
-    return ((Text) pane.screens().desk.lookup(".words")).getText();
+    return ((Text) pane.screens.desk.lookup(".words")).getText();
   }
 
   @Test
@@ -116,7 +116,7 @@ class BranchesTest {
     LabPane pane = opened(17);
     press(pane, KeyCode.TAB);
     press(pane, KeyCode.DIGIT2);
-    Branch branch = pane.branches().now().shown();
+    Branch branch = pane.branches.now().shown();
     assertThat(branch.title()).isEqualTo("drop promise 3 from p1 to p0");
     assertThat(pane.run().timeline()).isSameAs(branch.timeline());
     assertThat(said(pane).heading())
@@ -124,7 +124,7 @@ class BranchesTest {
     assertThat(said(pane).detail()).isEqualTo("The answer of p2 is enough for p0.");
     assertThat(said(pane).upper().title()).isEqualTo("As it ran: it arrives");
     assertThat(said(pane).lower().title()).isEqualTo("What if it is lost");
-    Toolkit.onScreen(() -> pane.branches().undo());
+    Toolkit.onScreen(() -> pane.branches.undo());
     assertThat(pane.run().timeline().trace().events()).isEqualTo(RUN.events());
     assertThat(said(pane).heading()).startsWith("What becomes of ");
   }
@@ -140,7 +140,7 @@ class BranchesTest {
     assertThat(said(pane).heading()).startsWith("What becomes of ");
     press(pane, KeyCode.DIGIT2);
     press(pane, KeyCode.PAGE_DOWN);
-    assertThat(pane.screens().compares()).isFalse();
+    assertThat(pane.screens.compares()).isFalse();
   }
 
   @Test
@@ -153,7 +153,7 @@ class BranchesTest {
           Toolkit.press(pane.getCenter(), KeyCode.DIGIT2);
         });
     for (int turn = 0; turn < 4; turn++) {
-      pane.branches().work().get(60, TimeUnit.SECONDS);
+      pane.branches.work().get(60, TimeUnit.SECONDS);
       Toolkit.onScreen(() -> {});
     }
     assertThat(said(pane).lower().title()).isEqualTo("What if it is lost");
@@ -167,7 +167,7 @@ class BranchesTest {
     press(pane, KeyCode.END);
     press(pane, KeyCode.W);
     press(pane, KeyCode.DIGIT2);
-    CompareView view = pane.screens().compare;
+    CompareView view = pane.screens.compare;
     Toolkit.onScreen(pane::layout);
     assertThat(List.of(view.upper, view.lower))
         .filteredOn(Node::isVisible)
@@ -184,7 +184,7 @@ class BranchesTest {
     press(pane, KeyCode.DIGIT2);
     press(pane, KeyCode.G);
     press(pane, KeyCode.G);
-    assertThat(pane.screens().compares()).isTrue();
+    assertThat(pane.screens.compares()).isTrue();
   }
 
   @Test
@@ -192,7 +192,7 @@ class BranchesTest {
     LabPane pane = opened(17);
     press(pane, KeyCode.DIGIT2);
     press(pane, KeyCode.ESCAPE);
-    assertThat(pane.screens().compares()).isFalse();
+    assertThat(pane.screens.compares()).isFalse();
     assertThat(pane.run().timeline().trace().events()).isEqualTo(RUN.events());
     assertThat(pane.index()).isEqualTo(17);
   }
@@ -218,14 +218,14 @@ class BranchesTest {
     press(pane, KeyCode.W);
     press(pane, KeyCode.DIGIT2);
 
-    assertThat(pane.branches().now().shown().title()).startsWith("drop add(");
+    assertThat(pane.branches.now().shown().title()).startsWith("drop add(");
   }
 
   @Test
   void theEndThatCameTrueLeadsOnInTheSameRun() throws Exception {
     LabPane pane = opened(1);
     // On to where the message that is asked about arrives next.
-    while (pane.branches().now().shown().at(pane.index()).waiting().stream()
+    while (pane.branches.now().shown().at(pane.index()).waiting().stream()
         .noneMatch(
             message ->
                 message.ends().get(0).asItRan() && said(pane).heading().contains(message.text()))) {
@@ -233,7 +233,7 @@ class BranchesTest {
     }
     int before = pane.index();
     press(pane, KeyCode.DIGIT1);
-    assertThat(pane.branches().now().shown().number()).isZero();
+    assertThat(pane.branches.now().shown().number()).isZero();
     assertThat(pane.index()).isGreaterThan(before);
     assertThat(said(pane).detail()).startsWith("That message went as it ran");
   }
@@ -245,9 +245,9 @@ class BranchesTest {
     Path file = directory.resolve("branch.jsonl");
     Toolkit.onScreen(
         () -> {
-          pane.branches().save(directory.resolve("branch.txt"));
+          pane.branches.save(directory.resolve("branch.txt"));
           assertThat(pane.notice.text()).contains("use a name that ends in .jsonl");
-          pane.branches().save(file);
+          pane.branches.save(file);
           assertThat(pane.notice.text())
               .isEqualTo("saved " + file + "; ./lab replay plays it again");
         });
@@ -269,7 +269,7 @@ class BranchesTest {
     Toolkit.onScreen(() -> Toolkit.show(pane, Samples.brokenPromise()));
     press(pane, KeyCode.W);
     assertThat(pane.notice.text()).startsWith("No what-if: ").contains("--solution DIR");
-    assertThat(pane.screens().compares()).isFalse();
+    assertThat(pane.screens.compares()).isFalse();
   }
 
   @Test
@@ -299,10 +299,10 @@ class BranchesTest {
           pane.open(other);
           go.countDown();
         });
-    pane.branches().work().get(60, TimeUnit.SECONDS);
+    pane.branches.work().get(60, TimeUnit.SECONDS);
     Toolkit.onScreen(
         () -> {
-          assertThat(pane.screens().compares()).isFalse();
+          assertThat(pane.screens.compares()).isFalse();
           assertThat(pane.notice.text()).isEmpty();
         });
   }
@@ -320,10 +320,10 @@ class BranchesTest {
     Toolkit.onScreen(
         () -> {
           Toolkit.layout(pane);
-          LanesView lanes = pane.screens().compare.lower;
+          LanesView lanes = pane.screens.compare.lower;
           Drawing drawing =
               legend
-                  ? lanes.legend(pane.branches().tools.legend.frame(), lanes)
+                  ? lanes.legend(pane.branches.tools.legend.frame(), lanes)
                   : pane.run().diagram().drawLanes(lanes.frame(), pane.index(), lanes.look());
           words.addAll(drawing.marks(Mark.Words.class));
         });

@@ -123,7 +123,7 @@ class FirstMinuteTest {
         directory,
         pane ->
             new StartView(
-                Toolkit.GALLERY, new Settings(directory), run -> {}, pane.branches(), tasks::add));
+                Toolkit.GALLERY, new Settings(directory), run -> {}, pane.branches, tasks::add));
     assertThat(tasks).hasSize(1);
   }
 
@@ -196,10 +196,10 @@ class FirstMinuteTest {
           pane.toggleStart();
           Toolkit.press(focused(pane), KeyCode.ENTER);
           Toolkit.layout(pane);
-          assertThat(focused(pane)).isSameAs(pane.screens().slide);
+          assertThat(focused(pane)).isSameAs(pane.screens.slide);
           Toolkit.press(focused(pane), KeyCode.SPACE);
           assertThat(pane.player.playing()).isTrue();
-          assertThat(pane.index()).isEqualTo(pane.lecture().all().notes().firstKey());
+          assertThat(pane.index()).isEqualTo(pane.lecture.all().notes().firstKey());
         });
   }
 
@@ -218,13 +218,13 @@ class FirstMinuteTest {
                   .findAny()
                   .orElseThrow();
           assertThat(leave.getParent().isVisible()).isFalse();
-          Event.fireEvent(pane.screens(), moved());
+          Event.fireEvent(pane.screens, moved());
           assertThat(leave.getParent().isVisible()).isTrue();
           leave.fire();
-          assertThat(pane.screens().wantsAll()).isFalse();
+          assertThat(pane.screens.wantsAll()).isFalse();
           Toolkit.press(pane.getCenter(), KeyCode.P);
           Toolkit.press(pane.getCenter(), KeyCode.ESCAPE);
-          assertThat(pane.screens().wantsAll()).isFalse();
+          assertThat(pane.screens.wantsAll()).isFalse();
         });
   }
 
@@ -257,11 +257,11 @@ class FirstMinuteTest {
         pane -> {
           Toolkit.show(pane, Samples.brokenPromise());
           Toolkit.layout(pane);
-          Bounds before = place(pane.screens().desk.lanes);
+          Bounds before = place(pane.screens.desk.lanes);
           pane.open(directory.resolve("none.jsonl"));
           Toolkit.layout(pane);
           assertThat(pane.notice.text()).contains("none.jsonl");
-          assertThat(place(pane.screens().desk.lanes)).isEqualTo(before);
+          assertThat(place(pane.screens.desk.lanes)).isEqualTo(before);
         });
   }
 

@@ -136,12 +136,12 @@ class LectureTest {
     inWindow(
         Toolkit.GALLERY.resolve("03-why-promises.jsonl"),
         pane -> {
-          assertThat(pane.screens().wantsAll()).isTrue();
+          assertThat(pane.screens.wantsAll()).isTrue();
           pane.open(trace);
-          assertThat(pane.screens().wantsAll()).isFalse();
+          assertThat(pane.screens.wantsAll()).isFalse();
           pane.open(Toolkit.GALLERY.resolve("03-why-promises.jsonl"));
           press(pane, KeyCode.P, "p");
-          assertThat(pane.screens().wantsAll()).as("for whoever wants to see more").isFalse();
+          assertThat(pane.screens.wantsAll()).as("for whoever wants to see more").isFalse();
         });
   }
 
@@ -163,7 +163,7 @@ class LectureTest {
   private static Map<String, Point> words(LabPane pane) {
     DrawingOptions frame = new DrawingOptions(1280, 500, Theme.DARK, 1.5);
     Map<String, Point> words = new HashMap<>();
-    for (Mark mark : pane.screens().slide.draw(frame).marks()) {
+    for (Mark mark : pane.screens.slide.draw(frame).marks()) {
       // On the left stands what the peers hold, which changes; "?" and numbers go with the stop.
       if (mark instanceof Mark.Words word && word.left().x() > 400 && word.text().length() > 2) {
         words.put(word.text() + Math.round(word.left().x()), word.left());
@@ -179,7 +179,7 @@ class LectureTest {
         Toolkit.GALLERY.resolve(run + ".jsonl"),
         pane -> {
           Map<String, Point> before = Map.of();
-          for (int stop : pane.lecture().all().notes().keySet()) {
+          for (int stop : pane.lecture.all().notes().keySet()) {
             pane.player.goTo(stop);
             Map<String, Point> now = words(pane);
             assertThat(now).as("stop %d", stop).containsAllEntriesOf(before);
@@ -210,7 +210,7 @@ class LectureTest {
           press(pane, KeyCode.PAGE_DOWN, "");
           assertThat(told(pane)).contains("A majority is enough to decide");
           DrawingOptions frame = new DrawingOptions(1280, 500, Theme.DARK, 1.5);
-          assertThat(pane.screens().slide.draw(frame).marks())
+          assertThat(pane.screens.slide.draw(frame).marks())
               .hasAtLeastOneElementOfType(Mark.Ring.class);
         });
   }
@@ -261,13 +261,13 @@ class LectureTest {
           opened.complete(pane);
         });
     LabPane pane = opened.join();
-    pane.branches().work().get(60, TimeUnit.SECONDS);
+    pane.branches.work().get(60, TimeUnit.SECONDS);
     Toolkit.onScreen(
         () -> {
-          assertThat(pane.screens().wantsAll()).as("large, for a class").isTrue();
+          assertThat(pane.screens.wantsAll()).as("large, for a class").isTrue();
           press(pane, KeyCode.W, "w");
-          assertThat(pane.lecture().all().notes()).as("it goes on").isNotEmpty();
-          assertThat(pane.getScene().getFocusOwner()).isSameAs(pane.screens().slide);
+          assertThat(pane.lecture.all().notes()).as("it goes on").isNotEmpty();
+          assertThat(pane.getScene().getFocusOwner()).isSameAs(pane.screens.slide);
         });
   }
 

@@ -23,7 +23,7 @@ class StoreRunTest {
         pane -> {
           Toolkit.show(pane, StoreSample.staleRead());
           Toolkit.layout(pane);
-          LanesView lanes = pane.screens().desk.lanes;
+          LanesView lanes = pane.screens.desk.lanes;
           ToggleButton paxos = (ToggleButton) lanes.lookup("#messages");
           assertThat(paxos.isVisible()).isTrue();
           paxos.fire();
@@ -42,7 +42,7 @@ class StoreRunTest {
         shared,
         pane -> {
           Toolkit.show(pane, trace);
-          LanesView lanes = pane.screens().desk.lanes;
+          LanesView lanes = pane.screens.desk.lanes;
           ToggleButton servers = (ToggleButton) lanes.lookup("#messages");
           assertThat(servers.isVisible()).isTrue();
           servers.fire();

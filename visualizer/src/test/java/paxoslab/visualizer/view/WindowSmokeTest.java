@@ -106,13 +106,13 @@ class WindowSmokeTest {
   @Test
   void theScreenForAClassStepsByARemoteAndAsks() {
     robot.type(KeyCode.P);
-    assertThat(onScreen(() -> pane.screens().wantsAll())).isTrue();
+    assertThat(onScreen(() -> pane.screens.wantsAll())).isTrue();
     robot.type(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
     assertThat(index()).isEqualTo(2);
     robot.type(KeyCode.Q);
-    assertThat(onScreen(() -> pane.screens().slide.question() != null)).isTrue();
+    assertThat(onScreen(() -> pane.screens.slide.question() != null)).isTrue();
     robot.type(KeyCode.PERIOD);
-    assertThat(onScreen(() -> pane.screens().wantsAll())).isFalse();
+    assertThat(onScreen(() -> pane.screens.wantsAll())).isFalse();
   }
 
   @Test
