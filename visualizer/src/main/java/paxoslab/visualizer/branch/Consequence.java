@@ -3,10 +3,7 @@ package paxoslab.visualizer.branch;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import paxoslab.api.AcceptArgs;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.Times;
@@ -15,6 +12,7 @@ import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.ProofPoint;
+import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -30,7 +28,6 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   /** Of so many milestones after a choice one may have needed its message. */
   private static final int NEAR = 8;
 
-  private static final String EARLY = "The mistake was made earlier.";
   private static final String SOON = "Your choice changes nothing: the run ends just as it did.";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
@@ -73,22 +70,26 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       boolean again = same || rule(was).equals(rule(is));
       String still =
           Milestone.choosesTwice(is) ? "two values are still chosen" : again(is, verdict, same);
+      String early = "The mistake, in step " + cause.size() + ", came before your choice.";
       result = again ? still : another + verdict;
       if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
         String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
-        result = chosen + " so far, but a rule still breaks";
-        detail = cause.isEmpty() ? LIGHT : EARLY;
+        result = chosen + ", but " + verdict;
+        detail = cause.isEmpty() ? LIGHT : early;
       } else {
-        String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : EARLY;
-        String at = where(is.trace().failure().orElseThrow());
-        String rest =
-            at.isEmpty() || noted.notes() != null ? "" : " The mistake is in the code" + at + ".";
+        String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : early;
+        boolean students = again && broke != null && Stops.of(noted).notes().isEmpty();
+        String at = students ? where(broke) : "";
+        String rest = at.isEmpty() ? "" : " The mistake is in the code" + at + ".";
         detail = why.isEmpty() && rest.isEmpty() ? LIGHT : why + rest;
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      boolean once = upper.steps().isEmpty() || Milestone.choosesTwice(was);
-      detail = once ? "No rule breaks" : "Without step " + upper.steps().size() + " nobody notices";
+      boolean more = upper.steps().size() != lower.shared() + 1 || Milestone.choosesTwice(was);
+      detail =
+          more
+              ? "No rule breaks this time"
+              : "Without step " + upper.steps().size() + " nobody notices";
       detail += ", but the code is still wrong" + where(broke) + ".";
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.
@@ -98,15 +99,9 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       result = first.same() ? "nothing changes" : result(before, after);
       boolean alike = after.endsLike(before);
       boolean harmless = change.kind() == Change.Kind.TWICE && alike;
-      String reason = harmless ? "The copy does no harm." : told.reason();
-      detail = reason + (alike || reason.isEmpty() ? ballots(before, after) : "");
+      detail = harmless ? "The copy does no harm." : told.reason();
       detail += alike ? "" : unharmed(before, after, question);
     }
-    Stream<Milestone> seen =
-        Stream.concat(before.until(last(upper, before)), after.until(last(lower, after)));
-    Set<String> asked = seen.map(Milestone::question).collect(Collectors.toSet());
-    upper = upper.showing(answers(before, asked));
-    lower = lower.showing(answers(after, asked));
     return new Consequence(
         Evidence.asHeadline(change.condition() + result), detail.strip(), upper, lower);
   }
@@ -126,32 +121,6 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     Optional<Finding> broken = noted.trace().failure();
     List<ProofPoint> steps = broken.map(one -> ProofPoint.of(one, noted)).orElse(List.of());
     return steps.stream().allMatch(one -> one.index() < parting) ? steps : List.of();
-  }
-
-  /** The index of the last event that is told; a proposal is followed until it has an effect. */
-  private static int last(Tale tale, Way way) {
-    // Nothing that Paxos decides meanwhile is needed to see why a late message is refused.
-    int late = way.run().isPaxos() && way.chosen() != null ? way.chosen().end() : -1;
-    int last = tale.events().stream().filter(i -> i != late).reduce(-1, Math::max);
-    boolean proposes = last >= 0 && !tale.broken() && way.run().carries(last) instanceof AcceptArgs;
-    Stream<Integer> effects = way.until(proposes ? way.run().size() : -1).map(Milestone::index);
-    return effects.filter(index -> index > last).findFirst().orElse(last);
-  }
-
-  /** The events at which a run answers some questions; of many the last. */
-  private static List<Integer> answers(Way way, Set<String> asked) {
-    Stream<Milestone> found = way.ahead().stream().filter(one -> asked.contains(one.question()));
-    List<Integer> all = found.map(Milestone::index).toList();
-    return all.subList(all.size() > NEAR ? all.size() - 1 : 0, all.size());
-  }
-
-  /** That the same value wins in another round; or "". */
-  private static String ballots(Way was, Way is) {
-    int old = was.proposal().map(one -> one.accept().n()).orElse(-1);
-    int now = is.proposal().map(one -> one.accept().n()).orElse(-1);
-    boolean same = is.goal() != null && is.goal().isSameAs(was.goal());
-    boolean other = same && old != now && Math.min(old, now) >= 0;
-    return other ? " Here ballot %d gets through first, not %d.".formatted(now, old) : "";
   }
 
   private static Optional<String> rule(Timeline run) {

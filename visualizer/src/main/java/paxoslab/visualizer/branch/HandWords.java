@@ -6,7 +6,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.api.AcceptArgs;
@@ -32,13 +31,10 @@ public record HandWords(String heading, String detail) {
       return new HandWords(
           heading, "Each peer has ballots of its own. What it sends to itself arrives at once.");
     }
-    Timeline timeline = run.timeline();
-    String last = lastStep(run);
-    if (question.isEmpty()) {
-      Optional<String> chosen = Milestone.chosen(timeline).map(one -> learned(timeline, one));
-      return new HandWords(chosen.orElse("No message is due. What happens next?"), last);
-    }
-    return new HandWords(question, turn(run).orElse(last));
+    Optional<String> chosen = Milestone.chosen(run.timeline());
+    String idle =
+        chosen.map(one -> learned(run.timeline(), one)).orElse("No message is due. What next?");
+    return new HandWords(question.isEmpty() ? idle : question, news(run));
   }
 
   /** The news of the last step, if a value is chosen or adopted there. */
@@ -48,7 +44,7 @@ public record HandWords(String heading, String detail) {
     Stream<Milestone> all = Milestone.decisions(timeline, 0).stream();
     Stream<String> chosen = all.filter(one -> one.index() >= first).map(one -> one.step() + ".");
     Stream<String> adopted =
-        IntStream.range(first, timeline.size()).mapToObj(i -> adopts(timeline, i).strip());
+        IntStream.range(first, timeline.size()).mapToObj(i -> adopts(timeline, i));
     return Stream.concat(chosen, adopted).filter(words -> !words.isEmpty()).findFirst();
   }
 
@@ -71,16 +67,17 @@ public record HandWords(String heading, String detail) {
   }
 
   /** The result of the last step, in a sentence or two; the run must have a step. */
-  public static String lastStep(Branch run) {
+  public static String news(Branch run) {
+    return turn(run).orElseGet(() -> lastStep(run));
+  }
+
+  private static String lastStep(Branch run) {
     Timeline timeline = run.timeline();
     int first = run.parent().orElseThrow().timeline().size();
-    Stream<String> adoptions =
-        IntStream.range(first, timeline.size()).mapToObj(i -> adopts(timeline, i));
-    String adopted = adoptions.distinct().collect(Collectors.joining());
     // The first of many messages doesn't tell what came of all.
     Change change = Objects.requireNonNull(run.change());
     if (change.words().startsWith("all ")) {
-      return change.words().substring("all ".length()) + " have arrived." + adopted;
+      return change.words().substring("all ".length()) + " have arrived.";
     }
     boolean silent = timeline.where(e -> e instanceof Send).length() <= first;
     boolean proposes = change.words().contains(" start(0");
@@ -92,7 +89,7 @@ public record HandWords(String heading, String detail) {
     String fate = change.fate() + (spare ? ", but a majority has answered already" : "");
     return IntStream.range(first, timeline.size())
         .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))
-        .mapToObj(i -> heard(timeline, i) + told(captions.at(i)) + count(timeline, i) + adopted)
+        .mapToObj(i -> heard(timeline, i) + told(captions.at(i)) + count(timeline, i))
         .findFirst()
         .orElse(Evidence.asHeadline(plain(change.words()) + " " + fate).strip() + ".");
   }
@@ -107,21 +104,21 @@ public record HandWords(String heading, String detail) {
 
   /** True for a reply that arrives when a majority has said yes without it. */
   static boolean isSpare(Timeline run, int index) {
-    Stream<Arrow> yes =
-        Round.heard(index, run, List.of()).stream().flatMap(one -> one.yes().stream());
-    return run.isIdle(index)
-        && 2 * yes.filter(one -> one.end() < index).count() > run.peerLanes().size();
+    long others = yes(run, index).filter(one -> one.end() < index).count();
+    return run.isIdle(index) && 2 * others > run.peerLanes().size();
+  }
+
+  /** The answers that agree, as far as a proposer has heard them at an event. */
+  private static Stream<Arrow> yes(Timeline run, int index) {
+    return Round.heard(index, run, List.of()).stream().flatMap(round -> round.yes().stream());
   }
 
   /** The promises on which a proposer acts, if it asks to accept at an event. */
   private static String heard(Timeline run, int index) {
-    Stream<Round> round = Round.heard(run.firstOfStep(index), run, List.of()).stream();
-    boolean asks = run.carries(index) instanceof AcceptArgs;
-    Stream<Arrow> yes = round.filter(any -> asks).flatMap(one -> one.yes().stream());
-    List<String> peers = yes.map(one -> run.laneName(one.from())).sorted().toList();
-    return peers.isEmpty()
-        ? ""
-        : "With the promise" + (peers.size() > 1 ? "s" : "") + " of " + Names.listed(peers) + ", ";
+    Stream<String> from = yes(run, run.firstOfStep(index)).map(one -> run.laneName(one.from()));
+    List<String> peers = from.sorted().toList();
+    boolean asks = run.carries(index) instanceof AcceptArgs && peers.size() > 1;
+    return asks ? "With the promises of " + Names.listed(peers) + ", " : "";
   }
 
   /** How many have said yes, if a peer does so at an event. */
@@ -137,7 +134,7 @@ public record HandWords(String heading, String detail) {
   /** That a peer gives up its own value, if it asks for another one at an event. */
   static String adopts(Timeline run, int index) {
     Optional<Proposal> adoption = Proposal.at(index, run).filter(Proposal::adopts);
-    return adoption.map(one -> " " + one.words() + ".").orElse("");
+    return adoption.map(one -> one.words() + ".").orElse("");
   }
 
   /** By the indexes of their events, such words as {@code adopts "x"}. */

@@ -19,8 +19,6 @@ import paxoslab.visualizer.playback.Timeline;
  * @param given what else is to be said: where two recorded runs part, or after its picture ends
  * @param verdict how it ends; empty while it goes on
  * @param broken true if it breaks a rule, which its steps prove
- * @param also the indexes of the events that are drawn without a number, so that both pictures go
- *     equally far
  * @param wrong the indexes of the steps that have a part in a mistake
  * @param shared so many of its first steps are told of the run above already; -1 if its numbers
  *     stand for themselves
@@ -31,7 +29,6 @@ public record Tale(
     String verdict,
     boolean broken,
     List<ProofPoint> steps,
-    List<Integer> also,
     Set<Integer> wrong,
     int shared) {
   public static final Tale NONE = of("", "");
@@ -41,13 +38,13 @@ public record Tale(
 
   /** That of a recorded run, which has no steps. */
   public static Tale of(String title, String given) {
-    return new Tale(title, given, "", false, List.of(), List.of(), Set.of(), -1);
+    return new Tale(title, given, "", false, List.of(), Set.of(), -1);
   }
 
   /** With the words for some events by their indexes. */
   static Tale of(
       String title, String verdict, boolean broken, Map<Integer, String> words, Set<Integer> red) {
-    return new Tale(title, "", verdict, broken, numbered(words), List.of(), red, -1);
+    return new Tale(title, "", verdict, broken, numbered(words), red, -1);
   }
 
   private static List<ProofPoint> numbered(Map<Integer, String> events) {
@@ -73,11 +70,7 @@ public record Tale(
   }
 
   Tale adding(String sentence) {
-    return new Tale(title, sentence, verdict, broken, steps, also, wrong, shared);
-  }
-
-  Tale showing(List<Integer> events) {
-    return new Tale(title, given, verdict, broken, steps, events, wrong, shared);
+    return new Tale(title, sentence, verdict, broken, steps, wrong, shared);
   }
 
   /** The same below another run; the steps of a mistake that both share come first. */
@@ -93,7 +86,7 @@ public record Tale(
         .forEach(one -> all.put(one.index(), one.words()));
     other.steps.subList(0, made.size()).forEach(one -> all.put(one.index(), one.words()));
     Set<Integer> red = broken && !before ? wrong : Set.copyOf(made);
-    return new Tale(title, given, verdict, broken, numbered(all), also, red, made.size());
+    return new Tale(title, given, verdict, broken, numbered(all), red, made.size());
   }
 
   /** By their events, the signs of its steps: below another run, its own steps have letters. */

@@ -70,7 +70,7 @@ public final class TwoClusters {
 
   /** The rule in a sentence. */
   public String rule() {
-    return "These peers ignore a rule: " + Rules.find(rule.rule()).orElseThrow().sentence();
+    return "The rule that is switched off: " + Rules.find(rule.rule()).orElseThrow().sentence();
   }
 
   /** The cluster with the rule, once the two have parted. */
@@ -88,7 +88,7 @@ public final class TwoClusters {
     }
     IntStream adoptions =
         IntStream.range(at, kept.size()).filter(i -> !HandWords.adopts(kept, i).isEmpty());
-    adoptions.findFirst().ifPresent(i -> steps.put(i, HandWords.adopts(kept, i).strip()));
+    adoptions.findFirst().ifPresent(i -> steps.put(i, HandWords.adopts(kept, i)));
     for (Arrow one : kept.arrows()) {
       if (one.rejected() && !one.loopback() && one.start() > at) {
         steps.put(one.start(), new Captions(kept).at(one.start()));

@@ -48,13 +48,6 @@ record Way(
     return new Way(run, parting, chosen, choice, instance, ahead, answers.findFirst().orElse(null));
   }
 
-  /** Its milestones up to an event; of Paxos those of its instance. */
-  Stream<Milestone> until(int last) {
-    return ahead.stream()
-        .filter(one -> one.index() <= last)
-        .filter(one -> !run.isPaxosAlone() || run.acceptors().instance(one.index()) == instance);
-  }
-
   /** True if it gets to the same answer as another way, and as soon. */
   boolean endsLike(Way other) {
     return goal != null && goal.isSameAs(other.goal) && delay(other) == 0;
@@ -158,7 +151,8 @@ record Way(
 
   /** The last server that takes charge on the way. */
   Optional<Milestone> successor() {
-    return until(goal == null ? -1 : goal.index() - 1)
+    return ahead.stream()
+        .filter(one -> goal != null && one.index() < goal.index())
         .filter(one -> run.roles().begins(run).anyMatch(i -> i == one.index()))
         .reduce((earlier, later) -> later);
   }

@@ -8,10 +8,11 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.drawing.Times;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.EventWords;
+import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
@@ -141,16 +142,17 @@ final class WayWords {
         steps.merge(step.index(), step.words(), (first, second) -> first + ". " + second);
       }
     }
+    Set<Integer> proof = broken == null ? Set.of() : Set.copyOf(steps.keySet());
     if (broken != null && (twice || Milestone.choosesTwice(other.run()))) {
       Tale.addDecisions(steps, run, 0);
+      // One value that is chosen is no mistake.
+      proof = twice ? Set.copyOf(steps.keySet()) : proof;
     }
-    Set<Integer> proof = broken == null ? Set.of() : Set.copyOf(steps.keySet());
     (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
     for (Arrow one :
         chosen == null ? List.<Arrow>of() : run.arrows().leaving(chosen.start()).toList()) {
-      if (one.end() >= 0
-          && !isIdle(one)
-          && way.choice() == (one.copy() ? Kind.TWICE : Kind.DELAY)) {
+      boolean own = way.choice() == (one.copy() ? Kind.TWICE : Kind.DELAY);
+      if (own && one.end() >= 0 && !isIdle(one)) {
         add(steps, one.end(), end(one));
       } else if (broken == null && !one.copy() && way.refusal(one).isPresent()) {
         add(steps, one.end(), run.laneName(one.to()) + " refuses it" + since(one));
@@ -216,21 +218,13 @@ final class WayWords {
   }
 
   private void addSibling(Map<Integer, String> steps, Arrow sibling) {
-    boolean answers = sibling.kind() == Arrow.Kind.REPLY;
     String from = run.laneName(sibling.from());
-    if (!answers || sibling.start() >= way.parting()) {
-      int index = answers ? sibling.start() : sibling.end();
-      String who = answers ? from + " sends " : run.laneName(sibling.to()) + " gets ";
-      if (index >= way.parting()) {
-        add(steps, index, who + Offers.label(sibling, run));
-      }
-    } else if (goal != null && run.column(goal.index()) == run.column(sibling.end())) {
+    boolean decides = goal != null && run.column(goal.index()) == run.column(sibling.end());
+    if (goal != null && decides && sibling.kind() == Arrow.Kind.REPLY) {
       steps.merge(goal.index(), ", with the answer of " + from, String::concat);
     } else if (sibling.end() >= way.parting()) {
-      add(
-          steps,
-          sibling.end(),
-          run.laneName(sibling.to()) + " gets " + Offers.label(sibling, run) + " from " + from);
+      String gets = run.laneName(sibling.to()) + " gets " + Offers.label(sibling, run);
+      add(steps, sibling.end(), gets + " from " + from);
     }
   }
 
@@ -263,13 +257,13 @@ final class WayWords {
     } else if (way.refusal(message).isPresent()) {
       return which + "comes: " + to + " refuses it" + since(message);
     }
-    int reply =
-        run.isPaxosAlone()
-            ? run.answer(message.end()).map(one -> run.indexOf(one.id())).orElse(-1)
-            : -1;
-    String deed = reply < 0 ? "" : EventWords.inShort(run.event(reply), run);
-    if (!message.copy() && changes(message) && !deed.isEmpty()) {
-      return which + "comes: " + to + " " + deed;
+    TraceEvent reply = run.isPaxosAlone() ? run.answer(message.end()).orElse(null) : null;
+    if (reply != null && !message.copy() && changes(message)) {
+      return "At last, "
+          + new Captions(run)
+              .at(run.indexOf(reply.id()))
+              .replaceFirst("\\.$", "")
+              .replaceFirst(" to \\w+( for instance \\d+)?", "");
     }
     return which + "reaches " + to + (changes(message) ? "" : ", and changes nothing");
   }
@@ -279,7 +273,8 @@ final class WayWords {
     int at = asks.end();
     Roles.Role now = run.roles().at(at, asks.to());
     if (run.isPaxosAlone()) {
-      return ", as it has promised " + run.acceptors().at(at, way.instance(), asks.to()).np();
+      int promised = run.acceptors().at(at, way.instance(), asks.to()).np();
+      return promised < 0 ? "" : ", as it has promised " + promised;
     } else if (run.isClient(asks.from())) {
       return "";
     } else if (now.number() > run.roles().at(asks.start(), asks.from()).number()) {

@@ -79,15 +79,6 @@ public final class Axis {
     return pauses;
   }
 
-  /** The same with room for the sign of each pause. */
-  public Axis pausing() {
-    Axis axis = this;
-    for (Pause pause : pauses.stream().filter(one -> one.after() < timeline.size()).toList()) {
-      axis = axis.from(pause.after(), axis.at(pause.before()) + MARKED);
-    }
-    return axis;
-  }
-
   /** The same with free columns before the first one. */
   Axis leading(double columns) {
     return moved(0, 1, columns);

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
-import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Phase;
 
 /**
@@ -54,8 +53,10 @@ final class ChoiceArrows extends Marks {
   void draw() {
     int earlier = 0;
     for (Arrow arrow : timeline.arrows()) {
-      if (arrow.loopback() || !isSeen(arrow.start())) {
+      if (!isSeen(arrow.start())) {
         continue;
+      } else if (arrow.loopback()) {
+        loop(arrow);
       } else if (arrow.start() == strip.asked()) {
         asked(arrow);
       } else if (!isSeen(arrow.end())) {
@@ -91,13 +92,10 @@ final class ChoiceArrows extends Marks {
     return own ? theme.text() : theme.message(arrow, timeline);
   }
 
-  /** Says how many messages have moved out of sight, and what they have decided. */
+  /** Says how many messages have moved out of sight. */
   private void earlier(int messages) {
     if (messages > 0) {
-      Stream<Milestone> decisions = Milestone.decisions(timeline, 0).stream();
-      Stream<Milestone> outOfSight = decisions.filter(one -> view.x(one.index()) < view.area().x());
-      String chosen = outOfSight.findFirst().map(one -> "; " + one.step()).orElse("");
-      String text = "◂ " + messages + " earlier message" + (messages == 1 ? "" : "s") + chosen;
+      String text = "◂ " + messages + " earlier message" + (messages == 1 ? "" : "s");
       Point corner = new Point(view.area().x(), view.area().bottom() + sketch.px(10));
       sketch.words(corner.x(), corner.y(), text, font, theme.second());
       labels.reserve(new Box(0, corner.y() - font.size(), sketch.frame().width(), font.size()));
@@ -105,6 +103,15 @@ final class ChoiceArrows extends Marks {
   }
 
   // ---- ways ----
+
+  /** A peer's message to itself has a way only if a number stands at its end. */
+  private void loop(Arrow arrow) {
+    if (isSeen(arrow.end()) && plan.isNumbered(arrow.end()) && !look.isByHand()) {
+      List<Point> way = Route.of(arrow, view).points();
+      sketch.add(new Mark.Path(way, sketch.px(2.5), 0, ink(arrow)));
+      labels.line(way);
+    }
+  }
 
   private void asked(Arrow arrow) {
     double ahead = strip.middle() - view.axis().at(plan.present());
@@ -218,7 +225,7 @@ final class ChoiceArrows extends Marks {
     List<Double> taken = others.filter(meets).map(o -> o.end().y()).toList();
     double apart = Math.signum(view.y(arrow.to()) - start.y()) * sketch.px(TRACK);
     // Where lanes have the colours of terms, a wait keeps off them.
-    double y = start.y() + apart * (timeline.isPaxosAlone() ? 1 : 2);
+    double y = start.y() + apart * (!timeline.isPaxosAlone() ? 2 : isChosen(arrow) ? 1.5 : 1);
     while (taken.contains(y)) {
       y += apart / 2;
     }

@@ -54,7 +54,10 @@ final class ChoiceMarks extends Marks {
       timeline.arrows().stream().filter(this::isVote).forEach(this::vote);
     }
     strip.steps().turns().forEach(this::turn);
-    timeline.arrows().stream().filter(Arrow::rejected).forEach(this::refusal);
+    Stream<Arrow> drawn = timeline.arrows().stream().filter(a -> plan.isKept(a.start()));
+    drawn
+        .filter(a -> !a.loopback() && !a.isOfClient(timeline) && a.refusal(timeline).isPresent())
+        .forEach(a -> turn(a.end(), "refuses"));
     if (!look.parts()) {
       Milestone.decisions(timeline, plan.lastInstance()).forEach(this::decision);
     }
@@ -65,16 +68,11 @@ final class ChoiceMarks extends Marks {
     boolean seen = plan.isInKeptStep(index) && !plan.isHidden(index) && view.shows(index);
     if (seen && !plan.isNumbered(index)) {
       Point at = view.at(index, timeline.lane(index));
+      if (!timeline.isPaxosAlone()) {
+        sketch.add(new Mark.Disc(at, sketch.px(4), theme.text()));
+      }
       Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
       labels.at(at, sketch.px(RING - 2), side, words, sketch.font(16, true), theme.text(), TURN);
-    }
-  }
-
-  private void refusal(Arrow reply) {
-    int got = Origins.trigger(timeline, reply.start());
-    boolean inner = !reply.loopback() && !reply.isOfClient(timeline);
-    if (inner && got >= 0 && timeline.sent(got) >= 0 && plan.isKept(timeline.sent(got))) {
-      turn(got, "refuses");
     }
   }
 
@@ -101,7 +99,10 @@ final class ChoiceMarks extends Marks {
   private void decision(Milestone chosen) {
     int index = chosen.index();
     boolean seen = plan.isKept(index) && !plan.isHidden(index) && view.shows(index);
-    if (seen && timeline.isPaxosAlone() && timeline.event(index) instanceof TraceEvent.Reply) {
+    if (seen
+        && !plan.isNumbered(index)
+        && timeline.isPaxosAlone()
+        && timeline.event(index) instanceof TraceEvent.Reply) {
       Point at = view.at(index, timeline.lane(index));
       sketch.add(new Mark.Disc(at, sketch.px(7), theme.decided()));
       sketch.add(new Mark.Ring(at, sketch.px(12), sketch.px(2), theme.decided()));

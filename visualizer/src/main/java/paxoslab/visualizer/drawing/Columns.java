@@ -43,6 +43,7 @@ public final class Columns {
 
   private final Timeline run;
   private final boolean byHand;
+  private final boolean ofTwo;
   private final Set<Integer> numbered;
   private final List<Pause> pauses;
   private final double[] middles;
@@ -67,11 +68,11 @@ public final class Columns {
   public Columns(Timeline run, BitSet kept, Set<Integer> marked, boolean byHand, int parting) {
     this.run = run;
     this.byHand = byHand;
+    this.ofTwo = parting > 0;
     this.numbered =
         marked.stream().filter(i -> i < run.size()).map(run::column).collect(Collectors.toSet());
     // The waits that two runs share tell no difference, nor do short ones.
-    Predicate<Pause> tells =
-        one -> parting == 0 || (one.after() >= parting && one.micros(run) >= WAIT);
+    Predicate<Pause> tells = one -> !ofTwo || (one.after() >= parting && one.micros(run) >= WAIT);
     this.pauses = Pause.among(kept, run, true).stream().filter(tells).toList();
     this.middles = new double[run.columnCount()];
     int before = -1;
@@ -84,7 +85,7 @@ public final class Columns {
       double between = before < 0 ? 0 : ahead > 0 && !byHand ? end + ahead / 2 : at(before);
       Arrays.fill(middles, before < 0 ? 0 : run.column(before) + 1, run.column(step), between);
       // Two runs are in sight as a whole, so there a step may stand left of an earlier one.
-      floor = ahead > 0 || parting == 0 ? end + ahead : floor;
+      floor = ahead > 0 || !ofTwo ? end + ahead : floor;
       place(step, ends);
       before = step;
     }
@@ -126,9 +127,11 @@ public final class Columns {
     // Unless it is played by hand, a loss is drawn right where the message leaves.
     if (ends == null || (byHand ? !ends.loopback() : !ends.isLost())) {
       int lane = ends == null ? run.lane(step) : ends.to();
-      boolean number = numbered.contains(run.column(step));
+      // The word of a refusal needs as much room as that of a number.
+      boolean refused = ofTwo && ends != null && ends.refusal(run).isPresent();
+      boolean number = refused || numbered.contains(run.column(step));
       place = Math.max(place, ends == null ? past(last, lane, NEXT) : arrival(ends));
-      place = Math.max(place, number ? past(last, lane, 1) : past(lastNumber, lane, NEXT));
+      place = Math.max(place, number ? past(last, lane, 1) : past(lastNumber, lane, 0.8));
       if (number) {
         place =
             lastNumber.values().stream()

@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Holdings;
+import paxoslab.visualizer.playback.ServerLog;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Right of lanes that have no room for a table: each server's log, or else its last column. */
@@ -19,9 +21,11 @@ final class LastColumn extends Marks {
 
   /** The room that it takes. Beside two runs, votes would tell of messages that aren't drawn. */
   static double width(Sketch sketch, Timeline timeline, Look look) {
-    boolean votes =
-        timeline.table().log().isEmpty()
-            && (timeline.isPaxosAlone() || !timeline.roles().time().isEmpty());
+    // Both runs have the column or lack it, so their logs at the parting decide.
+    int parting = look.strip() == null ? 0 : Math.max(0, look.strip().parting() - 1);
+    ServerLog log = timeline.table().log();
+    boolean logs = timeline.peerLanes().stream().anyMatch(lane -> !log.at(parting, lane).isEmpty());
+    boolean votes = !logs && (timeline.isPaxosAlone() || !timeline.roles().time().isEmpty());
     boolean none = new Holdings(timeline, 0).heads().isEmpty() || (look.parts() && votes);
     return none ? 0 : sketch.px(WIDE);
   }
@@ -37,10 +41,8 @@ final class LastColumn extends Marks {
     // Two runs are compared by their last steps; that of a late message comes much later.
     Map<Integer, String> signs = look.steps().signs();
     Predicate<Integer> late = i -> plan.ending(i).filter(a -> a.isDelayed(timeline)).isPresent();
-    Optional<Integer> step =
-        signs.keySet().stream()
-            .filter(late.negate().and(i -> i < timeline.size()))
-            .max(Integer::compare);
+    Stream<Integer> steps = signs.keySet().stream().filter(i -> i < timeline.size());
+    Optional<Integer> step = steps.filter(late.negate()).max(Integer::compare);
     int now = step.map(timeline::lastOfStep).orElse(plan.present());
     boolean logs =
         servers.stream().anyMatch(lane -> !timeline.table().log().at(now, lane).isEmpty());

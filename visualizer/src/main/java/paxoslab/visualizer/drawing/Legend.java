@@ -52,7 +52,7 @@ final class Legend extends Marks {
       line("phase 1, prepare", theme.phase(Phase.PREPARE), 0);
       line("phase 2, accept", theme.phase(Phase.ACCEPT), 0);
     }
-    if (look.isByHand()) {
+    if (look.isByHand() && !look.parts()) {
       // There each message has its word, and so has its loss.
       sign("learns", at -> sketch.diamond(at, 8 * unit, theme.decided()));
       line("on its way", theme.second(), 4);

@@ -7,7 +7,7 @@
  * the pages of grades.
  *
  * <pre>{@code
- * BufferedImage picture = RunExporter.image(trace, SnapshotOptions.DEFAULT);
+ * new RunExporter(timeline, SnapshotOptions.DEFAULT).write(code, kind, file, percent -> {});
  * }</pre>
  */
 package paxoslab.visualizer.image;

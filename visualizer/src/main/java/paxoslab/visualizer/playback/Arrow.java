@@ -62,12 +62,6 @@ public record Arrow(
     return refusals.filter(a -> end >= 0 && Origins.trigger(run, a.start) == end).findFirst();
   }
 
-  /** True for a refusal of the request that leaves at an event. */
-  public boolean refuses(int request, Timeline run) {
-    int got = rejected && request >= 0 ? Origins.trigger(run, start) : -1;
-    return got >= 0 && run.sent(got) == request;
-  }
-
   /** True if its sender handled one of some events when it left. */
   boolean follows(BitSet events, Timeline run) {
     return run.cause(start) >= 0 && events.get(run.cause(start));

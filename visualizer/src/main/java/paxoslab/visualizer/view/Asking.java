@@ -46,8 +46,6 @@ final class Asking {
       "That message went as it ran, so nothing changes. Here is the next one:";
   private static final String LATER = "As it ran, other things happened before it arrived. ";
 
-  private static final String[] TURN = {"turn", "good"};
-
   private final Branches branches;
   private final CompareView view;
 
@@ -119,38 +117,31 @@ final class Asking {
       rest().ifPresent(one -> boxes.add(offer("D", arrives(one), () -> branches.play(one))));
       boxes.add(offer("R", "Start again", branches::restart));
     } else if (end && broken == null && now.isByHand()) {
-      idle(shown)
-          .forEach((text, action) -> boxes.add(offer("" + (boxes.size() + 1), text, action)));
+      idle(shown).forEach((text, does) -> boxes.add(offer("" + (boxes.size() + 1), text, does)));
     }
     // A rule that only one of two clusters breaks doesn't end the run.
     boolean shows = words.lower().broken() || (message == null && breaks(now));
     Finding wrong = shows ? shown.trace().findings().get(0) : broken;
     view.tell(words, wrong, boxes);
-    if ((now.two() != null && shown.number() > 0) || (followed && message != null)) {
-      view.headline.leadWithDetail("turn");
-    } else if (now.isByHand() && shown.number() > 0) {
-      view.headline.leadWithDetail(HandWords.turn(shown).map(any -> TURN).orElse(new String[0]));
+    if ((now.isByHand() && shown.number() > 0) || (followed && message != null)) {
+      boolean plays = now.isByHand() && now.two() == null;
+      boolean turns = HandWords.turn(shown).isPresent();
+      view.headline.leadWithDetail(!plays ? "turn" : turns ? "good" : "news");
+      String chosen = plays && end ? Milestone.chosen(run.timeline()).orElse("") : "";
+      view.headline.recall(turns || words.heading().contains(chosen) ? "" : chosen);
     }
-    String chosen =
-        Milestone.chosen(run.timeline())
-            .filter(any -> now.isByHand() && now.two() == null && end)
-            .orElse("");
-    view.headline.recall(
-        words.heading().contains(chosen) || words.detail().startsWith(chosen) ? "" : chosen);
     branches.tools.show(shown, moment, message);
     int decided = shown.change() == null ? TraceEvent.NONE : shown.change().message();
     // A prepared step shows its message like one that is asked about.
-    boolean ahead =
-        message != null || (!both && !shows && asked().filter(one -> one.has(next)).isPresent());
+    boolean ahead = message != null || (!shows && asked().filter(one -> one.has(next)).isPresent());
     draw(shown, run.timeline().indexOf(ahead ? asked : decided), ahead, both);
   }
 
   /** True if the cluster without a rule has broken one for the first time in its last step. */
   private static boolean breaks(Session now) {
     Predicate<Branch> kept = run -> run.trace().findings().isEmpty();
-    return now.two() != null
-        && !kept.test(now.shown())
-        && now.shown().parent().filter(kept).isPresent();
+    boolean first = now.shown().parent().filter(kept).isPresent();
+    return now.two() != null && first && !kept.test(now.shown());
   }
 
   private void draw(Branch shown, int sent, boolean ahead, boolean both) {
@@ -241,7 +232,7 @@ final class Asking {
     } else if (two != null && shown.number() == 0) {
       return new Words(two.rule().replaceFirst("\\.$", ""), OPENING);
     } else if (two != null) {
-      String told = HandWords.plain(HandWords.lastStep(shown));
+      String told = HandWords.plain(HandWords.news(shown));
       return new Words(message == null ? told : question, two.rule());
     } else if (now.isByHand()) {
       String detail = String.join(" ", moment.fixed());

@@ -65,6 +65,9 @@ final class CompareView extends BorderPane {
   /** True if somebody wants to see the upper run where only one has room. */
   private boolean wantsUpper;
 
+  /** True if the headline tells of a broken rule. */
+  private boolean broken;
+
   Words said = new Words("", "");
 
   /** The run that is open, and the one above it; null unless the two differ. */
@@ -167,6 +170,7 @@ final class CompareView extends BorderPane {
   /** Says what happens, and what one can choose, or which steps prove a mistake. */
   void tell(Words words, @Nullable Finding broken, List<Node> boxes) {
     said = words;
+    this.broken = broken != null;
     headline.say(
         new Slide(words.heading(), Slide.Kind.TELLS, broken, List.of(), 0), words.detail());
     headline.boxes.show(boxes);
@@ -188,8 +192,8 @@ final class CompareView extends BorderPane {
     BitSet kept = run.timeline().selection().all();
     BitSet others = compared().timeline().selection().all();
     share(kept, others);
-    Axis own = new Axis(run.timeline(), kept, Set.of()).pausing();
-    Axes axes = Axes.asLong(own, new Axis(compared().timeline(), others, Set.of()).pausing());
+    Axis own = new Axis(run.timeline(), kept, Set.of());
+    Axes axes = Axes.asLong(own, new Axis(compared().timeline(), others, Set.of()));
     double place = run.timeline().size() == 0 ? 0 : axes.own.at(run.index());
     int shown =
         run.playhead().atEnd() ? others.length() : axes.theirs.firstFrom(Math.nextUp(place));
@@ -224,7 +228,7 @@ final class CompareView extends BorderPane {
     double length = Math.max(byHand ? BALLOT : axis.length(), free);
 
     // Numbers in the picture need words that speak of them.
-    boolean proves = timeline.trace().failure().isPresent() && !choice.asks();
+    boolean proves = (broken || timeline.trace().failure().isPresent()) && !choice.asks();
     Look look = (proves ? Look.ALL : Look.ALL.marking(List.of())).keeping(kept);
     Strip.Steps turns = Strip.Steps.of(HandWords.turns(timeline));
     Strip strip = new Strip(axis.until(length), place, message, choice, -1, turns);
@@ -265,9 +269,8 @@ final class CompareView extends BorderPane {
     Excerpt their =
         new Excerpt(compared().timeline(), message < first ? message : -1, first, said.upper());
     boolean clients = own.needsClients() || their.needsClients();
-    boolean crashes = own.crashes() || their.crashes();
-    BitSet kept = own.around(clients, own.late() >= 0, crashes);
-    BitSet others = their.around(clients, own.late() >= 0, crashes);
+    BitSet kept = own.around(clients);
+    BitSet others = their.around(clients);
     own.follow(kept, their.run(), others);
     their.follow(others, own.run(), kept);
     Axes axes = axes(kept, others);
@@ -278,7 +281,8 @@ final class CompareView extends BorderPane {
   }
 
   private Look look(Excerpt excerpt, BitSet kept, Axis axis) {
-    Strip.Steps steps = excerpt.steps(compared().timeline());
+    Tale its = excerpt.tale() == said.lower() ? said.upper() : said.lower();
+    Strip.Steps steps = excerpt.steps(compared().timeline(), its);
     Strip strip = new Strip(axis, 0, excerpt.message(), null, fork(), steps);
     return Look.ALL.marking(excerpt.told()).keeping(kept).in(strip);
   }

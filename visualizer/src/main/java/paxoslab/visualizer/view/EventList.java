@@ -88,8 +88,8 @@ final class EventList extends BorderPane {
 
   void show(RunScreen newRun) {
     run = newRun;
-    query();
     filter(null);
+    query();
   }
 
   // ---- the search ----

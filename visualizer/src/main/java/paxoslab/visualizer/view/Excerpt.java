@@ -4,14 +4,12 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.Tale;
-import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.ClientOperation;
@@ -44,17 +42,26 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   }
 
   /** How its steps are drawn; a mistake that only another run shows has that run's words. */
-  Strip.Steps steps(Timeline other) {
+  Strip.Steps steps(Timeline other, Tale its) {
     Map<Integer, String> words = Evidence.told(other, other.size());
     Set<Integer> shared = tale.broken() ? Set.of() : tale.wrong();
     shared.forEach(step -> words.putIfAbsent(step, EventWords.inShort(other.event(step), other)));
     words.keySet().retainAll(shared);
-    return new Strip.Steps(tale.signs(), tale.wrong(), words, HandWords.turns(run));
+    // A step that the other run numbers before they part has happened here, too.
+    Map<Integer, String> turns = HandWords.turns(run);
+    for (int step : its.events().stream().filter(i -> i < parting).toList()) {
+      String own = run.table().told(step);
+      int cause = Origins.trigger(run, step);
+      turns.put(step, own.isEmpty() && cause >= 0 ? run.table().told(cause) : own);
+    }
+    turns.values().removeIf(String::isEmpty);
+    return new Strip.Steps(tale.signs(), tale.wrong(), words, turns);
   }
 
   /** Where logs show what clients have written, these need lanes only for what is told. */
   boolean needsClients() {
-    Predicate<Arrow> tells = a -> isChosen(a) || (tale.broken() && told().contains(a.start()));
+    Predicate<Arrow> tells =
+        a -> a.start() == message || (tale.broken() && told().contains(a.start()));
     return run.table().log().isEmpty()
         || message < 0
         || told().stream().anyMatch(index -> run.isClient(run.lane(index)))
@@ -62,15 +69,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   }
 
   /** The index of the event at which the chosen message ends, if it was delayed; else -1. */
-  int late() {
+  private int late() {
     Stream<Arrow> chosen = message < 0 ? Stream.empty() : run.arrows().leaving(message);
     return chosen.filter(arrow -> arrow.isDelayed(run)).map(Arrow::end).findFirst().orElse(-1);
-  }
-
-  /** True if a server stops between the parting and the last step that is told. */
-  boolean crashes() {
-    int stops = run.where(TraceEvent.Kill.class::isInstance).nextSetBit(parting);
-    return stops >= 0 && told().stream().anyMatch(step -> step > stops);
   }
 
   /** All that matters up to an event. */
@@ -99,11 +100,6 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return told().stream().anyMatch(step -> run.column(step) == run.column(index));
   }
 
-  /** True for the message that is decided about, and for its refusal. */
-  private boolean isChosen(Arrow arrow) {
-    return arrow.start() == message || arrow.refuses(message, run);
-  }
-
   private boolean isBeside(Arrow arrow) {
     return message >= 0 && run.column(arrow.start()) == run.column(message);
   }
@@ -115,18 +111,11 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Origins.withReplies(run, answers).stream().filter(i -> i >= first).forEach(kept::set);
   }
 
-  /**
-   * The last steps before the runs part, and what leads to the events that are told.
-   *
-   * @param waits true if a message is delayed: of all that servers do meanwhile, milestones suffice
-   * @param crashes true if a server stops on the way of either run
-   */
-  BitSet around(boolean withClients, boolean waits, boolean crashes) {
+  /** The last steps before the runs part, and what leads to the events that are told. */
+  BitSet around(boolean withClients) {
     int first = first(until(parting - 1).get(0, parting), SHARED);
     BitSet kept = origins(told());
-    List<Integer> also = tale.broken() ? List.of() : tale.also();
-    kept.or(origins(waits && !run.isPaxos() ? List.of() : also));
-    // Votes, terms and logs beside the picture tell what came before the message and its request.
+    // Terms and logs beside the picture tell what came before the message and its request.
     kept.clear(0, Math.min(first, begin()));
     kept.or(run.selection().needed(told()));
     if (tale.broken()) {
@@ -137,26 +126,20 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     BitSet all = run.selection().all();
     int bound = late() == kept.length() - 1 ? late() - 1 : run.size();
     int end = Math.max(parting, kept.previousSetBit(Math.max(0, bound)) + 1);
-    // A crash or an answer that follows closely is seen in both runs.
-    IntPredicate follows =
-        i -> (crashes && run.event(i) instanceof TraceEvent.Kill) || (withClients && isAnswer(i));
-    IntStream next = all.stream().filter(i -> i >= end).limit(Look.STEPS);
-    int last = next.filter(follows).limit(2).reduce(end, (any, i) -> i + 1);
     // A server's term or log would change without a cause, so there all that matters is drawn.
-    long steps = all.get(parting, last).stream().map(run::column).distinct().count();
+    long steps = all.get(parting, end).stream().map(run::column).distinct().count();
     boolean whole = steps * run.laneNames().size() <= ROOM && !run.isPaxos();
-    int busy = last > end && isAnswer(last - 1) ? last : end; // Nothing leads to a crash.
-    also.forEach(kept::set);
-    int length = Math.max(last, kept.length());
+    int length = Math.max(end, kept.length());
     IntStream inSight = all.stream().filter(i -> i >= first && i < length);
-    inSight.filter(i -> i < parting || (whole && i < busy) || explains(i)).forEach(kept::set);
+    inSight.filter(i -> i < parting || (whole && i < end) || explains(i)).forEach(kept::set);
     told().forEach(step -> addRequest(kept, step));
     addReplies(kept, withClients ? first : run.size());
     Predicate<Arrow> heard = a -> a.isHeard() && a.end() < length;
     Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && told().contains(a.start());
     kept.or(run.arrows().events(heard.and(asks.or(a -> isBeside(a) && kept.get(a.end())))));
-    kept.or(run.arrows().events(a -> isChosen(a) || (isBeside(a) && a.isLost())));
-    if (late() >= 0 && !isTold(late()) && tale.events().stream().allMatch(i -> i < late())) {
+    kept.or(run.arrows().events(a -> a.start() == message || (isBeside(a) && a.isLost())));
+    run.arrows().leaving(message).forEach(a -> a.refusal(run).ifPresent(no -> no.addTo(kept)));
+    if (late() >= 0 && told().stream().allMatch(i -> i < late())) {
       kept.clear(late());
     }
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.

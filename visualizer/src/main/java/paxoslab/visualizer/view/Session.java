@@ -83,8 +83,8 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   private static boolean matters(Timeline run, InFlight message) {
     int sent = run.indexOf(message.message());
     Predicate<Arrow> effect = a -> !a.rejected() && run.selection().all().get(sent);
-    Predicate<Arrow> asks =
-        a -> a.kind() == Arrow.Kind.REQUEST && run.selection().all().get(a.end());
+    IntPredicate changes = i -> run.selection().all().get(i) || !run.table().told(i).isEmpty();
+    Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && changes.test(a.end());
     Predicate<Arrow> tells = asks.or(effect).or(any -> run.isPaxos());
     return !message.isPolite() && run.arrows().leaving(sent).filter(Arrow::isHeard).anyMatch(tells);
   }

@@ -31,16 +31,14 @@ final class TaleView extends VBox {
     Styles.shown(given, !tale.given().isEmpty());
     getChildren().setAll(Styles.text(tale.title(), "heading"));
     // A step that says how the run ends stands out, and that isn't said twice.
+    String end = tale.verdict();
     Predicate<ProofPoint> ends =
-        step ->
-            tale.broken()
-                ? tale.verdict().startsWith(step.words())
-                : step.words().contains(tale.verdict());
-    boolean told = !tale.verdict().isEmpty();
+        step -> tale.broken() ? end.startsWith(step.words()) : step.words().contains(end);
+    boolean told = !end.isEmpty();
     if (told && tale.steps().stream().skip(Math.max(0, tale.shared())).noneMatch(ends)) {
-      Label verdict = Styles.text(tale.verdict(), "verdict");
+      Label verdict = Styles.text(end, "verdict");
       Icon sign = tale.broken() ? Icon.WRONG : Icon.RIGHT;
-      verdict.setGraphic(tale.verdict().equals(Tale.HIDDEN) ? null : sign.node());
+      verdict.setGraphic(end.equals(Tale.HIDDEN) ? null : sign.node());
       getChildren().add(verdict);
     }
     int shared = Math.max(0, tale.shared());
@@ -51,7 +49,7 @@ final class TaleView extends VBox {
     }
     for (ProofPoint step : tale.steps().subList(shared, tale.steps().size())) {
       boolean last = told && ends.test(step);
-      String words = last && tale.broken() ? tale.verdict() : step.words();
+      String words = last && tale.broken() ? end : step.words();
       HBox line = Styles.step(tale.signs().getOrDefault(step.index(), ""), words);
       Styles.toggle(line, "proves", tale.wrong().contains(step.index()));
       Styles.toggle(line, "outcome", last);

@@ -103,7 +103,7 @@ class ConsequenceTest {
     Consequence came = of(run, "drop entry \"a\" from s0 to s2");
     assertThat(came.detail()).startsWith("s0 stops before it can try again; s1 takes over.");
     Timeline original = new Timeline(TraceReader.read(ROOT.resolve(run + ".jsonl")).trace());
-    assertThat(came.before().also()).contains(original.roles().begins(original).toArray()[1]);
+    assertThat(came.before().events()).contains(original.roles().begins(original).toArray()[1]);
   }
 
   @Test

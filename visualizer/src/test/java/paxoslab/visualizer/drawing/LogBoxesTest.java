@@ -42,6 +42,6 @@ class LogBoxesTest {
 
   @Test
   void anEmptyLogIsRedIfItsServerLostAnEntryThatOthersKept() throws IOException {
-    assertThat(red("s3 lost \"old\".", 3, 100)).containsOnlyOnce("–").doesNotContain("old");
+    assertThat(red("s3 lost \"old\".", 3, 100)).containsOnlyOnce("empty").doesNotContain("old");
   }
 }

@@ -349,6 +349,17 @@ class BranchesTest {
   }
 
   @Test
+  void atACrashOfRaftsLeaderTheQuestionIsAboutAnEntry() throws Exception {
+    LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
+    Path lecture = ProjectRoot.ofProcess().resolve("labs/raft/gallery/03-next-leader.jsonl");
+    Toolkit.onScreen(() -> pane.open(lecture, -1));
+    press(pane, KeyCode.PAGE_DOWN);
+    press(pane, KeyCode.W);
+    assertThat(pane.screens.compare.said.heading())
+        .isEqualTo("What becomes of entry \"a\" from s0 to s2?");
+  }
+
+  @Test
   void aPartitionNamesNoClientThatHasNoLane() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8", false, KeyCode.DIGIT2))
         .contains("s0 is cut off")
