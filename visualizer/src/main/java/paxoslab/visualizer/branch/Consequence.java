@@ -7,11 +7,13 @@ import java.util.stream.Stream;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.Times;
+import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.ProofPoint;
+import paxoslab.visualizer.playback.Snippet;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -36,7 +38,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
    *
    * @param noted the run {@link Branch#before} it, with the notes that it may have
    */
-  public static Consequence of(Branch branch, Timeline noted) {
+  public static Consequence of(Branch branch, Timeline noted, Code code) {
     Change change = Objects.requireNonNull(branch.change());
     Timeline is = branch.timeline();
     // The same mistake is told in the same words in both runs, and a branch has no notes.
@@ -79,18 +81,16 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       } else {
         String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : early;
         boolean students = again && broke != null && Stops.of(noted).notes().isEmpty();
-        String at = students ? where(broke) : "";
-        String rest = at.isEmpty() ? "" : " The mistake is in the code" + at + ".";
+        String at = students ? where(broke, code) : "";
+        String rest = at.isEmpty() ? "" : " The code is wrong" + at + ".";
         detail = why.isEmpty() && rest.isEmpty() ? LIGHT : why + rest;
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      boolean more = upper.steps().size() != lower.shared() + 1 || Milestone.choosesTwice(was);
-      detail =
-          more
-              ? "No rule breaks this time"
-              : "Without step " + upper.steps().size() + " nobody notices";
-      detail += ", but the code is still wrong" + where(broke) + ".";
+      int last = upper.steps().size();
+      boolean alone = last == lower.shared() + 1 && !Milestone.choosesTwice(was);
+      detail = alone ? "Without step " + last + " nobody notices" : "No rule breaks this time";
+      detail += ", but the code is still wrong" + where(broke, code) + ".";
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.
       result = Objects.requireNonNull(after.goal()).words() + " by a second try";
@@ -128,11 +128,12 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   }
 
   /** The line to blame, after a comma; or "". */
-  private static String where(Finding broke) {
+  private static String where(Finding broke, Code code) {
     // Where two values are reported, no line is to blame.
     boolean blames = !broke.rule().equals(Rules.AGREEMENT.id());
     Optional<Line> line = Line.of(broke.where()).filter(any -> blames);
-    return line.map(at -> ", at " + at.file() + ":" + at.number()).orElse("");
+    Optional<String> method = line.flatMap(at -> Snippet.inMethod(code, at)).map(", in "::concat);
+    return method.or(() -> line.map(at -> ", at " + at.file() + ":" + at.number())).orElse("");
   }
 
   private static String result(Way before, Way after) {
@@ -141,7 +142,11 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     if (is == null) {
       return was == null ? "the outcome stays the same" : was.never() + " when the run ends";
     } else if (!is.isSameAs(was)) {
-      return is.words() + (was == null ? "" : " instead");
+      boolean own = was != null && after.run().lane(is.index()) == before.run().lane(was.index());
+      String again = is.words().replaceFirst(" leads ", " leads all the same, but in ");
+      return own && !again.equals(is.words())
+          ? again
+          : is.words() + (was == null ? "" : " instead");
     }
     long later = after.delay(before);
     String when = Times.about(Math.abs(later)) + (later > 0 ? " later" : " sooner");

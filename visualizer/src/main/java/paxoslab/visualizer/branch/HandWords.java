@@ -48,6 +48,13 @@ public record HandWords(String heading, String detail) {
     return Stream.concat(chosen, adopted).filter(words -> !words.isEmpty()).findFirst();
   }
 
+  /** Such as {@code "a" is chosen}, if a majority has accepted that, whatever peers say; or "". */
+  public static String chosen(Timeline run) {
+    Stream<Milestone> all = Milestone.decisions(run, 0).stream();
+    Stream<Milestone> voted = all.filter(one -> run.carries(one.index()) instanceof AcceptReply);
+    return voted.map(Milestone::words).reduce("", (earlier, later) -> later);
+  }
+
   /** True once all peers have learned a value. */
   public static boolean isOver(Timeline run) {
     return learners(run).size() == run.peerLanes().size();

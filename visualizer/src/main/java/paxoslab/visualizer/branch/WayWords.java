@@ -62,7 +62,7 @@ final class WayWords {
     String asker = run.laneName(Way.asker(chosen));
     int next = way.successor().map(one -> run.lane(one.index())).orElse(-1);
     if (retry != null && (retry.from() == Way.asker(chosen) || run.isClient(retry.from()))) {
-      return run.laneName(retry.from()) + TRIES_AGAIN + follows(retry, goal);
+      return run.laneName(retry.from()) + TRIES_AGAIN;
     } else if (way.askerStops() && other.needsChosen()) {
       String then = next < 0 ? "." : "; " + run.laneName(next) + " takes over.";
       return asker + " stops before it can try again" + then;
@@ -107,14 +107,6 @@ final class WayWords {
         .formatted(run.laneName(sibling.from() + sibling.to() - asker), run.laneName(asker));
   }
 
-  /** Why a server that doesn't lead can answer a client's second try; or "". */
-  private String follows(Arrow retry, Milestone answer) {
-    boolean asksForEntry = run.isClient(retry.from()) && !run.table().log().isEmpty();
-    boolean follows = asksForEntry && !run.roles().at(answer.index(), retry.to()).leads();
-    String knows = " knows the result, although it doesn't lead.";
-    return follows ? " " + run.laneName(retry.to()) + knows : "";
-  }
-
   /** In Paxos, the proposal after the parting by which another value wins here. */
   private Optional<Proposal> winner() {
     boolean differs = goal != null && other.goal() != null && !goal.isSameAs(other.goal());
@@ -154,19 +146,20 @@ final class WayWords {
       boolean own = way.choice() == (one.copy() ? Kind.TWICE : Kind.DELAY);
       if (own && one.end() >= 0 && !isIdle(one)) {
         add(steps, one.end(), end(one));
-      } else if (broken == null && !one.copy() && way.refusal(one).isPresent()) {
+      } else if (broken == null && !own && !one.copy() && way.refusal(one).isPresent()) {
         add(steps, one.end(), run.laneName(one.to()) + " refuses it" + since(one));
       }
     }
     String name = title + (way.choice() == null ? fate() : "");
     Tale tale = Tale.of(name, verdict, broken != null, steps, proof);
     boolean after = chosen != null && way.choice() == Kind.DELAY && isIdle(chosen);
-    return after ? tale.adding(end(chosen) + ".") : tale;
+    return after ? tale.adding("After that, t" + end(chosen).substring(1) + ".") : tale;
   }
 
-  /** True for a late message that nobody hears: the second before its end needs no picture. */
+  /** True for a late message whose end is only told: unless in Paxos, much happens before it. */
   private boolean isIdle(Arrow message) {
-    return !message.copy() && !message.isHeard() && goal != null && goal.index() < message.end();
+    boolean drawn = message.copy() || (message.isHeard() && run.isPaxosAlone());
+    return !drawn && goal != null && goal.index() < message.end();
   }
 
   /** Where no rule breaks, the milestone tells two runs apart. */
@@ -188,7 +181,8 @@ final class WayWords {
   private Map<Integer, String> toGoal() {
     Map<Integer, String> steps = new HashMap<>();
     if (goal != null) {
-      steps.put(goal.index(), (way.delay(other) == 0 ? "" : after(goal.index())) + goal.step());
+      boolean timed = way.delay(other) != 0 && way.retry(other).isEmpty(); // A retry has the time.
+      steps.put(goal.index(), (timed ? after(goal.index()) : "") + goal.step());
     }
     // Where a mistake has lost a value, an adoption is how that value lives on.
     way.proposal()

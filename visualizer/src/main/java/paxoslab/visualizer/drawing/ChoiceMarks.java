@@ -17,11 +17,11 @@ final class ChoiceMarks extends Marks {
 
   private static final double RING = 14;
 
-  /** The word of a turn chooses its place early, but hides no message. */
+  /** Of two runs, the word of a turn chooses its place early, but hides no message. */
   private static final double TURN = 2 * Labels.PROOF - 1;
 
   /** Leaves of an ink so little that all shines through. */
-  private static final int SHADE = 0x16ffffff;
+  private static final int SHADE = 0x20ffffff;
 
   private final Strip strip;
 
@@ -68,11 +68,15 @@ final class ChoiceMarks extends Marks {
     boolean seen = plan.isInKeptStep(index) && !plan.isHidden(index) && view.shows(index);
     if (seen && !plan.isNumbered(index)) {
       Point at = view.at(index, timeline.lane(index));
-      if (!timeline.isPaxosAlone()) {
-        sketch.add(new Mark.Disc(at, sketch.px(4), theme.text()));
+      // Among terms and logs, only the words of numbered steps stand out.
+      boolean loud = timeline.isPaxosAlone();
+      if (!loud) {
+        sketch.add(new Mark.Disc(at, sketch.px(4), theme.second()));
       }
       Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
-      labels.at(at, sketch.px(RING - 2), side, words, sketch.font(16, true), theme.text(), TURN);
+      Font font = sketch.font(loud ? 16 : 14, loud);
+      int ink = loud ? theme.text() : theme.second();
+      labels.at(at, sketch.px(RING - 2), side, words, font, ink, look.parts() ? TURN : 2 * TURN);
     }
   }
 
@@ -99,10 +103,8 @@ final class ChoiceMarks extends Marks {
   private void decision(Milestone chosen) {
     int index = chosen.index();
     boolean seen = plan.isKept(index) && !plan.isHidden(index) && view.shows(index);
-    if (seen
-        && !plan.isNumbered(index)
-        && timeline.isPaxosAlone()
-        && timeline.event(index) instanceof TraceEvent.Reply) {
+    boolean votes = timeline.isPaxosAlone() && timeline.event(index) instanceof TraceEvent.Reply;
+    if (seen && votes && !plan.isNumbered(index)) {
       Point at = view.at(index, timeline.lane(index));
       sketch.add(new Mark.Disc(at, sketch.px(7), theme.decided()));
       sketch.add(new Mark.Ring(at, sketch.px(12), sketch.px(2), theme.decided()));

@@ -132,6 +132,9 @@ public final class Columns {
       boolean number = refused || numbered.contains(run.column(step));
       place = Math.max(place, ends == null ? past(last, lane, NEXT) : arrival(ends));
       place = Math.max(place, number ? past(last, lane, 1) : past(lastNumber, lane, 0.8));
+      if (ofTwo && ends != null && ends.copy()) {
+        place += NEXT; // Else it would run through the sign of the same message at the next lane.
+      }
       if (number) {
         place =
             lastNumber.values().stream()

@@ -16,8 +16,6 @@ final class Framing {
   /** A run that needs more room than this, the width of a slide's lanes, is shown in part. */
   private static final double WIDE = 980;
 
-  private static final double SMALL = 800;
-
   /** Steps may be so much narrower if all that is kept is in sight then. */
   private static final double NARROWER = 0.75;
 
@@ -121,9 +119,9 @@ final class Framing {
     if (proof.isEmpty()) {
       return look;
     }
-    // The steps of one acceptor tell its mistake, and a small window has room for little else.
-    boolean own = proof.size() > 2 && proof.stream().map(timeline::lane).distinct().count() == 1;
-    if (own && timeline.isPaxosAlone() && lanes.width() < SMALL * frame.scale()) {
+    // Three steps of one acceptor tell its mistake; what others do meanwhile would crowd them.
+    boolean own = proof.stream().map(timeline::lane).distinct().count() == 1;
+    if (own && numbered(present).size() > 2 && timeline.isPaxosAlone()) {
       return look.keeping(alone(proof));
     }
     // Of a longer run the part in sight would begin in the middle of something else.

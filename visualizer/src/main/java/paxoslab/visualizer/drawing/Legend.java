@@ -79,7 +79,10 @@ final class Legend extends Marks {
       sign("time passes", at -> PauseMarks.sign(sketch, at));
     }
     if (look.strip() != null) {
-      addSigns(all);
+      if (!timeline.table().log().isEmpty()) {
+        int ink = theme.term(1);
+        sign("committed entry", at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, ink));
+      }
       return;
     }
     if (look.kept() == null || sketch.hasDashes()) {
@@ -105,22 +108,6 @@ final class Legend extends Marks {
     Timeline run = plan.timeline();
     Stream<Arrow> drawn = run.arrows().stream().limit(FIRST).filter(plan::isDrawn);
     return drawn.filter(a -> !plan.isHidden(a.end() < 0 ? run.size() : a.end()));
-  }
-
-  /** True if a picture has the sign of a peer that learns a value, without a number on it. */
-  private static boolean learns(Plan plan) {
-    IntStream all = plan.timeline().where(EventMarks::chosen).stream();
-    return all.anyMatch(index -> plan.isKept(index) && !plan.isNumbered(index));
-  }
-
-  /** Where somebody chooses, these signs have no words. */
-  private void addSigns(List<Plan> all) {
-    if (!timeline.table().log().isEmpty()) {
-      int ink = theme.term(1);
-      sign("committed entry", at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, ink));
-    } else if (all.stream().anyMatch(Legend::learns)) {
-      sign("learns", at -> sketch.diamond(at, 8 * unit, theme.decided()));
-    }
   }
 
   /** Adds an entry whose symbol is drawn around a point. */

@@ -94,10 +94,15 @@ public record Snippet(List<Row> rows) {
    * it is the method with its lines.
    */
   public static Optional<String> inOneRow(Code code, Line line) {
+    return inMethod(code, line)
+        .or(() -> code.text(line).map(own -> "line " + line.number() + ": " + own.strip()));
+  }
+
+  /** The method and its lines so far, if a line only returns what they have computed. */
+  public static Optional<String> inMethod(Code code, Line line) {
     String type = line.file().replaceFirst("\\.java$", "");
     return method(code, line)
-        .map(m -> "%s.%s, lines %d to %d".formatted(type, m.name(), m.first(), line.number()))
-        .or(() -> code.text(line).map(own -> "line " + line.number() + ": " + own.strip()));
+        .map(m -> type + "." + m.name() + ", lines " + m.first() + " to " + line.number());
   }
 
   /** The number of the first line that {@link #inOneRow} names. */

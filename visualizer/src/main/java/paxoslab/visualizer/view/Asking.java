@@ -31,7 +31,6 @@ import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Evidence;
-import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.view.CompareView.Words;
 
@@ -127,8 +126,8 @@ final class Asking {
       boolean plays = now.isByHand() && now.two() == null;
       boolean turns = HandWords.turn(shown).isPresent();
       view.headline.leadWithDetail(!plays ? "turn" : turns ? "good" : "news");
-      String chosen = plays && end ? Milestone.chosen(run.timeline()).orElse("") : "";
-      view.headline.recall(turns || words.heading().contains(chosen) ? "" : chosen);
+      String chosen = now.isByHand() && end && !both ? HandWords.chosen(run.timeline()) : "";
+      view.headline.recall((plays && turns) || words.heading().contains(chosen) ? "" : chosen);
     }
     branches.tools.show(shown, moment, message);
     int decided = shown.change() == null ? TraceEvent.NONE : shown.change().message();
@@ -241,7 +240,8 @@ final class Asking {
       return new Words(heading, (told.detail() + " " + detail).strip());
     }
     if (message == null && end && shown.change() != null) {
-      Consequence came = Consequence.of(shown, view.compared().timeline());
+      Consequence came =
+          Consequence.of(shown, view.compared().timeline(), branches.window.recorded.code());
       return new Words(came.heading(), came.detail(), came.before(), came.after());
     }
     if (message == null) {

@@ -68,19 +68,13 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         || run.arrows().stream().filter(a -> a.isOfClient(run)).anyMatch(tells);
   }
 
-  /** The index of the event at which the chosen message ends, if it was delayed; else -1. */
-  private int late() {
-    Stream<Arrow> chosen = message < 0 ? Stream.empty() : run.arrows().leaving(message);
-    return chosen.filter(arrow -> arrow.isDelayed(run)).map(Arrow::end).findFirst().orElse(-1);
-  }
-
   /** All that matters up to an event. */
   private BitSet until(int now) {
     BitSet kept = run.selection().all();
     kept.clear(Math.min(now + 1, run.size()), run.size());
     for (Arrow arrow : run.arrows()) {
       boolean underway = arrow.isUnderWay(now);
-      if (arrow.start() == message || (isBeside(arrow) && !underway && !arrow.loopback())) {
+      if (arrow.start() == message || (isBeside(arrow.start()) && !underway && !arrow.loopback())) {
         arrow.addTo(kept);
       } else if (underway) {
         kept.clear(arrow.start()); // No other loose end competes with the choice.
@@ -100,8 +94,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return told().stream().anyMatch(step -> run.column(step) == run.column(index));
   }
 
-  private boolean isBeside(Arrow arrow) {
-    return message >= 0 && run.column(arrow.start()) == run.column(message);
+  private boolean isBeside(int sent) {
+    return message >= 0 && sent >= 0 && run.column(sent) == run.column(message);
   }
 
   /** No client shall seem to get its answer before another server has its entry. */
@@ -120,32 +114,34 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     kept.or(run.selection().needed(told()));
     if (tale.broken()) {
       // A rule may be found broken long after the last step that proves it.
-      kept.clear(
-          told().stream().map(run::lastOfStep).reduce(parting, Math::max) + 1, run.size() + 1);
+      int last = told().stream().map(run::lastOfStep).reduce(parting, Math::max);
+      kept.clear(last + 1, run.size() + 1);
     }
     BitSet all = run.selection().all();
-    int bound = late() == kept.length() - 1 ? late() - 1 : run.size();
-    int end = Math.max(parting, kept.previousSetBit(Math.max(0, bound)) + 1);
+    int end = Math.max(parting, kept.length());
     // A server's term or log would change without a cause, so there all that matters is drawn.
     long steps = all.get(parting, end).stream().map(run::column).distinct().count();
     boolean whole = steps * run.laneNames().size() <= ROOM && !run.isPaxos();
-    int length = Math.max(end, kept.length());
-    IntStream inSight = all.stream().filter(i -> i >= first && i < length);
-    inSight.filter(i -> i < parting || (whole && i < end) || explains(i)).forEach(kept::set);
+    IntStream inSight = all.stream().filter(i -> i >= first && i < end);
+    inSight.filter(i -> i < parting || whole || explains(i)).forEach(kept::set);
     told().forEach(step -> addRequest(kept, step));
     addReplies(kept, withClients ? first : run.size());
-    Predicate<Arrow> heard = a -> a.isHeard() && a.end() < length;
+    Predicate<Arrow> heard = a -> a.isHeard() && a.end() < end;
     Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && told().contains(a.start());
-    kept.or(run.arrows().events(heard.and(asks.or(a -> isBeside(a) && kept.get(a.end())))));
-    kept.or(run.arrows().events(a -> a.start() == message || (isBeside(a) && a.isLost())));
-    run.arrows().leaving(message).forEach(a -> a.refusal(run).ifPresent(no -> no.addTo(kept)));
-    if (late() >= 0 && told().stream().allMatch(i -> i < late())) {
-      kept.clear(late());
-    }
+    // The same entry to other servers, and their answers, show whether it is committed without it.
+    Predicate<Arrow> shares = a -> !run.isPaxos() && isBeside(run.matter().sentAt(a.start()));
+    Predicate<Arrow> beside = a -> isBeside(a.start());
+    kept.or(run.arrows().events(heard.and(asks.or(shares).or(beside.and(a -> kept.get(a.end()))))));
+    kept.or(run.arrows().events(a -> a.start() == message || (beside.test(a) && a.isLost())));
+    Stream<Arrow> arrived = run.arrows().leaving(message).filter(heard);
+    arrived.forEach(a -> a.refusal(run).ifPresent(no -> no.addTo(kept)));
+    // A late message that ends after all steps is drawn as under way.
+    Stream<Arrow> late = run.arrows().leaving(message).filter(a -> a.isDelayed(run));
+    late.map(Arrow::end).filter(i -> i >= end).forEach(kept::clear);
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     for (Arrow a : run.arrows()) {
-      boolean beside = isBeside(a) && run.killedAt(a.to()) > a.start() && tale.wrong().isEmpty();
-      boolean tells = a.start() == message || beside;
+      boolean alive = run.killedAt(a.to()) > a.start();
+      boolean tells = a.start() == message || (beside.test(a) && alive && tale.wrong().isEmpty());
       if (a.end() >= 0 && (a.loopback() ? !isTold(a.end()) : !a.isHeard() && !tells)) {
         kept.clear(a.end());
       }
@@ -214,7 +210,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     kept.clear(0, message < 0 ? 0 : Math.min(first(kept, steps), begin()));
     // Earlier losses, and what a server sends itself, would compete with the question.
     kept.andNot(run.arrows().events(Arrow::loopback));
-    Stream<Arrow> lost = run.arrows().stream().filter(a -> a.isLost() && !isBeside(a));
+    Stream<Arrow> lost = run.arrows().stream().filter(a -> a.isLost() && !isBeside(a.start()));
     lost.map(Arrow::end).filter(i -> i >= 0).forEach(kept::clear);
     addRequest(kept, message);
     // A client's answer needs the majority that came before it.

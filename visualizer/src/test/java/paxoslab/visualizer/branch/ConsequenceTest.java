@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.gallery.GalleryRuns;
+import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -27,7 +28,9 @@ class ConsequenceTest {
         .flatMap(index -> Runs.changes(original, index).stream())
         .filter(offered -> offered.text().equals(change))
         .findFirst()
-        .map(offered -> Consequence.of(whatIf.play(original, offered), original.timeline()))
+        .map(
+            offered ->
+                Consequence.of(whatIf.play(original, offered), original.timeline(), Code.NONE))
         .orElseThrow();
   }
 
@@ -46,7 +49,7 @@ class ConsequenceTest {
     assertThat(steps(came.before())).containsExactly("After 4 ms, p2 learns \"first\"");
     assertThat(came.after().title()).isEqualTo("What if it is lost");
     assertThat(steps(came.after()))
-        .containsExactly("After 530 ms, p2 sends prepare 8", "After 534 ms, p2 learns \"first\"");
+        .containsExactly("After 530 ms, p2 sends prepare 8", "p2 learns \"first\"");
   }
 
   @Test
@@ -78,8 +81,8 @@ class ConsequenceTest {
         .endsWith("The late message comes: p1 refuses it, as it has promised 5");
     Consequence raft = of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
     assertThat(raft.heading()).endsWith("is 1 s late, s2 gets \"b\" into its log by a second try");
-    assertThat(steps(raft.after()))
-        .endsWith("The late message comes: s2 refuses it, as it is in term 2 by now");
+    assertThat(raft.after().given())
+        .isEqualTo("After that, the late message comes: s2 refuses it, as it is in term 2 by now.");
   }
 
   @Test
@@ -112,7 +115,7 @@ class ConsequenceTest {
     assertThat(came.heading()).endsWith("s1 still makes its mistake");
     assertThat(came.detail())
         .startsWith("s1 waits, and tries again.")
-        .contains("in the code, at RaftServer.java:");
+        .contains("The code is wrong, at RaftServer.java:");
     assertThat(steps(came.after()).get(0)).matches("After \\d+ ms, s1 sends entry \"old\" again");
   }
 
@@ -128,8 +131,8 @@ class ConsequenceTest {
   @Test
   void aLateRequestThatStillGetsItsVoteIsNotSaidToChangeNothing() throws Exception {
     String late = "delay \"vote in term 1?\" from s1 to s0 by 1 s";
-    assertThat(steps(of("labs/raft/gallery/01-election", late).after()))
-        .endsWith("The late message reaches s0");
+    assertThat(of("labs/raft/gallery/01-election", late).after().given())
+        .isEqualTo("After that, the late message reaches s0.");
   }
 
   @Test
@@ -208,7 +211,7 @@ class ConsequenceTest {
             "delay the reply \"yes in term 1\" from s0 to s1 by 1 s");
     assertThat(steps(came.after())).containsExactly("s1 leads term 1, with the answer of s2");
     assertThat(came.after().given())
-        .isEqualTo("The late message comes when s1 no longer waits for it.");
+        .isEqualTo("After that, the late message comes when s1 no longer waits for it.");
   }
 
   @Test

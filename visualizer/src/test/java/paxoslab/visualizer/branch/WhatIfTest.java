@@ -23,6 +23,7 @@ import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.playback.Code;
 
 class WhatIfTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
@@ -278,14 +279,14 @@ class WhatIfTest {
     assertThat(one.trace().failure()).as("p2's promise is a majority").isEmpty();
     Branch both = whatIf.play(one, findAfter(one, partsAt(one), "drop prepare 3 from p0 to p2"));
     assertThat(both.trace().failure().orElseThrow().rule()).isEqualTo("quorum-before-accept");
-    assertThat(Consequence.of(one, whatIf.original().timeline()).heading())
+    assertThat(Consequence.of(one, whatIf.original().timeline(), Code.NONE).heading())
         .isEqualTo("If prepare 3 from p0 to p1 is lost, \"hello\" is chosen all the same");
-    assertThat(Consequence.of(both, one.timeline()).heading())
+    assertThat(Consequence.of(both, one.timeline(), Code.NONE).heading())
         .startsWith("If prepare 3 from p0 to p2 is lost, a rule breaks: p0 ");
-    assertThat(Consequence.of(both, one.timeline()).before().title())
+    assertThat(Consequence.of(both, one.timeline(), Code.NONE).before().title())
         .isEqualTo("Before this choice: it arrives");
     Branch back = whatIf.play(both, findAfter(both, 0, "deliver prepare 3 from p0 to p2"));
-    assertThat(Consequence.of(back, both.timeline()).detail())
+    assertThat(Consequence.of(back, both.timeline(), Code.NONE).detail())
         .containsPattern("the code is still wrong, at \\w+\\.java:\\d+\\.$");
   }
 

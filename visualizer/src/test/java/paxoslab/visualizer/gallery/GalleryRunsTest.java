@@ -18,6 +18,7 @@ import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.TraceFile;
 
 class GalleryRunsTest {
@@ -80,7 +81,7 @@ class GalleryRunsTest {
             .orElseThrow();
     Branch branch = whatIf.play(original, lost);
     assertThat(branch.trace().failure().orElseThrow().rule()).isEqualTo("one-choice");
-    assertThat(Consequence.of(branch, original.timeline()).heading())
+    assertThat(Consequence.of(branch, original.timeline(), Code.NONE).heading())
         .endsWith("two values are still chosen");
   }
 }
