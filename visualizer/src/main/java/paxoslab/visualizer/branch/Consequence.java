@@ -80,8 +80,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         detail = cause.isEmpty() ? LIGHT : early;
       } else {
         String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : early;
-        boolean students = again && broke != null && Stops.of(noted).notes().isEmpty();
-        String at = students ? where(broke, code) : "";
+        boolean students = again && Stops.of(noted).notes().isEmpty();
+        String at = students && broke != null ? where(broke, code) : "";
         String rest = at.isEmpty() ? "" : " The code is wrong" + at + ".";
         detail = why.isEmpty() && rest.isEmpty() ? LIGHT : why + rest;
       }
@@ -89,7 +89,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       result = "the mistake stays hidden";
       int last = upper.steps().size();
       boolean alone = last == lower.shared() + 1 && !Milestone.choosesTwice(was);
-      detail = alone ? "Without step " + last + " nobody notices" : "No rule breaks this time";
+      detail = alone ? "Step " + last + " doesn't happen now" : "This order of messages hides it";
       detail += ", but the code is still wrong" + where(broke, code) + ".";
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.

@@ -34,7 +34,7 @@ public record Tale(
   public static final Tale NONE = of("", "");
 
   /** The verdict on a run of faulty peers in which no rule breaks. */
-  public static final String HIDDEN = "The mistake goes unnoticed";
+  public static final String HIDDEN = "No rule breaks";
 
   /** That of a recorded run, which has no steps. */
   public static Tale of(String title, String given) {

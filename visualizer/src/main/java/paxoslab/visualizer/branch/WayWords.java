@@ -152,8 +152,10 @@ final class WayWords {
     }
     String name = title + (way.choice() == null ? fate() : "");
     Tale tale = Tale.of(name, verdict, broken != null, steps, proof);
-    boolean after = chosen != null && way.choice() == Kind.DELAY && isIdle(chosen);
-    return after ? tale.adding("After that, t" + end(chosen).substring(1) + ".") : tale;
+    if (chosen == null || way.choice() != Kind.DELAY || !isIdle(chosen)) {
+      return tale;
+    }
+    return tale.adding("After that, t" + end(chosen).substring(1) + ".");
   }
 
   /** True for a late message whose end is only told: unless in Paxos, much happens before it. */

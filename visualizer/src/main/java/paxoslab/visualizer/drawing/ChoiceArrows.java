@@ -52,10 +52,8 @@ final class ChoiceArrows extends Marks {
 
   void draw() {
     int earlier = 0;
-    for (Arrow arrow : timeline.arrows()) {
-      if (!isSeen(arrow.start())) {
-        continue;
-      } else if (arrow.loopback()) {
+    for (Arrow arrow : timeline.arrows().stream().filter(a -> isSeen(a.start())).toList()) {
+      if (arrow.loopback()) {
         loop(arrow);
       } else if (arrow.start() == strip.asked()) {
         asked(arrow);
@@ -238,7 +236,8 @@ final class ChoiceArrows extends Marks {
   // ---- words ----
 
   private void say(Point at, Side side, String fate) {
-    labels.at(at, sketch.px(1.3 * CROSS), side, fate, strong, theme.text(), 2 * TELLS);
+    double rank = look.parts() ? TELLS + 1 : 2 * TELLS;
+    labels.at(at, sketch.px(1.3 * CROSS), side, fate, strong, theme.text(), rank);
   }
 
   /** The word of a message that has waited stands at its wait, near its sender. */
@@ -265,6 +264,8 @@ final class ChoiceArrows extends Marks {
         plan.isWith(own, sent) && Objects.equals(timeline.carries(own), timeline.carries(sent));
     boolean told = plan.isNumbered(sent) && plan.inShort(sent).contains(text);
     boolean polite = !look.isByHand() && (text.equals("ok") || text.endsWith(" ok"));
+    // Two runs with terms and logs have room for the words of requests alone.
+    polite |= look.parts() && !timeline.isPaxos() && arrow.kind() == Kind.REPLY;
     return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
   }
 
@@ -281,8 +282,8 @@ final class ChoiceArrows extends Marks {
   private String name(Arrow arrow) {
     // An answer that is only a value doesn't say what it is.
     String label = plan.label(arrow).replaceFirst("^(?=[\"\\d])", "the reply ");
-    // Two runs have room only for the value that comes with a promise.
-    label = look.parts() ? label.replaceFirst("promise \\d+, ", "") : label;
+    // The value that comes with a promise is news, and its word may stand at another lane.
+    label = label.replaceFirst("promise \\d+,", timeline.laneName(arrow.from()));
     return arrow.copy() ? "a copy" : label.replaceFirst("^refused,.*", "refused");
   }
 }

@@ -28,12 +28,7 @@ public record Strip(
       Set<Integer> wrong,
       Map<Integer, String> words,
       Map<Integer, String> turns) {
-    static final Steps NONE = of(Map.of());
-
-    /** Those of a run without words beside it. */
-    public static Steps of(Map<Integer, String> turns) {
-      return new Steps(Map.of(), Set.of(), Map.of(), turns);
-    }
+    static final Steps NONE = new Steps(Map.of(), Set.of(), Map.of(), Map.of());
   }
 
   /**

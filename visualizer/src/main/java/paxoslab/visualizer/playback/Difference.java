@@ -60,8 +60,8 @@ public record Difference(
             .max(Comparator.comparing(Move::arrives));
     // A move is to blame if it came after the last change, and the answer isn't what that made.
     PartHistory.Effect effect = parts.latest(object, index - 1).orElse(null);
-    boolean differs = effect != null && !effect.value().equals(value);
-    Optional<Move> blamed = last.filter(move -> differs && move.arrives() > effect.index());
+    int differs = effect == null || effect.value().equals(value) ? run.size() : effect.index();
+    Optional<Move> blamed = last.filter(move -> move.arrives() > differs);
     int since = blamed.map(Move::arrives).orElse(index);
     Optional<Move> late = blamed.filter(parts.copies()::contains);
     return new Difference(index, group, client, object, value, since, late, "");

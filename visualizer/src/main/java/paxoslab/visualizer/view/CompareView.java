@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
@@ -26,6 +27,7 @@ import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Slide;
+import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -229,8 +231,15 @@ final class CompareView extends BorderPane {
 
     // Numbers in the picture need words that speak of them.
     boolean proves = (broken || timeline.trace().failure().isPresent()) && !choice.asks();
-    Look look = (proves ? Look.ALL : Look.ALL.marking(List.of())).keeping(kept);
-    Strip.Steps turns = Strip.Steps.of(HandWords.turns(timeline));
+    // A student keeps the steps of their mistake in sight while they are asked.
+    boolean own = !byHand && Stops.of(timeline).notes().isEmpty();
+    Stream<Integer> early = proof.stream().sorted().filter(i -> own && i <= run.index());
+    List<Integer> past =
+        early.takeWhile(i -> kept.previousSetBit(i) >= timeline.firstOfStep(i)).toList();
+    past.forEach(kept::set);
+    Look look = (proves ? Look.ALL : Look.ALL.marking(past)).keeping(kept);
+    Map<Integer, String> words = own ? Evidence.told(timeline, timeline.size()) : Map.of();
+    var turns = new Strip.Steps(Map.of(), Set.copyOf(past), words, HandWords.turns(timeline));
     Strip strip = new Strip(axis.until(length), place, message, choice, -1, turns);
     lower.strip(run, run.index(), look.in(strip));
   }

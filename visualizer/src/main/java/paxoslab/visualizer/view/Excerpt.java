@@ -90,10 +90,6 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return !run.isPaxos() && asked.anyMatch(one -> one.result() == index && one.call() < parting);
   }
 
-  private boolean isTold(int index) {
-    return told().stream().anyMatch(step -> run.column(step) == run.column(index));
-  }
-
   private boolean isBeside(int sent) {
     return message >= 0 && sent >= 0 && run.column(sent) == run.column(message);
   }
@@ -142,7 +138,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     for (Arrow a : run.arrows()) {
       boolean alive = run.killedAt(a.to()) > a.start();
       boolean tells = a.start() == message || (beside.test(a) && alive && tale.wrong().isEmpty());
-      if (a.end() >= 0 && (a.loopback() ? !isTold(a.end()) : !a.isHeard() && !tells)) {
+      boolean told = told().stream().anyMatch(step -> run.firstOfStep(step) == a.end());
+      if (a.end() >= 0 && (a.loopback() ? !told : !a.isHeard() && !tells)) {
         kept.clear(a.end());
       }
     }

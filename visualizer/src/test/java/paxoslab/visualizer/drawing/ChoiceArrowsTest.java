@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,14 @@ class ChoiceArrowsTest {
         Look.ALL
             .marking(List.of())
             .keeping(kept)
-            .in(new Strip(axis, 0, -1, choice, -1, Strip.Steps.of(HandWords.turns(timeline))));
+            .in(
+                new Strip(
+                    axis,
+                    0,
+                    -1,
+                    choice,
+                    -1,
+                    new Strip.Steps(Map.of(), Set.of(), Map.of(), HandWords.turns(timeline))));
     DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
     return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), look);
   }
