@@ -144,9 +144,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     } else if (!is.isSameAs(was)) {
       boolean own = was != null && after.run().lane(is.index()) == before.run().lane(was.index());
       String again = is.words().replaceFirst(" leads ", " leads all the same, but in ");
-      return own && !again.equals(is.words())
-          ? again
-          : is.words() + (was == null ? "" : " instead");
+      boolean leads = own && !again.equals(is.words());
+      return leads ? again : is.words() + (was == null ? "" : " instead");
     }
     long later = after.delay(before);
     String when = Times.about(Math.abs(later)) + (later > 0 ? " later" : " sooner");

@@ -145,7 +145,7 @@ final class WayWords {
         chosen == null ? List.<Arrow>of() : run.arrows().leaving(chosen.start()).toList()) {
       boolean own = way.choice() == (one.copy() ? Kind.TWICE : Kind.DELAY);
       if (own && one.end() >= 0 && !isIdle(one)) {
-        add(steps, one.end(), end(one));
+        add(steps, one.end(), end(one, "The"));
       } else if (broken == null && !own && !one.copy() && way.refusal(one).isPresent()) {
         add(steps, one.end(), run.laneName(one.to()) + " refuses it" + since(one));
       }
@@ -155,7 +155,7 @@ final class WayWords {
     if (chosen == null || way.choice() != Kind.DELAY || !isIdle(chosen)) {
       return tale;
     }
-    return tale.adding("After that, t" + end(chosen).substring(1) + ".");
+    return tale.adding(end(chosen, "After that, the") + ".");
   }
 
   /** True for a late message whose end is only told: unless in Paxos, much happens before it. */
@@ -241,11 +241,11 @@ final class WayWords {
     return "After " + Times.about(way.took(index)) + ", ";
   }
 
-  /** The end of a message that was delayed or copied. */
-  private String end(Arrow message) {
+  /** The end of a message that was delayed or copied, after the sentence's first words. */
+  private String end(Arrow message, String opening) {
     String to = run.laneName(message.to());
     boolean stopped = run.killedAt(message.to()) < message.end();
-    String which = message.copy() ? "The copy " : "The late message ";
+    String which = opening + (message.copy() ? " copy " : " late message ");
     if (message.isLost()) {
       return which + "can't reach " + to + " any more";
     } else if (!message.isHeard()) {
@@ -255,11 +255,9 @@ final class WayWords {
     }
     TraceEvent reply = run.isPaxosAlone() ? run.answer(message.end()).orElse(null) : null;
     if (reply != null && !message.copy() && changes(message)) {
+      String caption = new Captions(run).at(run.indexOf(reply.id()));
       return "At last, "
-          + new Captions(run)
-              .at(run.indexOf(reply.id()))
-              .replaceFirst("\\.$", "")
-              .replaceFirst(" to \\w+( for instance \\d+)?", "");
+          + caption.replaceFirst(" to \\w+( for instance \\d+)?", "").replaceFirst("\\.$", "");
     }
     return which + "reaches " + to + (changes(message) ? "" : ", and changes nothing");
   }

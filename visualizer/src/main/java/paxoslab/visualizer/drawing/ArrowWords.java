@@ -88,9 +88,13 @@ final class ArrowWords extends Marks {
     boolean decided = arrow.phase() == Phase.DECIDE;
     boolean learned = decided && arrow.isHeard();
     boolean named = (learned && isChosen(arrow.end())) || (decided && isNamed(arrow));
-    boolean polite = text.equals("ok") || text.endsWith(" ok");
     boolean signed = !explains(arrow) && !plan.inShort(arrow.start()).isEmpty();
-    return (idle && !arrow.rejected()) || named || polite || signed;
+    return (idle && !arrow.rejected()) || named || isPolite(text) || signed;
+  }
+
+  /** True for a reply that only says that its request has arrived. */
+  static boolean isPolite(String text) {
+    return text.equals("ok") || text.endsWith(" ok");
   }
 
   /** True if the peer that tells a decision has the word at its sign. */

@@ -263,7 +263,7 @@ final class ChoiceArrows extends Marks {
     boolean alike =
         plan.isWith(own, sent) && Objects.equals(timeline.carries(own), timeline.carries(sent));
     boolean told = plan.isNumbered(sent) && plan.inShort(sent).contains(text);
-    boolean polite = !look.isByHand() && (text.equals("ok") || text.endsWith(" ok"));
+    boolean polite = !look.isByHand() && ArrowWords.isPolite(text);
     // Two runs with terms and logs have room for the words of requests alone.
     polite |= look.parts() && !timeline.isPaxos() && arrow.kind() == Kind.REPLY;
     return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);

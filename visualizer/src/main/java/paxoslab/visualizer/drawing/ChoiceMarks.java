@@ -15,7 +15,7 @@ import paxoslab.wire.Messages;
 final class ChoiceMarks extends Marks {
   static final double VOTE = 6.5;
 
-  private static final double RING = 14;
+  private static final double RING = 12;
 
   /** Of two runs, the word of a turn chooses its place early, but hides no message. */
   private static final double TURN = 2 * Labels.PROOF - 1;
@@ -41,7 +41,7 @@ final class ChoiceMarks extends Marks {
       return;
     }
     Font font = sketch.font(14, false);
-    double right = view.x(shared) + Math.min(view.columnWidth() / 4, sketch.px(RING));
+    double right = view.x(shared) + Math.min(view.columnWidth() / 4, sketch.px(FindingMarks.DISC));
     String words = strip.message() < 0 ? "same in both" : "before your choice";
     labels.reserve(new Box(0, 0, sketch.width(words, font) + font.size(), font.size() * 1.4));
     labels.write();
@@ -76,7 +76,7 @@ final class ChoiceMarks extends Marks {
       Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
       Font font = sketch.font(loud ? 16 : 14, loud);
       int ink = loud ? theme.text() : theme.second();
-      labels.at(at, sketch.px(RING - 2), side, words, font, ink, look.parts() ? TURN : 2 * TURN);
+      labels.at(at, sketch.px(RING), side, words, font, ink, look.parts() ? TURN : 2 * TURN);
     }
   }
 
@@ -107,18 +107,18 @@ final class ChoiceMarks extends Marks {
     if (seen && votes && !plan.isNumbered(index)) {
       Point at = view.at(index, timeline.lane(index));
       sketch.add(new Mark.Disc(at, sketch.px(7), theme.decided()));
-      sketch.add(new Mark.Ring(at, sketch.px(12), sketch.px(2), theme.decided()));
+      sketch.add(new Mark.Ring(at, sketch.px(RING), sketch.px(2), theme.decided()));
       // Between the lanes, the words would hide the other acceptors' messages.
       boolean above = view.y(0) + view.laneHeight() >= at.y();
       Point outer = view.at(index, above ? 0 : timeline.peerLanes().size() - 1);
       if (!outer.equals(at)) {
-        List<Point> lead = List.of(at.toward(outer, sketch.px(12) / at.distance(outer)), outer);
+        List<Point> lead = List.of(at.toward(outer, sketch.px(RING) / at.distance(outer)), outer);
         sketch.add(new Mark.Path(lead, sketch.px(1.5), sketch.px(2), theme.decided()));
         labels.line(lead);
       }
       Font font = sketch.font(17, true);
       Side side = above ? Side.MIDDLE : Side.BELOW;
-      labels.at(outer, sketch.px(RING - 2), side, chosen.words(), font, theme.decided(), 2 * TURN);
+      labels.at(outer, sketch.px(RING), side, chosen.words(), font, theme.decided(), 2 * TURN);
     }
   }
 }

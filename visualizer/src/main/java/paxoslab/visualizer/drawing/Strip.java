@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * How a run is drawn where somebody chooses how it goes on: alone, or as one of two that have the
  * same columns until they part.
  *
- * @param middle the place in sight, the same for both; by hand, where the next message would arrive
+ * @param middle the place in sight, the same for both; at a question, where its message would
+ *     arrive
  * @param message the index of the event at which the message leaves whose end is chosen, or was; -1
  *     for none
  * @param choice null unless the run may still go on in several ways: then its future isn't drawn

@@ -239,8 +239,8 @@ final class CompareView extends BorderPane {
     past.forEach(kept::set);
     Look look = (proves ? Look.ALL : Look.ALL.marking(past)).keeping(kept);
     Map<Integer, String> words = own ? Evidence.told(timeline, timeline.size()) : Map.of();
-    var turns = new Strip.Steps(Map.of(), Set.copyOf(past), words, HandWords.turns(timeline));
-    Strip strip = new Strip(axis.until(length), place, message, choice, -1, turns);
+    var told = new Strip.Steps(Map.of(), Set.copyOf(past), words, HandWords.turns(timeline));
+    Strip strip = new Strip(axis.until(length), place, message, choice, -1, told);
     lower.strip(run, run.index(), look.in(strip));
   }
 

@@ -134,12 +134,12 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     // A late message that ends after all steps is drawn as under way.
     Stream<Arrow> late = run.arrows().leaving(message).filter(a -> a.isDelayed(run));
     late.map(Arrow::end).filter(i -> i >= end).forEach(kept::clear);
+    List<Integer> numbered = told().stream().map(run::firstOfStep).toList();
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     for (Arrow a : run.arrows()) {
       boolean alive = run.killedAt(a.to()) > a.start();
       boolean tells = a.start() == message || (beside.test(a) && alive && tale.wrong().isEmpty());
-      boolean told = told().stream().anyMatch(step -> run.firstOfStep(step) == a.end());
-      if (a.end() >= 0 && (a.loopback() ? !told : !a.isHeard() && !tells)) {
+      if (a.end() >= 0 && (a.loopback() ? !numbered.contains(a.end()) : !a.isHeard() && !tells)) {
         kept.clear(a.end());
       }
     }
