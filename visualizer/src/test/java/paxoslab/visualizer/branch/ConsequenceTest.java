@@ -215,6 +215,13 @@ class ConsequenceTest {
   }
 
   @Test
+  void aPeerThatHasForgottenAnInstanceIsNotSaidToHaveAPromise() throws Exception {
+    Consequence came =
+        of("docs/gallery/09-forgetting", "delay accept 3 \"x\" from p0 to p1 by 1 s");
+    assertThat(steps(came.after())).endsWith("The late message comes: p1 refuses it");
+  }
+
+  @Test
   void aReplyBeyondTheMajorityIsSaidToBeSpare() throws Exception {
     Consequence came = of("docs/gallery/05-duel", "drop promise 4 from p2 to p1");
     assertThat(came.detail()).isEqualTo("p1 has a majority without it.");

@@ -7,6 +7,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.LongSample;
+import paxoslab.visualizer.sample.Samples;
 
 /** A search in a run so long that it takes a while. */
 class EventListTest {
@@ -52,6 +54,20 @@ class EventListTest {
     assertThat(index).isNotNull();
     assertThat(new Captions(LONG).at(index)).contains("accepts");
     Toolkit.onScreen(() -> assertThat(list[0].outcome.getText()).matches("[0-9,]+ events"));
+  }
+
+  @Test
+  void aSearchStillNarrowsTheListWhenAnotherRunIsOpened() throws Exception {
+    Toolkit.onScreen(
+        () -> {
+          EventList list = new EventList(gone::add, new Label(), new Settings(directory));
+          list.show(RunScreen.of(new Timeline(Samples.healthy())));
+          list.search();
+          type(list, "finding");
+          list.show(RunScreen.of(new Timeline(Samples.brokenPromise())));
+          assertThat(list.outcome.getText()).isEqualTo("1 event");
+          assertThat(((ListView<?>) list.getCenter()).getItems()).hasSize(1);
+        });
   }
 
   @Test
