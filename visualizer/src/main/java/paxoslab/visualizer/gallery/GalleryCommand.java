@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.Progress;
@@ -120,11 +119,11 @@ public final class GalleryCommand implements Callable<Integer> {
       if (added != null) {
         return add(scripted, added, out);
       }
-      Map<Exhibit, Trace> recorded = new Recorder(root).record();
-      for (Map.Entry<Exhibit, Trace> one : recorded.entrySet()) {
-        String name = one.getKey().name();
-        Shelf.write(root.resolve(Exhibit.FOLDER), name, one.getValue());
-        tell(root.resolve(Exhibit.FOLDER).resolve(name + ".jsonl"), one.getValue(), out);
+      for (Exhibit exhibit : Exhibit.ALL) {
+        Path file = root.resolve(Exhibit.FOLDER).resolve(exhibit.name() + ".jsonl");
+        Trace run = new Recorder(root).record(exhibit, file);
+        Shelf.write(file, run);
+        tell(file, run, out);
       }
       List<String> failed = new ArrayList<>();
       scripted.recordAll(

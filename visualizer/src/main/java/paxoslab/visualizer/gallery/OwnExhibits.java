@@ -48,7 +48,7 @@ record OwnExhibits(Path root, Consumer<String> warnings) {
     Exhibit exhibit = Exhibit.played(name, title);
     // The picture shows what the lab says of its servers.
     Labs.use(played.header().lab(), root);
-    Shelf.write(shelf.runs(), name, Recorder.shown(exhibit, played));
+    Shelf.write(added, Recorder.shown(exhibit, played));
     writePage();
     return added;
   }

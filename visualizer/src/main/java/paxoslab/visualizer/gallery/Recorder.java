@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,23 +49,17 @@ record Recorder(Path root) {
   }
 
   /**
-   * All exhibits as they happen, without what tells of the code that plays them. A duel is played
-   * with the choices that are recorded: a search once found them.
+   * An exhibit as it happens, without what tells of the code that plays it. A duel is played with
+   * the choices that its file has: a search once found them.
    */
-  Map<Exhibit, Trace> record() throws IOException {
-    Map<Exhibit, Trace> recorded = new LinkedHashMap<>();
-    try (CarrierPool pool = new CarrierPool()) {
-      for (Exhibit exhibit : Exhibit.ALL) {
-        Path file = root.resolve(Exhibit.FOLDER).resolve(exhibit.name() + ".jsonl");
-        Solution solution = solution(exhibit);
-        Trace trace =
-            exhibit.duel() == null
-                ? new LessonRunner(solution, pool).run(Scenes.of(exhibit), SEED).trace()
-                : again(solution, exhibit.duel(), TraceReader.read(file).trace());
-        recorded.put(exhibit, shown(exhibit, trace));
-      }
+  Trace record(Exhibit exhibit, Path file) throws IOException {
+    Solution solution = solution(exhibit);
+    if (exhibit.duel() != null) {
+      return shown(exhibit, again(solution, exhibit.duel(), TraceReader.read(file).trace()));
     }
-    return recorded;
+    try (CarrierPool pool = new CarrierPool()) {
+      return shown(exhibit, new LessonRunner(solution, pool).run(Scenes.of(exhibit), SEED).trace());
+    }
   }
 
   /** The peers that play an exhibit. */

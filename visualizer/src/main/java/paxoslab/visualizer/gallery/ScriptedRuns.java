@@ -14,7 +14,6 @@ import paxoslab.junit.OwnLessons;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.store.Part;
-import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.Notes;
 import paxoslab.visualizer.playback.TraceFile;
 
@@ -68,14 +67,11 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
 
   private Written record(Script script, Path file, @Nullable InstalledLab lab) throws IOException {
     LessonMethod lesson = lesson(script.lesson(), lab);
-    Shelf shelf = Shelf.of(lab, root);
-    String name = Shelf.name(file);
-    Path trace = shelf.run(name);
+    Path trace = Shelf.of(lab, root).run(Shelf.name(file));
     long seed = Files.exists(trace) ? TraceFile.header(trace).seed() : 1;
     Moments moments = new ScriptPlayer(root, progress).play(script, lesson, seed);
-    Trace shown = Recorder.shown(moments.trace(), script.title());
     Notes.write(trace.resolveSibling(trace.getFileName() + ".notes.json"), moments.notes(), true);
-    Shelf.write(shelf.runs(), name, shown);
+    Shelf.write(trace, Recorder.shown(moments.trace(), script.title()));
     if (lab == null) {
       new OwnExhibits(root, progress).writePage();
     }

@@ -112,12 +112,11 @@ record Shelf(Path runs, Path scripts) {
    * Writes a run, and as a picture the end of the lecture on it; each file is either complete or
    * what it was before.
    */
-  static void write(Path folder, String name, Trace run) throws IOException {
-    Path file = folder.resolve(name + TRACE);
+  static void write(Path file, Trace run) throws IOException {
     TraceWriter.write(file, run);
     int scale = run.header().nodes().size() > MANY_LANES ? 120 : 80;
     SnapshotOptions end = new SnapshotOptions(TraceEvent.NONE, 16 * scale, 9 * scale, Theme.LIGHT);
     new RunExporter(new Timeline(run, Notes.of(file)), end)
-        .write(Code.NONE, ExportKind.PNG, folder.resolve(name + ".png"), percent -> {});
+        .write(Code.NONE, ExportKind.PNG, file.resolveSibling(name(file) + ".png"), percent -> {});
   }
 }

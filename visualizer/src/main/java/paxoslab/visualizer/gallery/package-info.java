@@ -8,9 +8,8 @@
  * paxoslab.visualizer.drawing}, {@code paxoslab.visualizer.image}.
  *
  * <pre>{@code
- * for (Map.Entry<Exhibit, Trace> one : new Recorder(root).record().entrySet()) {
- *   Shelf.write(root.resolve(Exhibit.FOLDER), one.getKey().name(), one.getValue());
- * }
+ * Path file = root.resolve(Exhibit.FOLDER).resolve(exhibit.name() + ".jsonl");
+ * Shelf.write(file, new Recorder(root).record(exhibit, file));
  * }</pre>
  */
 package paxoslab.visualizer.gallery;

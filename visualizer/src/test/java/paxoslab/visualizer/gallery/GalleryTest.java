@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -32,11 +33,14 @@ class GalleryTest {
   private static final String AGAIN = "%s isn't what the code says; run ./lab gallery";
 
   @TempDir Path directory;
-  private Map<Exhibit, Trace> recorded;
+  private final Map<Exhibit, Trace> recorded = new LinkedHashMap<>();
 
   @BeforeAll
   void record() throws IOException {
-    recorded = new Recorder(ROOT).record();
+    for (Exhibit exhibit : Exhibit.ALL) {
+      Path file = FOLDER.resolve(exhibit.name() + ".jsonl");
+      recorded.put(exhibit, new Recorder(ROOT).record(exhibit, file));
+    }
   }
 
   @Test
