@@ -21,12 +21,8 @@ import paxoslab.visualizer.playback.Arrow.Outcome;
 
 /** The ways of all messages, in the order in which they leave. */
 public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
-  private static final Comparator<Arrow> ORDER =
-      Comparator.comparingInt(Arrow::start).thenComparing(Arrow::copy);
-
   private final Timeline timeline;
   private final List<Arrow> all = new ArrayList<>();
-  private final List<Arrow> open;
 
   /**
    * By the event that it reaches, each arrow that ends later than all before: a search begins
@@ -41,20 +37,19 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
     Map<Integer, Deque<Boolean>> underway = new HashMap<>();
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
-      Deque<Boolean> copies = underway.get(timeline.indexOf(event.send()));
+      Deque<Boolean> copies = underway.get(timeline.sent(i));
       if (timeline.carries(i) != null) {
         underway.put(i, new ArrayDeque<>(List.of(false)));
       } else if (copies != null && event instanceof TraceEvent.Duplicate) {
         copies.add(true);
       } else if (copies != null && !copies.isEmpty() && !(event instanceof TraceEvent.Timeout)) {
-        all.add(arrow(timeline.indexOf(event.send()), i, outcome(event), copies.remove()));
+        all.add(arrow(timeline.sent(i), i, outcome(event), copies.remove()));
       }
     }
     underway.forEach(
         (start, copies) ->
             copies.forEach(copy -> all.add(arrow(start, -1, Outcome.IN_FLIGHT, copy))));
-    all.sort(ORDER);
-    open = all.stream().filter(arrow -> arrow.end() < 0).toList();
+    all.sort(Comparator.comparingInt(Arrow::start).thenComparing(Arrow::copy));
     for (int i = 0; i < size(); i++) {
       if (firsts.ceilingKey(reach(get(i))) == null) {
         firsts.put(reach(get(i)), i);
@@ -121,9 +116,7 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
 
   /** Those that left at or before an event and end at or after it, or never, in order. */
   public List<Arrow> underway(int index) {
-    Stream<Arrow> ending = crossing(index, index).stream().filter(arrow -> arrow.end() >= 0);
-    Stream<Arrow> endless = open.stream().takeWhile(arrow -> arrow.start() <= index);
-    return Stream.concat(ending, endless).sorted(ORDER).toList();
+    return all.stream().filter(arrow -> arrow.isUnderWay(index) || arrow.end() == index).toList();
   }
 
   /** The indexes of the events at which some of them leave and end. */

@@ -46,7 +46,7 @@ record ClientRequests(Timeline timeline) {
       ClientOperation asked = timeline.operations().at(arrow.start()).orElse(null);
       if (asked == null || !timeline.isClient(arrow.from()) || !events.get(asked.call())) {
         continue;
-      } else if (arrow.outcome() != Arrow.Outcome.LOST) {
+      } else if (!arrow.isLost()) {
         waiting.remove(asked);
       } else if (waiting.add(asked)
           && (!asked.isPending() || timeline.cause(arrow.start()) == asked.call())) {

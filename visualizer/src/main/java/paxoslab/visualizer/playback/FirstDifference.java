@@ -1,7 +1,5 @@
 package paxoslab.visualizer.playback;
 
-import paxoslab.trace.TraceEvent;
-
 /**
  * The first event of which two runs tell something else. Times don't count, as those of two seeds
  * differ from the first message on.
@@ -32,10 +30,9 @@ public record FirstDifference(int index, String left, String right) {
    * words takes seconds.
    */
   private static boolean isAlike(Timeline left, Timeline right, int index) {
-    TraceEvent event = left.event(index);
-    return event.equals(right.event(index))
-        && left.indexOf(event.cause()) == right.indexOf(event.cause())
-        && left.indexOf(event.send()) == right.indexOf(event.send());
+    return left.event(index).equals(right.event(index))
+        && left.cause(index) == right.cause(index)
+        && left.sent(index) == right.sent(index);
   }
 
   public boolean same() {

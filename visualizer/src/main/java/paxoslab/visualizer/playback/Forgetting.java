@@ -28,7 +28,7 @@ public final class Forgetting {
         begins = Math.min(begins, i);
         tell(i, call.peer(), call.peer(), call.seq());
       } else if (event instanceof TraceEvent.Deliver heard
-          && timeline.carries(timeline.indexOf(heard.send())) instanceof SeqArgs says) {
+          && timeline.carries(timeline.sent(i)) instanceof SeqArgs says) {
         tell(i, heard.to(), heard.from(), says.seq());
       } else if (event instanceof TraceEvent.Result result && result.op().equals("min")) {
         min.set(i, result.peer(), result.number());

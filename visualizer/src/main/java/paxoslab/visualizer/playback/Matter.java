@@ -36,15 +36,12 @@ public record Matter(Timeline timeline) {
       return call.value();
     } else if (event instanceof TraceEvent.Result result) {
       return result.value();
-    }
-    return answer(index) instanceof PrepareReply promise ? promise.va() : valueOf(asked(index));
-  }
-
-  static @Nullable Object valueOf(@Nullable Request<?> request) {
-    if (request instanceof AcceptArgs accept) {
+    } else if (answer(index) instanceof PrepareReply promise) {
+      return promise.va();
+    } else if (asked(index) instanceof AcceptArgs accept) {
       return accept.v();
     }
-    return request instanceof ChooseArgs choose ? choose.v() : null;
+    return asked(index) instanceof ChooseArgs choose ? choose.v() : null;
   }
 
   /** The request that an event is about, be it sent, lost or answered; or null. */

@@ -51,14 +51,14 @@ public record ObjectHistory(String name, List<Held> values) {
     Predicate<ClientOperation> wrote = one -> !one.isRead() && since.applyAsInt(one) >= 0;
     List<ClientOperation> writes =
         operations.on(key).stream().filter(wrote).sorted(Comparator.comparingInt(since)).toList();
-    String first = timeline.isPaxos() ? quoted("") : "";
+    String first = timeline.isPaxos() ? "\"\"" : "";
     List<Held> values = new ArrayList<>(List.of(new Held(first, -1, null)));
     String written = "";
     for (ClientOperation one : writes) {
       String got =
           wrong.contains(one.result()) ? rightAnswer(timeline, one) : answer(timeline, one);
       written = got.isEmpty() ? written : one.after(written);
-      String value = timeline.isPaxos() ? quoted(written) : got;
+      String value = timeline.isPaxos() ? Wording.quoted(written, Integer.MAX_VALUE) : got;
       if (!got.isEmpty() && !value.equals(values.get(values.size() - 1).value())) {
         values.add(new Held(value, since.applyAsInt(one), one));
       }
@@ -120,10 +120,6 @@ public record ObjectHistory(String name, List<Held> values) {
             .filter(i -> timeline.operations().at(i).equals(Optional.of(operation)))
             .findFirst()
             .orElse(sent);
-  }
-
-  private static String quoted(String text) {
-    return Wording.value(new Value.Text(text), Integer.MAX_VALUE);
   }
 
   /** The value that a client was told, in words; "–" for none. */

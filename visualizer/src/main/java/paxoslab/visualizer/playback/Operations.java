@@ -316,7 +316,7 @@ public final class Operations {
     List<Asked> asked = of(value);
     if (asked.isEmpty()) {
       return value instanceof Value.Text text && text.text().length() > limit
-          ? Wording.value(new Value.Text(timeline.stores().telling(text.text())), limit)
+          ? Wording.quoted(timeline.stores().telling(text.text()), limit)
           : Wording.value(value, limit);
     }
     ClientOperation first = asked.get(0).operation();

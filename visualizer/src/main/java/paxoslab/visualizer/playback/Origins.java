@@ -61,10 +61,10 @@ public final class Origins {
     List<Integer> all = new ArrayList<>(events);
     BitSet matters = timeline.selection().all();
     for (int i : timeline.isPaxos() ? new int[0] : of(timeline, events).stream().toArray()) {
-      if (timeline.event(i) instanceof TraceEvent.Reply answer && timeline.isClient(answer.to())) {
+      if (timeline.answersClient(i)) {
         int asked = timeline.operations().at(i).map(ClientOperation::call).orElse(i);
         timeline.arrows().crossing(asked, i).stream()
-            .filter(reply -> reply.kind() == Arrow.Kind.REPLY && reply.to() == answer.from())
+            .filter(reply -> reply.kind() == Arrow.Kind.REPLY && reply.to() == timeline.lane(i))
             .filter(reply -> reply.isHeard() && reply.start() > asked && reply.end() < i)
             .filter(a -> matters.get(a.start()) || timeline.column(a.end()) == timeline.column(i))
             .forEach(reply -> all.add(reply.end()));

@@ -103,7 +103,7 @@ public final class PartHistory {
     this.parts = parts;
     this.groups = timeline.trace().header().groups();
     this.owners = new int[parts.count()];
-    Arrays.fill(owners, groupOf(parts.owner()));
+    Arrays.fill(owners, first());
     this.topic = AccusedObjects.of(timeline);
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);

@@ -42,7 +42,7 @@ public final class Roles {
     for (int i = 0; i < timeline.size() && !timeline.isPaxos(); i++) {
       int lane = timeline.lane(i);
       int own = timeouts.getOrDefault(i, i);
-      int sent = timeline.carries(own) != null ? own : timeline.indexOf(timeline.event(i).send());
+      int sent = timeline.carries(own) != null ? own : timeline.sent(i);
       boolean told = !(Timeline.isOnTheWay(timeline.event(i)) || timeline.isClient(lane));
       if (lane >= 0 && sent >= 0 && told && !(timeline.event(i) instanceof TraceEvent.Timeout)) {
         roles.set(
