@@ -21,7 +21,7 @@ public enum ExportKind {
   }
 
   /** How names of such files end, with the dot. */
-  public String suffix() {
+  private String suffix() {
     return "." + name().toLowerCase(Locale.ROOT);
   }
 

@@ -40,6 +40,6 @@ final class Notice extends HBox {
   }
 
   String text() {
-    return isVisible() ? label.getText() : "";
+    return label.getText();
   }
 }
