@@ -64,6 +64,9 @@ final class Asking {
   /** True if somebody wants to let a peer propose, although a message waits. */
   private boolean proposes;
 
+  /** True once a class has seen how the cluster without a rule ends, and compares it. */
+  boolean compares;
+
   /** True while the run goes on as it was recorded, because somebody has chosen that. */
   private boolean followed;
 
@@ -86,6 +89,7 @@ final class Asking {
     }
     decides &= of == shown;
     proposes &= of == shown;
+    compares &= of == shown;
     of = shown;
 
     Finding broken = end ? shown.trace().failure().orElse(null) : null;
@@ -108,6 +112,9 @@ final class Asking {
       String step =
           Objects.requireNonNull(now.two()).progress(shown) + ": " + HandWords.plain(next);
       boxes.add(Boxes.choice("▸", step + " (Page Down)", () -> branches.walk(true), "open"));
+    } else if (now.two() != null && both && !compares) {
+      String step = "Next: the same messages, for peers that keep the rule (Page Down)";
+      boxes.add(Boxes.choice("▸", step, () -> branches.walk(true), "open"));
     } else if (broken != null && !both) {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));
       boxes.addAll(Boxes.of(slide, branches.window, false));
@@ -126,8 +133,8 @@ final class Asking {
       boolean plays = now.isByHand() && now.two() == null;
       boolean turns = HandWords.turn(shown).isPresent();
       view.headline.leadWithDetail(!plays ? "turn" : turns ? "good" : "news");
-      String chosen = now.isByHand() && end && !both ? HandWords.chosen(run.timeline()) : "";
-      view.headline.recall((plays && turns) || words.heading().contains(chosen) ? "" : chosen);
+      String chosen = plays && end ? HandWords.chosen(run.timeline()) : "";
+      view.headline.recall(turns || words.heading().contains(chosen) ? "" : chosen);
     }
     branches.tools.show(shown, moment, message);
     int decided = shown.change() == null ? TraceEvent.NONE : shown.change().message();
@@ -226,7 +233,7 @@ final class Asking {
       heading = without.broken() ? heading : PARTED;
       // Until the prepared steps are over, a class follows one picture.
       return over
-          ? new Words(heading, two.rule(), two.with(shown), without)
+          ? new Words(heading, two.rule(), compares ? two.with(shown) : Tale.NONE, without)
           : new Words(heading, two.rule());
     } else if (two != null && shown.number() == 0) {
       return new Words(two.rule().replaceFirst("\\.$", ""), OPENING);

@@ -274,13 +274,19 @@ final class Branches {
     } else if (two == null || !isOn()) {
       return false;
     }
-    playing.inTurn(forwards ? () -> playPrepared(two) : this::undo);
+    playing.inTurn(() -> walk(two, forwards));
     return true;
   }
 
-  private void playPrepared(TwoClusters two) {
-    if (session != null && two.upcoming(session.shown()).isPresent()) {
+  private void walk(TwoClusters two, boolean forwards) {
+    boolean ends = now().upcoming().isEmpty() || now().shown().trace().failure().isPresent();
+    if (forwards ? ends : asking.compares) {
+      asking.compares = forwards;
+      moved();
+    } else if (forwards) {
       play(from -> two.next(from.shown()));
+    } else {
+      undo();
     }
   }
 
@@ -289,7 +295,8 @@ final class Branches {
   }
 
   void undo() {
-    now().shown().parent().ifPresent(before -> show(now(), before, now().back()));
+    Runnable asksAgain = () -> window.player.goTo(isByHand() ? 0 : lastChoice(now()));
+    now().shown().parent().ifPresentOrElse(before -> show(now(), before, now().back()), asksAgain);
   }
 
   /** The run that was played last from the one that is shown. */

@@ -41,6 +41,7 @@ final class HandTools extends VBox {
   private final Branches branches;
   private final Button back;
   private final Button undo;
+  private final Button code;
   private final MenuButton another = Styles.styled(new MenuButton(), "framed");
   private final Button propose;
   private final MenuButton rules = Styles.styled(new MenuButton("Another rule…"), "framed");
@@ -60,6 +61,7 @@ final class HandTools extends VBox {
     this.branches = branches;
     back = button("Back to the run", "Esc", branches::toggle);
     undo = button("Undo", "Ctrl+Z", branches::undo);
+    code = Styles.button(null, "Show my code", "The code that is wrong", this::showCode, "framed");
     fillWhenOpened(another, this::underWay);
     propose =
         button("Another proposal…", "S for any value", () -> branches.asking.toggleProposals());
@@ -85,7 +87,7 @@ final class HandTools extends VBox {
     row.getChildren().add(button("Do it", "Enter", this::step));
     Keys.on(row, KeyCode.ESCAPE, this::close);
     Styles.shown(row, false);
-    getChildren().addAll(row, new HBox(back, undo, propose, another, rules, more, legend));
+    getChildren().addAll(row, new HBox(back, undo, code, propose, another, rules, more, legend));
     getStyleClass().addAll("tools", "above");
   }
 
@@ -99,6 +101,11 @@ final class HandTools extends VBox {
           ContextMenu menu = button.getItems().get(0).getParentPopup();
           menu.setY(button.localToScreen(0, 0).getY() - menu.getHeight());
         });
+  }
+
+  private void showCode() {
+    branches.toggle();
+    branches.window.screens.desk.openCode();
   }
 
   private List<MenuItem> otherRules() {
@@ -125,7 +132,11 @@ final class HandTools extends VBox {
     Styles.shown(back, !run.isByHand());
     Styles.shown(rules, run.isByHand() && branches.now().two() != null && !goesOn);
     undo.setText(run.isByHand() ? "Undo" : "Choose again");
-    Styles.shown(undo, run.parent().isPresent());
+    Styles.shown(undo, run.parent().isPresent() || (asked == null && !run.isByHand()));
+    RunScreen recorded = branches.window.recorded;
+    boolean wrong = recorded.timeline().trace().failure().isPresent() && !run.isByHand();
+    boolean own = !recorded.code().staffs() && !recorded.code().files().isEmpty();
+    Styles.shown(code, wrong && own && undo.isVisible());
     int waiting = moment.waiting().size();
     another.setText(prepared ? "Choose yourself…" : "Another message…");
     Styles.shown(another, waiting > (asked != null ? 1 : 0));

@@ -186,7 +186,7 @@ final class LabPane extends BorderPane implements Opener.Window {
       return; // It says so itself.
     } else if (starts()) {
       toggleStart();
-    } else if (screens.wantsAll()) {
+    } else if (screens.wantsAll() && (!branches.isOn() || branches.isByHand())) {
       screens.togglePresent();
     } else if (branches.isOn()) {
       branches.toggle();
