@@ -72,7 +72,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       boolean again = same || rule(was).equals(rule(is));
       String still =
           Milestone.choosesTwice(is) ? "two values are still chosen" : again(is, verdict, same);
-      String early = "The mistake, in step " + cause.size() + ", came before your choice.";
+      String made = cause.isEmpty() ? "" : upper.signs().get(cause.get(cause.size() - 1).index());
+      String early = "Your choice can't undo the mistake of step " + made + ".";
       result = again ? still : another + verdict;
       if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
         String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
@@ -97,10 +98,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       detail = told.reason() + " That takes " + Times.about(after.delay(before)) + " longer.";
     } else {
       result = first.same() ? "nothing changes" : result(before, after);
-      boolean alike = after.endsLike(before);
-      boolean harmless = change.kind() == Change.Kind.TWICE && alike;
-      detail = harmless ? "The copy does no harm." : told.reason();
-      detail += alike ? "" : unharmed(before, after, question);
+      detail = told.reason() + (after.endsLike(before) ? "" : unharmed(before, after, question));
     }
     return new Consequence(
         Evidence.asHeadline(change.condition() + result), detail.strip(), upper, lower);
@@ -149,7 +147,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     }
     long later = after.delay(before);
     String when = Times.about(Math.abs(later)) + (later > 0 ? " later" : " sooner");
-    return is.words() + (later == 0 ? " all the same" : ", but " + when);
+    return is.words() + (later == 0 ? " all the same" : " anyway, " + when);
   }
 
   /**

@@ -65,14 +65,10 @@ final class Offers {
     // In a sentence, "vote in term 1?" would read as its end, and "chosen" as its verb.
     boolean odd = label.matches("[^(]*[?:].*");
     String request = odd ? quoted : label.replaceFirst("^chosen ", "the decision ");
-    return plain ? request : "the reply " + quoted + answered(arrow, label, run);
-  }
-
-  /** A reply about logs that is the same each time doesn't say which entries it means. */
-  private static String answered(Arrow reply, String label, Timeline run) {
-    boolean vague = !run.table().log().isEmpty() && label.matches("[a-z ]+");
-    Record asked = vague ? (Record) run.matter().asked(reply.start()) : null;
-    return asked == null ? "" : " (to " + run.label(asked).split(" \\(")[0] + ")";
+    if (run.table().isAck(sent) && run.matter().asked(sent) instanceof Record asked) {
+      return "the ack of " + run.label(asked).split(" \\(")[0];
+    }
+    return plain ? request : "the reply " + quoted;
   }
 
   private String words(Arrow arrow) {
@@ -95,9 +91,8 @@ final class Offers {
       this.now = now;
       this.byHand = byHand;
       this.cuts = Cut.after(last, timeline);
-      List<Arrow> all = byHand ? timeline.arrows().underway(last) : timeline.arrows();
       Predicate<Arrow> present = a -> a.isUnderWay(last) || (!byHand && isLostHere(a));
-      this.free = all.stream().filter(present).filter(this::isOpen).toList();
+      this.free = timeline.arrows().stream().filter(present).filter(this::isOpen).toList();
     }
 
     /** True for what is lost where it is sent, in this step. */

@@ -61,13 +61,6 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
     return own() != null && !accept.v().equals(own()) && reporter().isPresent();
   }
 
-  /** Its words where a mistake makes the peer that reports the value lose it. */
-  String inTime() {
-    String words = "%s proposes %s, which %s still had when it promised";
-    String who = run.laneName(proposer());
-    return reporter().map(peer -> words.formatted(who, value(), peer)).orElse(words());
-  }
-
   String words() {
     String who = run.laneName(proposer());
     String own = run.words(own(), Wording.LABEL_VALUE);

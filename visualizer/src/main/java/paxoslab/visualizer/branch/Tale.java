@@ -2,6 +2,7 @@ package paxoslab.visualizer.branch;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,7 +35,7 @@ public record Tale(
   public static final Tale NONE = of("", "");
 
   /** The verdict on a run of faulty peers in which no rule breaks. */
-  public static final String HIDDEN = "No rule breaks";
+  public static final String HIDDEN = "No rule breaks, by luck";
 
   /** That of a recorded run, which has no steps. */
   public static Tale of(String title, String given) {
@@ -85,7 +86,8 @@ public record Tale(
         .filter(one -> !before || one.index() >= parting)
         .forEach(one -> all.put(one.index(), one.words()));
     other.steps.subList(0, made.size()).forEach(one -> all.put(one.index(), one.words()));
-    Set<Integer> red = broken && !before ? wrong : Set.copyOf(made);
+    Set<Integer> red = new HashSet<>(broken && !before ? wrong : other.wrong);
+    red.retainAll(broken && !before ? wrong : made);
     return new Tale(title, given, verdict, broken, numbered(all), red, made.size());
   }
 

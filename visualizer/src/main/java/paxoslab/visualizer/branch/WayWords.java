@@ -1,5 +1,6 @@
 package paxoslab.visualizer.branch;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,8 @@ final class WayWords {
       return "The run ends %s after your choice.".formatted(Times.about(way.took(run.size() - 1)));
     } else if (chosen == null || goal == null) {
       return "";
+    } else if (way.choice() == Kind.TWICE && way.endsLike(other)) {
+      return run.laneName(chosen.to()) + " has had that message already: the copy does no harm.";
     } else if (winner != null) {
       String who = run.laneName(winner.proposer());
       String lost = other.proposal().map(Proposal::value).orElse("The other value");
@@ -120,11 +123,16 @@ final class WayWords {
    */
   Tale tale(String title, List<ProofPoint> cause) {
     Finding broken = run.trace().failure().orElse(null);
-    Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
     boolean right = other.run().trace().failure().isEmpty();
+    if (broken == null && !right && way.choice() != null && !Milestone.choosesTwice(other.run())) {
+      // The way on which a mistake stays hidden would only distract from it.
+      Tale hidden = Tale.of(title, Tale.HIDDEN, false, Map.of(), Set.of());
+      return hidden.adding(goal == null ? "" : "Later, " + goal.words() + ".");
+    }
+    Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
     String kept = right ? outcome() : Tale.HIDDEN;
     String verdict = broken == null ? kept : Evidence.of(broken, run).verdict();
-    verdict = verdict.replaceFirst("\\. [A-Z].*", ""); // A lecture goes on to say what the rule is.
+    verdict = verdict.replaceFirst("(\\. [A-Z]|, because ).*", ""); // A lecture goes on to say why.
     boolean twice = Milestone.choosesTwice(run);
     if (twice && run.notes() == null) {
       verdict = "Two values were chosen"; // Two rules tell this, each in its own steps.
@@ -137,8 +145,9 @@ final class WayWords {
     Set<Integer> proof = broken == null ? Set.of() : Set.copyOf(steps.keySet());
     if (broken != null && (twice || Milestone.choosesTwice(other.run()))) {
       Tale.addDecisions(steps, run, 0);
-      // One value that is chosen is no mistake.
-      proof = twice ? Set.copyOf(steps.keySet()) : proof;
+      // One value that is chosen is no mistake, and neither is what a mistake ignores.
+      int made = proof.stream().reduce(Math::max).orElse(Collections.max(steps.keySet()));
+      proof = twice ? Set.copyOf(List.of(made, Collections.max(steps.keySet()))) : proof;
     }
     (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
     for (Arrow one :
@@ -186,11 +195,6 @@ final class WayWords {
       boolean timed = way.delay(other) != 0 && way.retry(other).isEmpty(); // A retry has the time.
       steps.put(goal.index(), (timed ? after(goal.index()) : "") + goal.step());
     }
-    // Where a mistake has lost a value, an adoption is how that value lives on.
-    way.proposal()
-        .filter(one -> one.index() >= way.parting() && !one.reports().isEmpty())
-        .filter(any -> other.goal() == null)
-        .ifPresent(one -> add(steps, one.index(), one.inTime()));
     winner()
         .or(() -> new WayWords(other, way).winner().flatMap(its -> way.proposalOf(its.proposer())))
         .ifPresent(one -> add(steps, one.index(), one.words()));
@@ -200,7 +204,8 @@ final class WayWords {
     for (Arrow asks : run.arrows()) {
       boolean meanwhile = asks.start() >= way.parting() && asks.isHeard() && asks.end() < end;
       if (meanwhile && way.refusal(asks).isPresent() && since(asks).contains(" lacks ")) {
-        add(steps, asks.end(), run.laneName(asks.to()) + " refuses its vote" + since(asks));
+        String refuses = run.laneName(asks.to()) + " refuses " + Offers.label(asks, run);
+        add(steps, asks.end(), refuses + since(asks));
         break;
       }
     }

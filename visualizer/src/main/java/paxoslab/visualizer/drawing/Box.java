@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.awt.geom.Rectangle2D;
+import java.util.List;
 
 /** A rectangle on a drawing, in pixels. */
 public record Box(double x, double y, double width, double height) {
@@ -19,6 +20,13 @@ public record Box(double x, double y, double width, double height) {
 
   double bottom() {
     return y + height;
+  }
+
+  /** Its corners, and the first one again. */
+  List<Point> outline() {
+    Point start = new Point(x, y);
+    return List.of(
+        start, start.plus(width, 0), start.plus(width, height), start.plus(0, height), start);
   }
 
   boolean overlaps(Box other) {

@@ -26,6 +26,10 @@ final class ChoiceArrows extends Marks {
   private static final double AHEAD = 0.4;
 
   private static final double CROSS = 7;
+  private static final double HALO = 15;
+
+  /** Leaves of an ink so little that all shines through. */
+  private static final int SHINES = 0x30ffffff;
 
   /** The rank of a word that matters: it chooses early, but hides no other message. */
   private static final double TELLS = 2 * Labels.PROOF - 2;
@@ -33,6 +37,7 @@ final class ChoiceArrows extends Marks {
   private final Strip strip;
   private final Font font;
   private final Font strong;
+  private final double radius;
   private final Map<Arrow, Wait> waits = new HashMap<>();
 
   /** Messages of one ballot that say the same have one word. */
@@ -41,22 +46,22 @@ final class ChoiceArrows extends Marks {
   /** The dotted line of what leaves a place, and where that sets out to its receiver. */
   private record Wait(Point start, Point end, Line line) {}
 
-  private record Word(String text, int ballot, double rank) {}
+  private record Word(String text, int ballot, boolean asks, double rank) {}
 
   ChoiceArrows(Plan plan, Strip strip) {
     super(plan);
     this.strip = strip;
     this.font = sketch.font(look.parts() ? 14 : 15, false);
+    this.radius = Math.max(sketch.px(CROSS), view.ribbon() / 2);
     this.strong = sketch.font(16, true);
   }
 
   void draw() {
     int earlier = 0;
-    for (Arrow arrow : timeline.arrows().stream().filter(a -> isSeen(a.start())).toList()) {
+    List<Arrow> seen = timeline.arrows().stream().filter(a -> isSeen(a.start())).toList();
+    for (Arrow arrow : seen.stream().filter(a -> a.start() != strip.asked()).toList()) {
       if (arrow.loopback()) {
         loop(arrow);
-      } else if (arrow.start() == strip.asked()) {
-        asked(arrow);
       } else if (!isSeen(arrow.end())) {
         underWay(arrow);
       } else if (!view.shows(arrow.end())) {
@@ -67,8 +72,9 @@ final class ChoiceArrows extends Marks {
         lost(arrow);
       }
     }
-    int ink = look.isByHand() ? theme.text() : theme.second();
-    words.forEach((word, lines) -> labels.on(lines, word.text(), font, ink, word.rank()));
+    // The sign of the question keeps off all other messages, so it comes last.
+    seen.stream().filter(a -> a.start() == strip.asked()).forEach(this::asked);
+    words.forEach(this::write);
     earlier(earlier);
   }
 
@@ -87,7 +93,8 @@ final class ChoiceArrows extends Marks {
 
   private int ink(Arrow arrow) {
     boolean own = isChosen(arrow) || arrow.start() == strip.asked();
-    return own ? theme.text() : theme.message(arrow, timeline);
+    int ink = own ? theme.text() : theme.message(arrow, timeline);
+    return !own && look.repeats(arrow.end()) ? theme.faint(ink, 0.45) : ink;
   }
 
   /** Says how many messages have moved out of sight. */
@@ -118,24 +125,29 @@ final class ChoiceArrows extends Marks {
     Line line = point(arrow, from, tip(arrow, from, to, 0), 3, 6);
     // Requests part towards their receivers, and replies meet there.
     double share = Math.min(0.5, view.laneHeight() / 2 / Math.abs(to.y() - from.y()));
-    Point sign = to.toward(from, arrow.kind() == Kind.REPLY ? 1 - share : share);
+    Point best = to.toward(from, arrow.kind() == Kind.REPLY ? 1 - share : share);
     double disc = sketch.px(FindingMarks.DISC);
+    Stream<Point> places = Stream.of(best, to.toward(from, 0.7), to.toward(from, 0.3));
+    Predicate<Point> clear = at -> labels.isClear(Box.around(at, disc, disc), line);
+    Point sign = places.filter(clear).findFirst().orElse(best);
     FindingMarks.disc(sketch, sign, "?", FindingMarks.DISC, theme.text());
     labels.reserve(Box.around(sign, 2 * disc, 2 * disc));
-    labels.atOrBeside(sign, disc, Side.AFTER, line, name(arrow), sketch.font(18, true), TELLS + 1);
+    labels.atOrBeside(
+        sign, disc, Side.AFTER, line, name(arrow), sketch.font(18, true), theme.text(), 2 * TELLS);
   }
 
-  /** By hand it points to its receiver, unless it only confirms a decision. */
+  /** By hand it points to its receiver, unless it only confirms a decision, or crowds a proof. */
   private void underWay(Arrow arrow) {
     boolean polite = arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isLate(arrow);
     Point from = view.at(arrow.start(), arrow.from());
+    boolean crowds = look.parts() || !plan.findings().isEmpty();
     Point to = shortOf(arrow, from, from.x() + view.columnWidth());
     if (isChosen(arrow) && !arrow.copy()) {
       Wait wait = waits(arrow, view.area().right());
       sketch.head(wait.end(), 0, sketch.px(13), Kind.REQUEST, theme.text());
-      labels.on(List.of(wait.line()), "still under way", strong, theme.text(), 2 * TELLS);
+      labels.on(List.of(wait.line()), "1 s late", strong, theme.text(), 2 * TELLS);
       nameChosen(arrow, wait.line());
-    } else if (look.isByHand() && !look.parts() && view.shows(arrow.start()) && !polite) {
+    } else if (look.isByHand() && !crowds && view.shows(arrow.start()) && !polite) {
       name(arrow, point(arrow, from, to, 2, 4), "");
       if (isLate(arrow)) {
         say(to, Side.AFTER, "late");
@@ -145,7 +157,8 @@ final class ChoiceArrows extends Marks {
 
   private void lost(Arrow arrow) {
     // Unless it is played by hand, its way parts from those of the messages that arrive.
-    double own = arrow.kind() == Kind.REQUEST ? 1.3 : 0.8;
+    boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
+    double own = next && (arrow.kind() == Kind.REQUEST || !timeline.isPaxos()) ? 1.6 : 0.8;
     double wide = view.columnWidth() * (look.isByHand() ? 1 : isChosen(arrow) ? own : 0.5);
     double column = Math.max(view.x(arrow.end()), view.x(arrow.start()) + wide);
     boolean cut = Route.isCut(arrow, timeline);
@@ -153,7 +166,7 @@ final class ChoiceArrows extends Marks {
     Point to = cut ? Route.of(arrow, view).end() : shortOf(arrow, from, column);
     boolean told = look.isByHand() || isChosen(arrow);
     double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS : CROSS);
-    sketch.line(from, to, width(arrow), ink(arrow));
+    stroke(arrow, from, to, width(arrow), 0);
     sketch.add(new Mark.Cross(to, size, 0.4 * size, told ? theme.text() : ink(arrow)));
     labels.reserve(Box.around(to, 2 * size, 2 * size));
     Line line = labels.line(List.of(from, to));
@@ -181,18 +194,24 @@ final class ChoiceArrows extends Marks {
   /** Draws a line with a head; it has dashes of some length, or none. */
   private Line point(Arrow arrow, Point from, Point tip, double width, double dash) {
     double angle = from.angleTo(tip);
-    sketch.dashed(from, Sketch.back(tip, angle, sketch.px(width)), width, dash, ink(arrow));
+    stroke(arrow, from, Sketch.back(tip, angle, sketch.px(width)), width, dash);
     sketch.head(tip, angle, sketch.px(width > 2.5 ? 17 : 13), arrow.kind(), ink(arrow));
-    if (isChosen(arrow)) {
-      labels.reserve(Box.around(from.toward(tip, 0.5), 1, 1)); // No word may hide it.
-    }
     return labels.line(List.of(from, tip));
+  }
+
+  /** The message of a choice has a halo, which sets it off from the signs of steps. */
+  private void stroke(Arrow arrow, Point from, Point to, double width, double dash) {
+    if (isChosen(arrow) && look.parts() && !arrow.copy()) {
+      sketch.line(from, to, HALO, theme.text() & SHINES);
+    }
+    sketch.dashed(from, to, width, dash, ink(arrow));
   }
 
   /** The head of a message stays outside of a sign of some radius, and of a client's bar. */
   private Point tip(Arrow arrow, Point from, Point lane, double radius) {
-    double bar = bar(arrow) / Math.abs(Math.sin(from.angleTo(lane)));
-    return Sketch.back(lane, from.angleTo(lane), Math.max(bar, sketch.px(radius)));
+    Point edge = lane.plus(0, Math.signum(from.y() - lane.y()) * bar(arrow));
+    double sign = sketch.px(radius);
+    return sign < bar(arrow) ? edge : Sketch.back(lane, from.angleTo(lane), sign);
   }
 
   /** The end of a message that doesn't get to its receiver's lane in a column. */
@@ -202,9 +221,10 @@ final class ChoiceArrows extends Marks {
     return lane.toward(from, ahead / Math.abs(lane.y() - from.y()));
   }
 
-  /** So far the bar of a client reaches from the receiver's lane. */
+  /** So far a client's bar, or the ribbon of a term, reaches from the receiver's lane. */
   private double bar(Arrow arrow) {
-    return timeline.isClient(arrow.to()) ? OperationMarks.height(sketch, view) / 2 : 0;
+    return (timeline.isClient(arrow.to()) ? OperationMarks.height(sketch, view) : view.ribbon())
+        / 2;
   }
 
   /** The point from which a message goes straight to a column: after its wait, if it has one. */
@@ -235,9 +255,20 @@ final class ChoiceArrows extends Marks {
 
   // ---- words ----
 
+  /** Between low lanes a word would hide most of a request, so it stands where that leaves. */
+  private void write(Word word, List<Line> lines) {
+    int ink = look.isByHand() ? theme.text() : theme.second();
+    if (look.parts() && !look.isByHand() && word.asks()) {
+      Point start = lines.get(0).points().get(0);
+      Side side = lines.get(0).end().y() < start.y() ? Side.BELOW : Side.MIDDLE;
+      labels.atOrBeside(start, radius, side, lines.get(0), word.text(), font, ink, word.rank());
+    } else {
+      labels.on(lines, word.text(), font, ink, word.rank());
+    }
+  }
+
   private void say(Point at, Side side, String fate) {
-    double rank = look.parts() ? TELLS + 1 : 2 * TELLS;
-    labels.at(at, sketch.px(1.3 * CROSS), side, fate, strong, theme.text(), rank);
+    labels.at(at, sketch.px(1.3 * CROSS), side, fate, strong, theme.text(), 2 * TELLS);
   }
 
   /** The word of a message that has waited stands at its wait, near its sender. */
@@ -249,9 +280,10 @@ final class ChoiceArrows extends Marks {
     double usual = arrow.kind() == Kind.REQUEST || look.isByHand() ? Labels.PROOF - 2 : 0;
     if (isChosen(arrow)) {
       nameChosen(arrow, way);
-    } else if (!fate.isEmpty() || !isSaid(arrow, text)) {
+    } else if (!fate.isEmpty() || !(isSaid(arrow, text) || look.repeats(arrow.end()))) {
+      int ballot = timeline.matter().ballot(arrow.start());
       Word word =
-          new Word(text + fate, timeline.matter().ballot(arrow.start()), tells ? TELLS : usual);
+          new Word(text + fate, ballot, arrow.kind() == Kind.REQUEST, tells ? TELLS : usual);
       words.computeIfAbsent(word, any -> new ArrayList<>()).add(line);
     }
   }
@@ -262,7 +294,7 @@ final class ChoiceArrows extends Marks {
     int own = look.isByHand() ? strip.asked() : strip.message();
     boolean alike =
         plan.isWith(own, sent) && Objects.equals(timeline.carries(own), timeline.carries(sent));
-    boolean told = plan.isNumbered(sent) && plan.inShort(sent).contains(text);
+    boolean told = plan.says(sent, text);
     boolean polite = !look.isByHand() && ArrowWords.isPolite(text);
     // Two runs with terms and logs have room for the words of requests alone.
     polite |= look.parts() && !timeline.isPaxos() && arrow.kind() == Kind.REPLY;
@@ -271,11 +303,13 @@ final class ChoiceArrows extends Marks {
 
   /** Its word stands where it leaves, the same in both runs, unless a client's bar has it. */
   private void nameChosen(Arrow arrow, Line line) {
-    if (!arrow.copy() && (!plan.isOfBar(arrow) || arrow.kind() == Kind.REPLY)) {
+    boolean said = plan.says(arrow.start(), name(arrow));
+    if (!arrow.copy() && !said && (!plan.isOfBar(arrow) || arrow.kind() == Kind.REPLY)) {
       Point start = view.at(arrow.start(), arrow.from());
       Side side = view.y(arrow.to()) < start.y() ? Side.BELOW : Side.MIDDLE;
-      double sign = plan.isNumbered(arrow.start()) ? FindingMarks.DISC : CROSS;
-      labels.atOrBeside(start, sketch.px(sign), side, line, name(arrow), strong, TELLS + 1);
+      // The words of a numbered step come first, and then push it aside.
+      double rank = plan.isNumbered(arrow.start()) ? TELLS + 1 : 2 * TELLS;
+      labels.atOrBeside(start, radius, side, line, name(arrow), strong, theme.text(), rank);
     }
   }
 
@@ -283,7 +317,9 @@ final class ChoiceArrows extends Marks {
     // An answer that is only a value doesn't say what it is.
     String label = plan.label(arrow).replaceFirst("^(?=[\"\\d])", "the reply ");
     // The value that comes with a promise is news, and its word may stand at another lane.
-    label = label.replaceFirst("promise \\d+,", timeline.laneName(arrow.from()));
+    String had = timeline.laneName(arrow.from()) + " had $2 at $1";
+    label = label.replaceFirst("promise \\d+, had (\\d+) (.*)", had);
+    label = timeline.table().isAck(arrow.start()) ? "ack" : label;
     return arrow.copy() ? "a copy" : label.replaceFirst("^refused,.*", "refused");
   }
 }

@@ -1,7 +1,6 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Mark.Font;
@@ -20,33 +19,11 @@ final class ChoiceMarks extends Marks {
   /** Of two runs, the word of a turn chooses its place early, but hides no message. */
   private static final double TURN = 2 * Labels.PROOF - 1;
 
-  /** Leaves of an ink so little that all shines through. */
-  private static final int SHADE = 0x20ffffff;
-
   private final Strip strip;
 
   ChoiceMarks(Plan plan, Strip strip) {
     super(plan);
     this.strip = strip;
-  }
-
-  /** Shades what two runs share, also the ground of its words: a line would run through them. */
-  void drawParting() {
-    int last = IntStream.range(0, strip.parting()).filter(plan::isKept).max().orElse(-1);
-    Stream<Integer> told = strip.steps().signs().keySet().stream().filter(i -> i <= last);
-    // Steps that go on at once in both runs may stand right of the message.
-    int shared =
-        told.reduce(strip.message() < 0 ? last : Math.min(last, strip.message()), Math::max);
-    if (shared < 0) {
-      return;
-    }
-    Font font = sketch.font(14, false);
-    double right = view.x(shared) + Math.min(view.columnWidth() / 4, sketch.px(FindingMarks.DISC));
-    String words = strip.message() < 0 ? "same in both" : "before your choice";
-    labels.reserve(new Box(0, 0, sketch.width(words, font) + font.size(), font.size() * 1.4));
-    labels.write();
-    sketch.box(new Box(0, 0, right, sketch.frame().height()), 0, theme.muted() & SHADE);
-    sketch.words(font.size() / 2, font.size() * 1.15, words, font, theme.second());
   }
 
   void draw() {
@@ -66,12 +43,13 @@ final class ChoiceMarks extends Marks {
   /** Names a step that has no number, on the side of its lane that is away from the middle. */
   private void turn(int index, String words) {
     boolean seen = plan.isInKeptStep(index) && !plan.isHidden(index) && view.shows(index);
-    if (seen && !plan.isNumbered(index)) {
+    if (seen && !plan.isNumbered(index) && !look.repeats(index)) {
       Point at = view.at(index, timeline.lane(index));
       // Among terms and logs, only the words of numbered steps stand out.
       boolean loud = timeline.isPaxosAlone();
       if (!loud) {
         sketch.add(new Mark.Disc(at, sketch.px(4), theme.second()));
+        labels.reserve(Box.around(at, sketch.px(8), sketch.px(8)));
       }
       Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
       Font font = sketch.font(loud ? 16 : 14, loud);

@@ -36,7 +36,7 @@ public final class Columns {
   private static final double NEW_BALLOT = 1.8;
 
   /** The sign of a pause stands in the middle of so many columns. */
-  static final double PAUSE = 1.8;
+  static final double PAUSE = 1.4;
 
   /** In virtual microseconds: of two runs, a shorter wait gets no sign. */
   private static final long WAIT = 50_000;
@@ -58,21 +58,23 @@ public final class Columns {
 
   private double floor;
 
+  /** The lanes reach at least so far. */
+  private double length;
+
   /**
    * Places the steps of some events.
    *
    * @param marked the indexes of those that have a number
    * @param byHand true if a peer's messages to itself take no room
-   * @param parting the index at which another run parts from this one; else 0
+   * @param ofTwo true if another run stands above or below this one
    */
-  public Columns(Timeline run, BitSet kept, Set<Integer> marked, boolean byHand, int parting) {
+  public Columns(Timeline run, BitSet kept, Set<Integer> marked, boolean byHand, boolean ofTwo) {
     this.run = run;
     this.byHand = byHand;
-    this.ofTwo = parting > 0;
+    this.ofTwo = ofTwo;
     this.numbered =
         marked.stream().filter(i -> i < run.size()).map(run::column).collect(Collectors.toSet());
-    // The waits that two runs share tell no difference, nor do short ones.
-    Predicate<Pause> tells = one -> !ofTwo || (one.after() >= parting && one.micros(run) >= WAIT);
+    Predicate<Pause> tells = one -> !ofTwo || one.micros(run) >= WAIT;
     this.pauses = Pause.among(kept, run, true).stream().filter(tells).toList();
     this.middles = new double[run.columnCount()];
     int before = -1;
@@ -94,7 +96,8 @@ public final class Columns {
   }
 
   public Axis axis() {
-    return new Axis(run, middles, end + (Silence.of(run).isEmpty() ? 0 : NUMBERED), pauses);
+    double last = end + (Silence.of(run).isEmpty() ? 0 : NUMBERED);
+    return new Axis(run, middles, Math.max(last, length), pauses);
   }
 
   /** The same with only the last columns in sight, unless some steps have numbers. */
@@ -133,7 +136,7 @@ public final class Columns {
       place = Math.max(place, ends == null ? past(last, lane, NEXT) : arrival(ends));
       place = Math.max(place, number ? past(last, lane, 1) : past(lastNumber, lane, 0.8));
       if (ofTwo && ends != null && ends.copy()) {
-        place += NEXT; // Else it would run through the sign of the same message at the next lane.
+        place += 2 * NEXT; // Else it would run through the same message at the next lane.
       }
       if (number) {
         place =
@@ -145,7 +148,12 @@ public final class Columns {
       last.put(lane, place);
     }
     middles[run.column(step)] = place;
-    end = Math.max(end, place);
+    // A cross needs room, and so do the words of a new leader and of a number.
+    boolean lost = ofTwo && ends != null && ends.isLost();
+    boolean leads = run.roles().begins(run).anyMatch(i -> run.column(i) == run.column(step));
+    boolean told = ofTwo && numbered.contains(run.column(step));
+    length = Math.max(length, leads ? place + NUMBERED : told ? place + NEXT : 0);
+    end = Math.max(end, lost ? at(ends.start()) + 1 : place);
   }
 
   private double arrival(Arrow message) {

@@ -266,7 +266,7 @@ public final class Diagram {
     if (!lacksTable(sketch, look)) {
       return lanes;
     }
-    double left = LaneHeads.names(sketch, timeline);
+    double left = LaneHeads.names(sketch, timeline) - (look.parts() ? sketch.px(20) : 0);
     double right = lanes.right() - LastColumn.width(sketch, timeline, look);
     return new Box(left, lanes.y(), Math.max(1, right - left), lanes.height());
   }
@@ -300,17 +300,14 @@ public final class Diagram {
     Box room = new Box(lanes.x() - aside, lanes.y() - strip, width, lanes.height() + strip + foot);
     Labels labels = new Labels(sketch, room);
     labels.leads = look.strip() == null;
-    labels.edge(new Point(lanes.x(), lanes.y() - strip), new Point(lanes.x(), lanes.bottom()));
+    labels.edge(new Box(lanes.x(), lanes.y() - strip, 0, lanes.height() + strip));
     return Plan.of(sketch, view, labels, present, near, framing.shown(present, near));
   }
 
   private void drawRun(Plan plan) {
     drawMarks(plan, false);
     new LaneHeads(plan, plan.view().area().x()).draw();
-    Strip strip = plan.look().strip();
-    if (strip != null) {
-      new ChoiceMarks(plan, strip).drawParting();
-    } else if (hasObject(timeline)) {
+    if (plan.look().strip() == null && hasObject(timeline)) {
       new OperationMarks(plan).drawObject(plan.view().area().bottom() + plan.sketch().px(14));
     }
     plan.labels().write();
@@ -329,7 +326,7 @@ public final class Diagram {
     LaneMarks lanes = new LaneMarks(plan);
     lanes.drawCuts();
     lanes.drawLanes();
-    new PauseMarks(plan).draw();
+    new PauseMarks(plan).draw(!whole);
     Strip strip = plan.look().strip();
     // Outside a lecture, a lab's waits for its disks matter only where a server crashes.
     boolean crashes = !plan.timeline().where(Origins::isCrash).isEmpty() && strip == null;

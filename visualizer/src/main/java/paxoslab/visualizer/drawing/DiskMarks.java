@@ -43,6 +43,7 @@ final class DiskMarks extends Marks {
 
   private void draw(Point from, Point to) {
     sketch.line(from, to, WIDTH, theme.faint(theme.muted(), 0.5));
+    labels.reserve(new Box(from.x(), from.y(), to.x() - from.x(), 1));
     Point middle = from.toward(to, 0.5);
     double sign = sketch.px(WIDTH);
     Mark.Font font = sketch.font(14, false);

@@ -34,10 +34,10 @@ final class EventMarks extends Marks {
     }
     double width = Math.max(3, Math.min(view.columnWidth() * 0.8, sketch.px(40)));
     Box area = view.area();
-    double left = view.x(plan.present()) - width / 2;
-    sketch.box(new Box(left, area.y(), width, area.height()), 4, theme.now());
-    for (double x : look.isForClass() ? new double[0] : new double[] {left, left + width}) {
-      labels.edge(new Point(x, area.y()), new Point(x, area.bottom()));
+    Box now = new Box(view.x(plan.present()) - width / 2, area.y(), width, area.height());
+    sketch.box(now, 4, theme.now());
+    if (!look.isForClass()) {
+      labels.edge(now);
     }
   }
 
@@ -53,7 +53,9 @@ final class EventMarks extends Marks {
         }
         double cross = timeline.event(i) instanceof TraceEvent.Kill ? 2 * CROSS : 0;
         double sign = sketch.px(Math.max(cross, beginsStep(i) ? SIGN : 0));
-        labels.reserve(Box.around(view.at(i, lane), sign, sign));
+        if (cross > 0 || timeline.isPaxos() || !isBare(i)) {
+          labels.reserve(Box.around(view.at(i, lane), sign, sign));
+        }
       }
     }
     if (look.kept() == null || look.marks() == null || look.isForClass()) {
@@ -82,8 +84,8 @@ final class EventMarks extends Marks {
         || e instanceof TraceEvent.Deaf
         || e instanceof TraceEvent.Restart) {
       sketch.add(new Mark.Ring(at, sketch.px(6), sketch.px(2), text));
-    } else if (look.parts() && !look.isByHand() && !timeline.table().beginsElection(i)) {
-      return; // Of two runs so much is left out that a dot would raise questions.
+    } else if (isBare(i)) {
+      return;
     } else if ((e instanceof TraceEvent.Reply reply && reply.from() != reply.to())
         || beginsStep(i)
             && (e instanceof TraceEvent.Send
@@ -98,6 +100,11 @@ final class EventMarks extends Marks {
     if (i == playhead && plan.hasPresent() && done) {
       sketch.add(new Mark.Ring(at, sketch.px(11), sketch.px(2.5), theme.text()));
     }
+  }
+
+  /** Of two runs so much is left out that a dot would raise questions. */
+  private boolean isBare(int i) {
+    return look.parts() && !look.isByHand() && !timeline.table().beginsElection(i);
   }
 
   /** True for the first event of a step that is drawn. */

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.playback.Arrows;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.PartHistory;
 import paxoslab.visualizer.playback.Timeline;
@@ -80,7 +79,12 @@ final class Framing {
     view = whole(view, frame, strip.parting() < 0 ? NARROWEST : 0);
     boolean clients =
         kept == null || kept.stream().map(timeline::lane).anyMatch(timeline::isClient);
-    return IdleClients.fold(view.inPlainOrder(), clients ? null : kept);
+    view = IdleClients.fold(view.inPlainOrder(), clients ? null : kept);
+    // Two runs need the room of a server that has stopped before their pictures begin.
+    BitSet folded = (BitSet) view.folded().clone();
+    int begins = strip.parting() < 0 || kept == null ? 0 : kept.nextSetBit(0);
+    timeline.peerLanes().stream().filter(i -> timeline.killedAt(i) < begins).forEach(folded::set);
+    return view.folding(folded);
   }
 
   private Axis axis(boolean byTime) {
@@ -122,25 +126,21 @@ final class Framing {
     // Three steps of one acceptor tell its mistake; what others do meanwhile would crowd them.
     boolean own = proof.stream().map(timeline::lane).distinct().count() == 1;
     if (own && numbered(present).size() > 2 && timeline.isPaxosAlone()) {
-      return look.keeping(alone(proof));
+      return look.keeping(timeline.selection().alone(proof));
     }
     // Of a longer run the part in sight would begin in the middle of something else.
     // A larger picture of the same run tells the same.
     double width = Math.min(lanes.width(), WIDE * frame.scale());
     Box least = new Box(lanes.x(), lanes.y(), width, lanes.height());
     boolean seen = !timeline.hasClients() && view(frame, least, present, look).isWhole();
-    Look few = seen ? look : look.keeping(timeline.selection().only(proof));
+    BitSet causes = timeline.selection().only(proof);
+    // Where logs show what clients have written, these need no lanes for a mistake in an election.
+    if (proof.stream().anyMatch(timeline.table()::isVote) && !timeline.table().log().isEmpty()) {
+      causes = timeline.selection().withoutClients(causes, proof);
+    }
+    Look few = seen ? look : look.keeping(causes);
     boolean all = numbered(present).stream().allMatch(view(frame, lanes, present, few)::shows);
-    return all ? few : look.keeping(alone(proof));
-  }
-
-  /** Some events, with the messages that bring them about and that they send. */
-  private BitSet alone(Set<Integer> events) {
-    BitSet kept = timeline.selection().needed(events);
-    events.forEach(index -> kept.set(timeline.firstOfStep(index), index + 1));
-    Arrows all = timeline.arrows();
-    kept.or(all.events(a -> events.contains(a.start()) || (a.isHeard() && kept.get(a.end()))));
-    return kept;
+    return all ? few : look.keeping(timeline.selection().alone(proof));
   }
 
   /** The events with a number, beside which words have to stand. */

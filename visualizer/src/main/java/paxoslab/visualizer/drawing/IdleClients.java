@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import paxoslab.diagnose.Names;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -60,8 +61,13 @@ final class IdleClients {
   static String words(Viewport view) {
     BitSet folded = view.folded();
     int all = folded.cardinality();
+    Timeline run = view.timeline();
+    List<String> stopped = run.peerLanes().stream().filter(folded::get).map(run::laneName).toList();
+    if (!stopped.isEmpty()) {
+      return Names.listed(stopped) + (stopped.size() == 1 ? " has" : " have") + " stopped";
+    }
     long waiting =
-        view.timeline().operations().all().stream()
+        run.operations().all().stream()
             .filter(o -> folded.get(o.client()) && o.call() < view.first())
             .filter(o -> o.isPending() || o.result() >= view.end())
             .map(o -> o.client())

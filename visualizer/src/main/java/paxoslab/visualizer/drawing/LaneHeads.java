@@ -171,7 +171,7 @@ final class LaneHeads extends Marks {
       Font font = sketch.font(16, changed);
       boolean counts = holdings.heads().get(i).equals(timeline.roles().time());
       Roles.Role role = timeline.roles().at(plan.present(), lane);
-      // Between low lanes there may be no room to say who leads.
+      // Its ribbon may have no room to say who leads.
       String held = holdings.at(plan.present(), lane, i) + (counts && role.leads() ? " leads" : "");
       String text = sketch.fit(held, font, left(i + 1) - left(i) - sketch.px(4));
       if (changed) {
@@ -181,7 +181,11 @@ final class LaneHeads extends Marks {
             new Box(left(i) - pad, baseline - sketch.px(20), wide, sketch.px(28)), 4, theme.now());
       }
       sketch.words(
-          left(i), baseline, text, font, counts ? theme.termWords(role.number()) : theme.text());
+          left(i),
+          baseline,
+          text,
+          font,
+          counts ? theme.words(theme.term(role.number())) : theme.text());
     }
   }
 
@@ -210,13 +214,6 @@ final class LaneHeads extends Marks {
     if (group != null) {
       String servers = group.nodes().size() + " servers";
       sketch.fitted(left, next, width - left, servers, sketch.font(14, false), theme.second());
-    } else if (stopped && look.parts() && !crossed) {
-      // Below its name the word would seem to belong to the next lane.
-      Point on = new Point(view.area().x(), baseline);
-      Font font = sketch.font(14, false);
-      Box behind = new Box(on.x(), baseline - size, sketch.width("stopped ", font), 1.4 * size);
-      sketch.box(behind, 0, theme.ground());
-      sketch.words(on.x(), view.y(lane) + font.size() * 0.36, "stopped", font, theme.second());
     } else if (second && !meetsThinRow() && (stopped || timeline.isClient(lane))) {
       String role = stopped ? "stopped" : "client";
       sketch.fitted(left, next, room, role, sketch.font(14, false), theme.second());
@@ -237,9 +234,11 @@ final class LaneHeads extends Marks {
       String fate =
           state.chosen() == null ? gone : "learned " + timeline.words(state.chosen(), VALUE);
       if (second && !fate.isEmpty()) {
-        // Beside "stopped" it would read as one phrase.
+        // Below a column it would read as a part of that, and beside "stopped" as one phrase.
         next += stopped && next + sketch.px(LINE) <= bottom ? sketch.px(LINE) : 0;
-        line("", fate, true, plan.chosenInk(instance));
+        double x = stopped && next == below ? promised() : left;
+        sketch.fitted(x, next, width - x, fate, sketch.font(14, true), plan.chosenInk(instance));
+        next += sketch.px(LINE);
       }
       line("", plan.acceptors().forgetting().at(plan.present(), lane), false, theme.text());
       if (second) {
@@ -268,7 +267,8 @@ final class LaneHeads extends Marks {
     next = Math.min(next, baseline + TIGHT * view.laneHeight());
     String head = stopped ? "stopped" : timeline.table().log().head();
     sketch.words(sketch.px(INSET), next, head, font, theme.muted());
-    new LogBoxes(plan).draw(plan.present(), lane, promised(), width, next);
+    double left = promised() + sketch.px(stopped ? 6 : 0);
+    new LogBoxes(plan).draw(plan.present(), lane, left, width, next);
     next += sketch.px(LINE + 4);
   }
 

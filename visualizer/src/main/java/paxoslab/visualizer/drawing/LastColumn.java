@@ -1,10 +1,6 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Holdings;
 import paxoslab.visualizer.playback.ServerLog;
@@ -13,7 +9,7 @@ import paxoslab.visualizer.playback.Timeline;
 /** Right of lanes that have no room for a table: each server's log, or else its last column. */
 final class LastColumn extends Marks {
   private static final double APART = 16;
-  private static final double WIDE = 112;
+  private static final double WIDE = 96;
 
   LastColumn(Plan plan) {
     super(plan);
@@ -38,16 +34,10 @@ final class LastColumn extends Marks {
       return;
     }
     double left = view.area().right() + sketch.px(APART);
-    // Two runs are compared by their last steps; that of a late message comes much later.
-    Map<Integer, String> signs = look.steps().signs();
-    Predicate<Integer> late = i -> plan.ending(i).filter(a -> a.isDelayed(timeline)).isPresent();
-    Stream<Integer> steps = signs.keySet().stream().filter(i -> i < timeline.size());
-    Optional<Integer> step = steps.filter(late.negate()).max(Integer::compare);
-    int now = step.map(timeline::lastOfStep).orElse(plan.present());
+    int now = plan.present();
     boolean logs =
         servers.stream().anyMatch(lane -> !timeline.table().log().at(now, lane).isEmpty());
     String head = logs ? timeline.table().log().head() : holdings.heads().get(column);
-    head += step.map(i -> " at step " + signs.get(i)).orElse("");
     List<String> heads =
         logs && look.strip() == null ? List.of("filled: committed", head) : List.of(head);
     for (int row = 0; row < heads.size(); row++) {

@@ -3,7 +3,6 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
@@ -18,8 +17,6 @@ final class Legend extends Marks {
   private static final double TEXT = 14;
   private static final double SWATCH = 24;
   private static final double SAMPLE = 30;
-  private static final double BAND = 12;
-  private static final double ROOMY = 800;
 
   /** The first messages of a long run show all kinds that it has. */
   private static final int FIRST = 5_000;
@@ -61,12 +58,6 @@ final class Legend extends Marks {
       line(look.strip() == null ? "decided" : "decision", theme.decided(), 0);
     }
     String time = timeline.roles().time();
-    if (!time.isEmpty()) {
-      boolean brief = look.strip() != null || sketch.frame().width() < sketch.px(ROOMY);
-      int ink = theme.term(brief ? lastTerm() : 1);
-      line((brief ? "" : "a colour for each ") + time, theme.faint(ink, LaneMarks.SHADE), 0, BAND);
-      line(time.equals("term") ? "leader" : "in charge", ink, 0, BAND / 2);
-    }
     if (drawn.stream().anyMatch(Arrow::rejected)) {
       line("refused", theme.reject(), 0);
     }
@@ -79,7 +70,8 @@ final class Legend extends Marks {
       sign("time passes", at -> PauseMarks.sign(sketch, at));
     }
     if (look.strip() != null) {
-      if (!timeline.table().log().isEmpty()) {
+      int last = look.kept() == null ? 0 : look.kept().length();
+      if (view.lanes().stream().anyMatch(i -> timeline.table().log().committed(last, i) > 0)) {
         int ink = theme.term(1);
         sign("committed entry", at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, ink));
       }
@@ -95,13 +87,6 @@ final class Legend extends Marks {
     } else if (Holdings.areVotes(timeline) && plan.acceptors().manyInstances()) {
       entries.add(new Entry("#%d: instance %<d".formatted(plan.lastInstance()), 0, at -> {}));
     }
-  }
-
-  /** That of the last server which takes charge: the picture has its colour. */
-  private int lastTerm() {
-    int last = look.kept() == null ? plan.present() : look.kept().length();
-    IntStream leads = timeline.roles().begins(timeline).filter(index -> index <= last);
-    return leads.map(i -> timeline.roles().at(i, timeline.lane(i)).number()).reduce(1, Math::max);
   }
 
   private static Stream<Arrow> drawn(Plan plan) {
@@ -153,12 +138,8 @@ final class Legend extends Marks {
   }
 
   private void line(String text, int ink, double dash) {
-    line(text, ink, dash, 2.5);
-  }
-
-  private void line(String text, int ink, double dash, double width) {
     Consumer<Point> symbol =
-        at -> sketch.add(new Mark.Line(at, at.plus(20 * unit, 0), width * unit, dash * unit, ink));
+        at -> sketch.add(new Mark.Line(at, at.plus(20 * unit, 0), 2.5 * unit, dash * unit, ink));
     entries.add(new Entry(text, SAMPLE, symbol));
   }
 }

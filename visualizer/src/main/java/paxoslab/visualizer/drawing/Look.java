@@ -94,6 +94,12 @@ public record Look(
     return strip != null && strip.choice() != null && strip.choice().byHand();
   }
 
+  /** True for an event that the run above shows as well: here it is faint, and has no words. */
+  boolean repeats(int index) {
+    boolean own = steps().signs().getOrDefault(index, "").matches("[A-Z]");
+    return strip != null && steps().below() && index >= 0 && index < strip.parting() && !own;
+  }
+
   Strip.Steps steps() {
     return strip == null ? Strip.Steps.NONE : strip.steps();
   }

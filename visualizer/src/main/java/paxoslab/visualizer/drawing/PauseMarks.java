@@ -3,7 +3,6 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 
 /** Breaks the lanes where a long time passes, and says how long. */
@@ -24,7 +23,7 @@ final class PauseMarks extends Marks {
     return measure.width(pause.words(view.timeline()), font) + 3 * FindingMarks.DISC * view.scale();
   }
 
-  void draw() {
+  void draw(boolean worded) {
     for (Pause pause : view.axis().pauses()) {
       if (view.shows(pause.before()) && view.shows(pause.after())) {
         // Also before it is seen: in a lecture no word moves.
@@ -32,19 +31,20 @@ final class PauseMarks extends Marks {
         double before =
             look.parts() ? after - Columns.PAUSE * view.columnWidth() : view.x(pause.before());
         double middle = (before + after) / 2;
-        view.lanes().forEach(lane -> labels.reserve(cut(middle, lane, 14)));
+        view.lanes().forEach(lane -> labels.reserve(cut(middle, lane)));
         if (!plan.isHidden(pause.after())) {
-          draw(pause, middle);
+          draw(pause, middle, worded);
         }
       }
     }
   }
 
-  private Box cut(double middle, int lane, double size) {
-    return Box.around(new Point(middle, view.y(lane)), sketch.px(size), sketch.px(size));
+  private Box cut(double middle, int lane) {
+    double high = Math.max(sketch.px(14), view.ribbon() + 2);
+    return Box.around(new Point(middle, view.y(lane)), sketch.px(16), high);
   }
 
-  private void draw(Pause pause, double middle) {
+  private void draw(Pause pause, double middle, boolean worded) {
     // A wait for an event that never came is the mistake itself.
     boolean last = pause.after() == timeline.size();
     Font font = sketch.font(last ? 16 : FONT, last);
@@ -56,21 +56,21 @@ final class PauseMarks extends Marks {
       if (look.strip() != null && timeline.killedAt(lane) <= pause.before()) {
         continue; // No time passes for a server that has stopped.
       }
-      sketch.box(cut(middle, lane, 8), 0, theme.ground());
+      sketch.box(cut(middle, lane), 0, theme.ground());
       sign(sketch, new Point(middle, y));
       // On another lane words with a name would tell of the wrong peer.
       if (lane == waits || last || words.endsWith(Pause.PASS)) {
         places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
       }
     }
-    if (look.parts()) {
+    if (look.strip() != null && look.parts() && pause.after() >= look.strip().parting()) {
       // Two runs have different time scales, and these words say so.
       String later = String.format(Locale.ROOT, "%.1f s later", pause.micros(timeline) / 1e6);
-      double off = view.laneHeight() / 2 - sketch.px(ASIDE) - font.size() / 2;
-      Stream<Double> outside = Stream.of(view.area().y() + off, view.area().bottom() - off);
-      labels.near(
-          outside.map(y -> new Point(middle, y)).toList(), later, font, theme.second(), RANK);
-    } else if (look.isByHand() || look.message() < 0) {
+      double off = view.ribbon() / 2 + 1.3 * font.size();
+      Point above = new Point(middle, view.y(view.lanes().get(0)) - off);
+      Point below = above.plus(0, (view.lanes().size() - 1) * view.laneHeight() + 2 * off);
+      labels.near(List.of(below, above), later, font, theme.second(), RANK);
+    } else if ((look.isByHand() || look.message() < 0) && worded && !look.parts()) {
       labels.near(
           places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
     }

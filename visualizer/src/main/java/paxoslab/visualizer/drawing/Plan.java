@@ -123,7 +123,7 @@ record Plan(
 
   /** The right end of what lasts: a class doesn't see that it goes on after the present event. */
   double until(double right) {
-    boolean ends = look.endsNow() && !look.parts();
+    boolean ends = look.endsNow() && look.strip() == null;
     return ends ? Math.min(right, view.x(present) + view.columnWidth() / 2) : right;
   }
 
@@ -180,17 +180,8 @@ record Plan(
 
   /** An event's effect in two words, if its sign says so; empty for all others. */
   String inShort(int index) {
-    Map<Integer, String> shared = look.steps().words();
     String own = told.containsKey(index) ? told.get(index) : ownWords(index);
-    String words = shared.getOrDefault(index, own);
-    // Of two pictures each has room for the point alone.
-    boolean proves = proof.numbers().containsKey(index) || shared.containsKey(index);
-    boolean brief = look.parts() && timeline.isPaxosAlone() && proves;
-    // The reply that leaves there may still bring what the peer forgets.
-    String first = timeline.bringsValue(index) ? "replies, then forgets" : "$0";
-    return brief
-        ? words.replaceFirst("^promises \\d+, ", "").replaceFirst("^forgets.*", first)
-        : words;
+    return look.steps().words().getOrDefault(index, own);
   }
 
   private String ownWords(int index) {
@@ -234,11 +225,15 @@ record Plan(
     int parting = Objects.requireNonNull(look.strip()).parting();
     boolean differs = index >= parting;
     boolean tells = (asks && !leads) || (focus.isEmpty() && timeline.bringsValue(index) && differs);
+    Record first = look.message() < 0 ? null : timeline.carries(look.message());
+    String words =
+        sent != null && tells ? timeline.label(sent) : EventWords.inShort(event, timeline);
+    boolean again = differs && asks && first != null && words.equals(timeline.label(first));
     return Milestone.decisions(timeline, acceptors().instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
         .map(Milestone::words)
         .findFirst()
-        .orElse(sent != null && tells ? timeline.label(sent) : EventWords.inShort(event, timeline));
+        .orElse(again ? "second try" : words);
   }
 
   /** The events that the picture is about now: they are bright, also while a class guesses. */
@@ -314,6 +309,11 @@ record Plan(
   /** True if the step of an event has a number. */
   boolean isNumbered(int index) {
     return evidence().keySet().stream().anyMatch(numbered -> isWith(index, numbered));
+  }
+
+  /** True if the words at the number of an event's step have a text in them. */
+  boolean says(int index, String text) {
+    return topic().stream().anyMatch(i -> isWith(index, i) && inShort(i).contains(text));
   }
 
   /** Red is what breaks a rule, from the event on at which it breaks. */

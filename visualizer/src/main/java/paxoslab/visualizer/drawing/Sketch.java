@@ -99,11 +99,7 @@ record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks, boole
 
   /** The outline of a box. */
   void frame(Box box, double width, double dash, int ink) {
-    Point start = new Point(box.x(), box.y());
-    Point far = start.plus(box.width(), box.height());
-    List<Point> corners =
-        List.of(start, start.plus(box.width(), 0), far, start.plus(0, box.height()), start);
-    add(new Mark.Path(corners, px(width), px(dash), ink));
+    add(new Mark.Path(box.outline(), px(width), px(dash), ink));
   }
 
   /** A filled polygon; its corners are given from a point, in pixels. */
@@ -152,7 +148,9 @@ record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks, boole
   void words(double x, double baseline, String text, Font font, int ink) {
     if (!text.isEmpty()) {
       String line = Brief.oneLine(text).replaceAll("\\p{Cs}", "");
-      add(new Mark.Words(new Point(x, baseline), line, font, ink));
+      // On white, the green of a decision is too pale for letters.
+      int dark = ink == Theme.LIGHT.decided() ? theme().words(ink) : ink;
+      add(new Mark.Words(new Point(x, baseline), line, font, dark));
     }
   }
 

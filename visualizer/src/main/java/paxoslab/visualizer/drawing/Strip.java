@@ -23,13 +23,16 @@ public record Strip(
   /**
    * By the indexes of their events: the signs of the steps, those that have a part in a mistake,
    * the words that a run can't find itself, and those for its turns, which need no sign.
+   *
+   * @param below true if the run above shows what both share
    */
   public record Steps(
       Map<Integer, String> signs,
       Set<Integer> wrong,
       Map<Integer, String> words,
-      Map<Integer, String> turns) {
-    static final Steps NONE = new Steps(Map.of(), Set.of(), Map.of(), Map.of());
+      Map<Integer, String> turns,
+      boolean below) {
+    static final Steps NONE = new Steps(Map.of(), Set.of(), Map.of(), Map.of(), false);
   }
 
   /**

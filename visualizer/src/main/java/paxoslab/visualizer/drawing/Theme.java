@@ -82,9 +82,9 @@ public record Theme(
     return number < 0 ? muted : new int[] {fourth, prepare, accept, decided}[number % 4];
   }
 
-  /** The same for small letters, which need more contrast. */
-  int termWords(int number) {
-    return mixed(term(number), text, 0.68);
+  /** An ink for small letters, which need more contrast. */
+  int words(int ink) {
+    return mixed(ink, text, equals(LIGHT) ? 0.6 : 0.68);
   }
 
   /**

@@ -34,6 +34,7 @@ record Viewport(
     @Nullable GroupRows rows) {
   static final double NARROWEST = 34;
   private static final double WIDEST = 160;
+  private static final double RIBBON = 26;
 
   /** The height of a row that lanes share. */
   static final double THIN = 28;
@@ -167,6 +168,11 @@ record Viewport(
     double taken = folded.isEmpty() ? 0 : THIN * scale;
     int lanes = timeline().laneNames().size() - folded.cardinality();
     return (area.height() - taken) / Math.max(1, lanes);
+  }
+
+  /** The height of the ribbon that tells a lane's view or term; 0 where servers count none. */
+  double ribbon() {
+    return timeline().roles().time().isEmpty() ? 0 : Math.min(RIBBON * scale, 0.6 * laneHeight());
   }
 
   Point at(int index, int lane) {

@@ -114,11 +114,6 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
     return crossing(index, index).stream().filter(arrow -> arrow.end() == index);
   }
 
-  /** Those that left at or before an event and end at or after it, or never, in order. */
-  public List<Arrow> underway(int index) {
-    return all.stream().filter(arrow -> arrow.isUnderWay(index) || arrow.end() == index).toList();
-  }
-
   /** The indexes of the events at which some of them leave and end. */
   public BitSet events(Predicate<Arrow> which) {
     BitSet events = new BitSet();

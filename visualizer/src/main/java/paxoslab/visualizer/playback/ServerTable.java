@@ -303,6 +303,15 @@ public final class ServerTable {
         && isOfElection(replied);
   }
 
+  /** True for a reply which only says that a server's log agrees with that of the one who asks. */
+  public boolean isAck(int replied) {
+    return timeline.event(replied) instanceof TraceEvent.Reply reply
+        && Wording.ok(reply.msg())
+        && !log().isEmpty()
+        && !isOfElection(replied)
+        && !timeline.isClient(reply.to());
+  }
+
   /** True for a request for a vote, and for all that becomes of it. */
   boolean isOfElection(int index) {
     return asksForVote(timeline.matter().sentAt(index));

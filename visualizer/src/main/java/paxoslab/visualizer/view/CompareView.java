@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
@@ -41,7 +40,7 @@ final class CompareView extends BorderPane {
   private static final double LARGER = 1 / 120.0;
 
   /** The words take this share of the width. */
-  private static final double WORDS = 0.28;
+  private static final double WORDS = 0.3;
 
   /** A lower lane has no room for words between itself and the next one. */
   private static final double LOWEST = 60;
@@ -213,10 +212,14 @@ final class CompareView extends BorderPane {
     boolean byHand = choice.byHand();
     Timeline timeline = run.timeline();
     Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), Tale.NONE);
-    BitSet kept = (byHand ? played(timeline) : excerpt.before(run.index())).get(0, run.index() + 1);
     Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
+    // A student keeps the steps of their mistake in sight while they are asked.
+    boolean own = !byHand && Stops.of(timeline).notes().isEmpty();
+    List<Integer> past = proof.stream().sorted().filter(i -> own && i <= run.index()).toList();
+    BitSet all = byHand ? played(timeline) : excerpt.before(run.index(), past);
+    BitSet kept = all.get(0, run.index() + 1);
     int steps = getScene().getWidth() < LanesView.HAND ? 12 : 14;
-    Columns columns = new Columns(timeline, kept, proof, byHand, 0);
+    Columns columns = new Columns(timeline, kept, proof, byHand, false);
     Axis axis = byHand ? columns.last(steps) : columns.axis();
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
     double free = place;
@@ -231,15 +234,9 @@ final class CompareView extends BorderPane {
 
     // Numbers in the picture need words that speak of them.
     boolean proves = (broken || timeline.trace().failure().isPresent()) && !choice.asks();
-    // A student keeps the steps of their mistake in sight while they are asked.
-    boolean own = !byHand && Stops.of(timeline).notes().isEmpty();
-    Stream<Integer> early = proof.stream().sorted().filter(i -> own && i <= run.index());
-    List<Integer> past =
-        early.takeWhile(i -> kept.previousSetBit(i) >= timeline.firstOfStep(i)).toList();
-    past.forEach(kept::set);
     Look look = (proves ? Look.ALL : Look.ALL.marking(past)).keeping(kept);
     Map<Integer, String> words = own ? Evidence.told(timeline, timeline.size()) : Map.of();
-    var told = new Strip.Steps(Map.of(), Set.copyOf(past), words, HandWords.turns(timeline));
+    var told = new Strip.Steps(Map.of(), Set.copyOf(past), words, HandWords.turns(timeline), false);
     Strip strip = new Strip(axis.until(length), place, message, choice, -1, told);
     lower.strip(run, run.index(), look.in(strip));
   }
@@ -262,7 +259,7 @@ final class CompareView extends BorderPane {
   }
 
   private void drawCluster(LanesView in, RunScreen of, Tale tale, Axis axis, Strip.Choice choice) {
-    Strip.Steps steps = new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), Map.of());
+    Strip.Steps steps = new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), Map.of(), false);
     Look look = Look.ALL.marking(tale.events()).keeping(played(of.timeline()));
     in.strip(of, of.timeline().size() - 1, look.in(new Strip(axis, 0, -1, choice, fork(), steps)));
   }
@@ -291,7 +288,7 @@ final class CompareView extends BorderPane {
 
   private Look look(Excerpt excerpt, BitSet kept, Axis axis) {
     Tale its = excerpt.tale() == said.lower() ? said.upper() : said.lower();
-    Strip.Steps steps = excerpt.steps(compared().timeline(), its);
+    Strip.Steps steps = excerpt.steps(its, its == said.upper());
     Strip strip = new Strip(axis, 0, excerpt.message(), null, fork(), steps);
     return Look.ALL.marking(excerpt.told()).keeping(kept).in(strip);
   }
@@ -357,7 +354,7 @@ final class CompareView extends BorderPane {
   private Axis axis(Timeline of, BitSet kept, Tale tale, Tale other, boolean byHand) {
     Set<Integer> marked = new HashSet<>(tale.events());
     other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);
-    return new Columns(of, kept, marked, byHand, byHand ? 0 : fork()).axis();
+    return new Columns(of, kept, marked, byHand, !byHand).axis();
   }
 
   /** Both have the same columns. */

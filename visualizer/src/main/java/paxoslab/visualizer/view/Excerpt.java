@@ -3,7 +3,7 @@ package paxoslab.visualizer.view;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -13,7 +13,6 @@ import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.ClientOperation;
-import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
@@ -41,21 +40,26 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return tale.events().stream().filter(index -> index < run.size()).toList();
   }
 
-  /** How its steps are drawn; a mistake that only another run shows has that run's words. */
-  Strip.Steps steps(Timeline other, Tale its) {
-    Map<Integer, String> words = Evidence.told(other, other.size());
-    Set<Integer> shared = tale.broken() ? Set.of() : tale.wrong();
-    shared.forEach(step -> words.putIfAbsent(step, EventWords.inShort(other.event(step), other)));
-    words.keySet().retainAll(shared);
+  /** How its steps are drawn above or below those of another run. */
+  Strip.Steps steps(Tale other, boolean below) {
     // A step that the other run numbers before they part has happened here, too.
     Map<Integer, String> turns = HandWords.turns(run);
-    for (int step : its.events().stream().filter(i -> i < parting).toList()) {
+    for (int step : other.events().stream().filter(i -> i < parting).toList()) {
       String own = run.table().told(step);
       int cause = Origins.trigger(run, step);
       turns.put(step, own.isEmpty() && cause >= 0 ? run.table().told(cause) : own);
     }
+    run.arrows().stream().filter(this::commits).forEach(ack -> turns.put(ack.end(), "commits"));
     turns.values().removeIf(String::isEmpty);
-    return new Strip.Steps(tale.signs(), tale.wrong(), words, turns);
+    return new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), turns, below);
+  }
+
+  /** True for the reply that commits what the message and those beside it bring. */
+  private boolean commits(Arrow ack) {
+    boolean beside = run.table().isAck(ack.start()) && isBeside(run.matter().sentAt(ack.start()));
+    IntUnaryOperator committed = index -> run.table().log().committed(index, ack.to());
+    int got = beside && ack.isHeard() ? ack.end() : 0;
+    return got > 0 && committed.applyAsInt(run.lastOfStep(got)) > committed.applyAsInt(got - 1);
   }
 
   /** Where logs show what clients have written, these need lanes only for what is told. */
@@ -125,7 +129,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Predicate<Arrow> heard = a -> a.isHeard() && a.end() < end;
     Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && told().contains(a.start());
     // The same entry to other servers, and their answers, show whether it is committed without it.
-    Predicate<Arrow> shares = a -> !run.isPaxos() && isBeside(run.matter().sentAt(a.start()));
+    Predicate<Arrow> shares =
+        a -> !run.isPaxos() && !tale.broken() && isBeside(run.matter().sentAt(a.start()));
     Predicate<Arrow> beside = a -> isBeside(a.start());
     kept.or(run.arrows().events(heard.and(asks.or(shares).or(beside.and(a -> kept.get(a.end()))))));
     kept.or(run.arrows().events(a -> a.start() == message || (beside.test(a) && a.isLost())));
@@ -137,16 +142,31 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     List<Integer> numbered = told().stream().map(run::firstOfStep).toList();
     // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
     for (Arrow a : run.arrows()) {
-      boolean alive = run.killedAt(a.to()) > a.start();
+      boolean alive = run.killedAt(a.to()) > a.start() && run.isPaxos();
       boolean tells = a.start() == message || (beside.test(a) && alive && tale.wrong().isEmpty());
-      if (a.end() >= 0 && (a.loopback() ? !numbered.contains(a.end()) : !a.isHeard() && !tells)) {
+      boolean hides = a.loopback() ? !numbered.contains(a.end()) : !a.isHeard() && !tells;
+      // The words of a proof's step need the room of its ack.
+      boolean acks = run.table().isAck(a.start()) && tale.wrong().contains(a.start());
+      if (a.end() >= 0 && (hides || (acks && !tells && !told().contains(a.end())))) {
         kept.clear(a.end());
       }
     }
     run.arrows().stream()
         .filter(a -> a.end() >= 0 && kept.get(a.start()) && kept.get(a.end()) && !a.loopback())
         .forEach(arrow -> addRequest(kept, arrow.start()));
-    return withClients ? kept : withoutClients(kept);
+    // How a new leader searches a follower's log would be a second story.
+    int leads = run.roles().begins(run).filter(i -> i > message + 1).findFirst().orElse(end);
+    Predicate<Arrow> fails = a -> a.rejected() || a.refusal(run).isPresent();
+    kept.andNot(
+        run.arrows()
+            .events(
+                a ->
+                    a.start() >= leads
+                        && a.start() < end
+                        && !told().contains(a.end())
+                        && !told().contains(a.start())
+                        && fails.test(a)));
+    return withClients ? kept : run.selection().withoutClients(kept, told());
   }
 
   /** The index of the event with which the message's step begins; for a reply, its request's. */
@@ -191,23 +211,20 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return run.lastOfStep(Math.max(broken, kept.length() - 1));
   }
 
-  private BitSet withoutClients(BitSet kept) {
-    BitSet theirs = run.arrows().events(a -> a.isOfClient(run));
-    kept.stream().filter(i -> run.isClient(run.lane(i))).forEach(theirs::set);
-    told().forEach(theirs::clear);
-    kept.andNot(theirs);
-    return kept;
-  }
-
-  /** The last steps up to an event. */
-  BitSet before(int now) {
-    BitSet kept = needsClients() ? until(now) : withoutClients(until(now));
+  /** The last steps up to an event; where some of them have numbers, those alone. */
+  BitSet before(int now, List<Integer> numbered) {
+    BitSet kept = until(now);
     // A short run is drawn whole, as in its lecture.
     int steps = first(kept, 2 * ASKED) == 0 ? 2 * ASKED : ASKED;
     kept.clear(0, message < 0 ? 0 : Math.min(first(kept, steps), begin()));
+    if (!numbered.isEmpty()) {
+      kept = run.selection().alone(numbered);
+      kept.or(run.arrows().events(a -> a.start() == message));
+      kept.or(run.isPaxos() ? kept : run.selection().only(Evidence.of(run).numbers().keySet()));
+    }
     // Earlier losses, and what a server sends itself, would compete with the question.
     kept.andNot(run.arrows().events(Arrow::loopback));
-    Stream<Arrow> lost = run.arrows().stream().filter(a -> a.isLost() && !isBeside(a.start()));
+    Stream<Arrow> lost = run.arrows().stream().filter(a -> a.isLost() && a.start() != message);
     lost.map(Arrow::end).filter(i -> i >= 0).forEach(kept::clear);
     addRequest(kept, message);
     // A client's answer needs the majority that came before it.
@@ -215,7 +232,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         message < 0 ? IntStream.empty() : Origins.withReplies(run, List.of(message)).stream();
     causes.filter(i -> i >= begin() && !run.isPaxos()).forEach(kept::set);
     addReplies(kept, run.size());
-    return kept;
+    numbered.forEach(kept::set);
+    boolean clients = needsClients() || numbered.stream().anyMatch(i -> run.isClient(run.lane(i)));
+    return clients ? kept : run.selection().withoutClients(kept, numbered);
   }
 
   /** The index of the event with which the last steps among some begin. */

@@ -2,7 +2,6 @@ package paxoslab.visualizer.view;
 
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -32,8 +31,11 @@ final class TaleView extends VBox {
     getChildren().setAll(Styles.text(tale.title(), "heading"));
     // A step that says how the run ends stands out, and that isn't said twice.
     String end = tale.verdict();
-    Predicate<ProofPoint> ends =
-        step -> tale.broken() ? end.startsWith(step.words()) : step.words().contains(end);
+    // A broken rule's verdict tells its last step, if both speak of the same server.
+    int last = tale.wrong().stream().reduce(-1, Math::max);
+    String who = end.split(" ")[0] + " ";
+    Predicate<ProofPoint> breaks = step -> step.index() == last && step.words().startsWith(who);
+    Predicate<ProofPoint> ends = tale.broken() ? breaks : step -> step.words().contains(end);
     boolean told = !end.isEmpty();
     if (told && tale.steps().stream().skip(Math.max(0, tale.shared())).noneMatch(ends)) {
       Label verdict = Styles.text(end, "verdict");
@@ -43,16 +45,21 @@ final class TaleView extends VBox {
     }
     int shared = Math.max(0, tale.shared());
     if (shared > 0) {
-      HBox line = Styles.step(String.valueOf(shared), "As above");
-      IntStream.range(1, shared).forEach(i -> line.getChildren().add(i - 1, Styles.disc("" + i)));
-      getChildren().add(Styles.styled(line, "proves"));
+      HBox line = Styles.step("", "Same as above");
+      line.getChildren().remove(0);
+      for (ProofPoint step : tale.steps().subList(0, shared)) {
+        Node disc = Styles.disc("" + step.number());
+        Styles.toggle(disc, "proves", tale.wrong().contains(step.index()));
+        line.getChildren().add(step.number() - 1, disc);
+      }
+      getChildren().add(line);
     }
     for (ProofPoint step : tale.steps().subList(shared, tale.steps().size())) {
-      boolean last = told && ends.test(step);
-      String words = last && tale.broken() ? end : step.words();
+      boolean outcome = told && ends.test(step);
+      String words = outcome && tale.broken() ? end : step.words();
       HBox line = Styles.step(tale.signs().getOrDefault(step.index(), ""), words);
       Styles.toggle(line, "proves", tale.wrong().contains(step.index()));
-      Styles.toggle(line, "outcome", last);
+      Styles.toggle(line, "outcome", outcome);
       getChildren().add(line);
     }
     getChildren().addAll(given, hint);

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.playback.Code;
+import paxoslab.visualizer.playback.Notes;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -20,7 +22,11 @@ class ConsequenceTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 
   private static Consequence of(String run, String change) throws Exception {
-    Path file = ROOT.resolve(run + ".jsonl");
+    return of(ROOT.resolve(run + ".jsonl"), change, Branch::timeline);
+  }
+
+  private static Consequence of(Path file, String change, Function<Branch, Timeline> noted)
+      throws Exception {
     WhatIf whatIf = GalleryRuns.whatIf(TraceReader.read(file).trace(), null, ROOT);
     Branch original = whatIf.original();
     return IntStream.range(0, original.timeline().size())
@@ -30,7 +36,7 @@ class ConsequenceTest {
         .findFirst()
         .map(
             offered ->
-                Consequence.of(whatIf.play(original, offered), original.timeline(), Code.NONE))
+                Consequence.of(whatIf.play(original, offered), noted.apply(original), Code.NONE))
         .orElseThrow();
   }
 
@@ -42,7 +48,7 @@ class ConsequenceTest {
   void aLostRequestThatIsNeededCostsATimeout() throws Exception {
     Consequence came = of("docs/gallery/02-adoption", "drop prepare 5 from p2 to p1");
     assertThat(came.heading())
-        .isEqualTo("If prepare 5 from p2 to p1 is lost, p2 learns \"first\", but 530 ms later");
+        .isEqualTo("If prepare 5 from p2 to p1 is lost, p2 learns \"first\" anyway, 530 ms later");
     assertThat(came.detail())
         .isEqualTo("p2 waits, and tries again. In both runs, \"first\" is chosen.");
     assertThat(came.before().title()).isEqualTo("As it ran: it arrives");
@@ -146,7 +152,7 @@ class ConsequenceTest {
   @Test
   void aFollowerGetsALostEntryLaterAndTheClientDoesNotWait() throws Exception {
     Consequence came = of("labs/raft/gallery/02-one-word", "drop entry \"a\" from s0 to s2");
-    assertThat(came.heading()).matches(".*s2 gets \"a\" into its log, but \\d+ ms later");
+    assertThat(came.heading()).matches(".*s2 gets \"a\" into its log anyway, \\d+ ms later");
     assertThat(came.detail()).contains("The entry is committed as early as before");
   }
 
@@ -175,7 +181,24 @@ class ConsequenceTest {
     assertThat(came.detail()).as("no line is to blame").endsWith("the code is still wrong.");
     assertThat(came.before().verdict()).isEqualTo("Two values were chosen");
     assertThat(came.before().steps()).hasSize(2);
-    assertThat(came.after().verdict()).isEqualTo("No rule breaks");
+    assertThat(came.after().verdict()).isEqualTo("No rule breaks, by luck");
+  }
+
+  @Test
+  void theStepThatIsBlamedIsTheMistakeAlsoAfterAValueIsChosen() throws Exception {
+    Path file = ROOT.resolve("docs/gallery/04-why-the-highest.jsonl");
+    Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
+    Consequence came = of(file, "drop accept 6 \"v0\" from p0 to p2", branch -> noted);
+    assertThat(came.detail()).isEqualTo("Your choice can't undo the mistake of step 3.");
+    assertThat(steps(came.before()).get(2)).startsWith("But p0 proposes \"v0\"");
+    assertThat(came.before().wrong()).hasSameElementsAs(came.before().events().subList(2, 4));
+  }
+
+  @Test
+  void aFollowersYesIsCalledTheAckOfItsEntry() throws Exception {
+    Consequence came =
+        of("labs/raft/gallery/02-one-word", "drop the ack of entry \"a\" from s1 to s0");
+    assertThat(came.detail()).isEqualTo("The answer of s2 is enough for s0.");
   }
 
   @Test
@@ -193,7 +216,8 @@ class ConsequenceTest {
     assertThat(came.before().steps()).hasSize(3);
     assertThat(came.after().steps())
         .startsWith(came.before().steps().get(0), came.before().steps().get(1));
-    assertThat(came.after().signs().values()).containsExactlyInAnyOrder("1", "2", "A");
+    assertThat(came.after().signs().values()).containsExactlyInAnyOrder("1", "2");
+    assertThat(came.after().given()).isEqualTo("Later, s0 leads term 2.");
     assertThat(came.after().wrong()).hasSameElementsAs(came.before().events().subList(0, 2));
   }
 
@@ -230,7 +254,8 @@ class ConsequenceTest {
   @Test
   void aServerThatMissesAnEntryIsToldToLoseTheElectionByIt() throws Exception {
     Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s1");
-    assertThat(steps(came.after())).startsWith("s2 refuses its vote, as s1's log lacks \"a\"");
+    assertThat(steps(came.after()))
+        .startsWith("s2 refuses \"vote in term 2?\", as s1's log lacks \"a\"");
   }
 
   @Test

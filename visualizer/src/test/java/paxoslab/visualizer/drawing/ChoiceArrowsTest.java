@@ -51,7 +51,7 @@ class ChoiceArrowsTest {
     Timeline timeline = run.timeline();
     BitSet kept = timeline.selection().all();
     kept.or(timeline.arrows().events(arrow -> !arrow.loopback()));
-    Axis axis = new Columns(timeline, kept, Set.of(), true, 0).last(columns);
+    Axis axis = new Columns(timeline, kept, Set.of(), true, false).last(columns);
     Strip.Choice choice = new Strip.Choice(false, true, run.delayed());
     Look look =
         Look.ALL
@@ -64,7 +64,8 @@ class ChoiceArrowsTest {
                     -1,
                     choice,
                     -1,
-                    new Strip.Steps(Map.of(), Set.of(), Map.of(), HandWords.turns(timeline))));
+                    new Strip.Steps(
+                        Map.of(), Set.of(), Map.of(), HandWords.turns(timeline), false)));
     DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
     return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), look);
   }
@@ -78,7 +79,7 @@ class ChoiceArrowsTest {
     assertThat(words(12))
         .extracting(Mark.Words::text)
         .contains("lost", "late", "adopts \"x\"")
-        .anyMatch(text -> text.endsWith("had 3 \"x\""));
+        .anyMatch(text -> text.endsWith("had \"x\" at 3"));
   }
 
   @Test

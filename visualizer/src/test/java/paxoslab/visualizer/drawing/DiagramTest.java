@@ -171,7 +171,7 @@ class DiagramTest {
     DrawingOptions frame = new DrawingOptions(800, 400, Theme.DARK, 1);
     Strip.Choice choice = new Strip.Choice(false, true, List.of());
     Strip strip =
-        new Strip(new Columns(run, new BitSet(), Set.of(), true, 0).axis(), 0, -1, choice);
+        new Strip(new Columns(run, new BitSet(), Set.of(), true, false).axis(), 0, -1, choice);
     Drawing drawing = new Diagram(run, MEASURE).drawLanes(frame, 0, Look.ALL.in(strip));
     assertThat(texts(drawing)).contains("p0", "p1", "p2");
     assertThat(new Diagram(run, MEASURE).drawSmall(frame).marks(Mark.Line.class)).hasSize(3);

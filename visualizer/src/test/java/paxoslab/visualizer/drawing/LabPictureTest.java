@@ -301,7 +301,24 @@ class LabPictureTest {
   void legendExplainsOnlyWhatIsDrawn() throws IOException {
     Timeline run = run("raft", "forgotten-vote");
     assertThat(run.arrows().stream()).anyMatch(arrow -> arrow.outcome() == Arrow.Outcome.LOST);
-    assertThat(texts(draw(run))).contains("leader", "on its way").doesNotContain("lost");
+    assertThat(texts(draw(run))).contains("on its way").doesNotContain("lost");
+  }
+
+  @Test
+  void theNameOfATermStandsInItsRibbon() throws IOException {
+    Drawing drawing = draw(run("raft", "figure-8"));
+    List<Mark.Words> words = drawing.marks(Mark.Words.class);
+    List<Double> lanes =
+        words.stream()
+            .filter(w -> w.text().matches("s\\d") && w.font().bold())
+            .map(w -> w.left().y())
+            .toList();
+    assertThat(words)
+        .filteredOn(one -> one.text().matches("term \\d"))
+        .hasSizeGreaterThan(3)
+        .allMatch(
+            one ->
+                lanes.stream().anyMatch(y -> Math.abs(y - one.left().y()) < one.font().size() / 3));
   }
 
   @Test
@@ -314,7 +331,7 @@ class LabPictureTest {
   void entriesAndMessagesHaveTheColourOfTheirTerm() throws IOException {
     List<Mark.Words> words = draw(run("raft", "figure-8")).marks(Mark.Words.class);
     for (int term = 1; term <= 3; term++) {
-      int ink = Theme.DARK.termWords(term);
+      int ink = Theme.DARK.words(Theme.DARK.term(term));
       String number = String.valueOf(term);
       assertThat(words).anyMatch(word -> word.text().equals(number) && word.ink() == ink);
     }

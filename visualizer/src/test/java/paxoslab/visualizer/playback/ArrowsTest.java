@@ -24,16 +24,4 @@ class ArrowsTest {
       assertThat(arrows.crossing(from, to)).as("from event %d", from).isEqualTo(expected);
     }
   }
-
-  @Test
-  void underwayFindsAlsoWhatNeverArrives() {
-    for (int index = 0; index < timeline.size(); index += 41) {
-      int at = index;
-      List<Arrow> expected =
-          arrows.stream().filter(a -> a.start() <= at && (a.end() < 0 || a.end() >= at)).toList();
-      assertThat(arrows.underway(at)).as("at event %d", at).isEqualTo(expected);
-    }
-    assertThat(arrows.underway(timeline.size() - 1))
-        .anyMatch(a -> a.outcome() == Arrow.Outcome.IN_FLIGHT);
-  }
 }

@@ -2,6 +2,7 @@ package paxoslab.visualizer.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -333,7 +334,7 @@ class BranchesTest {
   @Test
   void theLegendNamesTheSignsOfTheRunsOwnProtocol() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8", true, KeyCode.DIGIT2))
-        .contains("term", "leader", "time passes", "committed entry")
+        .contains("time passes", "committed entry")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
         .contains("promises", "accepts")
@@ -344,7 +345,7 @@ class BranchesTest {
   void aLostMessageAndALateOneSayWhatBecameOfThem() throws Exception {
     assertThat(drawn("labs/raft/gallery/03-next-leader", false, KeyCode.DIGIT2)).contains("lost");
     assertThat(drawn("labs/raft/gallery/01-election", false, KeyCode.DIGIT3))
-        .containsAnyOf("late", "still under way")
+        .containsAnyOf("late", "1 s late")
         .doesNotContain("lost");
   }
 
@@ -357,6 +358,47 @@ class BranchesTest {
     press(pane, KeyCode.W);
     assertThat(pane.screens.compare.said.heading())
         .isEqualTo("What becomes of entry \"a\" from s0 to s2?");
+  }
+
+  @Test
+  void aServerThatHasStoppedLeavesItsRoomToTheOthers() throws Exception {
+    assertThat(drawn("labs/raft/gallery/05-who-may-lead", false, KeyCode.DIGIT2))
+        .contains("s0 has stopped", "s1", "s2")
+        .doesNotContain("s0");
+  }
+
+  @Test
+  void theLowerRunHasNoWordsForWhatTheUpperOneShows() throws Exception {
+    assertThat(drawn("docs/gallery/03-why-promises", false)).contains("prepare 4");
+    assertThat(drawn("docs/gallery/03-why-promises", false, KeyCode.DIGIT2))
+        .contains("lost")
+        .doesNotContain("prepare 4");
+  }
+
+  @Test
+  void aRunWithoutNotesKeepsItsNumberedStepsAtTheQuestion() throws Exception {
+    Path own = directory.resolve("own.jsonl");
+    Files.copy(ProjectRoot.ofProcess().resolve("docs/gallery/04-why-the-highest.jsonl"), own);
+    assertThat(drawn(directory.resolve("own").toString(), false)).contains("1", "?");
+  }
+
+  @Test
+  void inALectureEscapeLeadsFromAQuestionBackToTheSlide() throws Exception {
+    LabPane pane = opened(17);
+    press(pane, KeyCode.P);
+    press(pane, KeyCode.ESCAPE);
+    assertThat(pane.screens.shown()).isSameAs(pane.screens.slide);
+  }
+
+  @Test
+  void whoeverHasFollowedARunToItsMistakeCanChooseAgain() throws Exception {
+    LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
+    Toolkit.onScreen(() -> pane.open(Toolkit.GALLERY.resolve("03-why-promises.jsonl"), 62));
+    press(pane, KeyCode.W);
+    press(pane, KeyCode.ENTER);
+    assertThat(said(pane).heading()).startsWith("As it ran: ");
+    Toolkit.onScreen(() -> pane.branches.undo());
+    assertThat(said(pane).heading()).startsWith("What becomes of");
   }
 
   @Test
