@@ -7,7 +7,6 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.ClientOperation;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.Roles;
 import paxoslab.visualizer.playback.Wording;
 
 /** Which messages need a word in a picture, and which word. */
@@ -23,9 +22,6 @@ final class ArrowWords extends Marks {
   /** A message's word, with what became of it if that explains the run. */
   String text(Arrow arrow) {
     String text = plan.label(arrow);
-    if (comesTooLate(arrow)) {
-      return text.replaceFirst(" in .*", "") + ", comes later";
-    }
     if (isMissed(arrow)) {
       // A client's bar says already for what it asks.
       String reply = text.equals(Wording.NOT_YET) ? "\"" + text + "\" lost" : "reply lost";
@@ -41,14 +37,6 @@ final class ArrowWords extends Marks {
     // The request says already what is promised; the value that comes with it is news.
     String told = text.replaceFirst("promise \\d+, ", "");
     return isSlow(arrow) ? "slow " + told : told;
-  }
-
-  /** True for a vote that is still on its way to a server which has taken charge without it. */
-  private boolean comesTooLate(Arrow arrow) {
-    boolean underway = arrow.end() < 0 || arrow.end() > plan.present();
-    Roles.Role role = timeline.roles().at(plan.present(), arrow.to());
-    boolean current = role.number() == timeline.roles().at(arrow.start(), arrow.from()).number();
-    return underway && timeline.table().isVote(arrow.start()) && role.leads() && current;
   }
 
   /** A client's lost request stands for those after it that are lost, and aren't drawn. */
@@ -85,9 +73,7 @@ final class ArrowWords extends Marks {
   /** True for what a sign beside the event says, and for what needs no word. */
   boolean isSaid(Arrow arrow, String text) {
     boolean idle = arrow.end() >= 0 && timeline.isIdle(arrow.end());
-    boolean decided = arrow.phase() == Phase.DECIDE;
-    boolean learned = decided && arrow.isHeard();
-    boolean named = (learned && isChosen(arrow.end())) || (decided && isNamed(arrow));
+    boolean named = arrow.phase() == Phase.DECIDE && isNamed(arrow);
     boolean signed = !explains(arrow) && !plan.inShort(arrow.start()).isEmpty();
     return (idle && !arrow.rejected()) || named || isPolite(text) || signed;
   }
@@ -101,15 +87,11 @@ final class ArrowWords extends Marks {
   private boolean isNamed(Arrow arrow) {
     // In a store's run without a lecture there may be no room for words at its signs.
     boolean told = !timeline.foldsPaxos() || look.stops() != null;
-    IntStream step = IntStream.rangeClosed(timeline.firstOfStep(arrow.start()), arrow.start());
-    return told && step.anyMatch(this::isChosen);
-  }
-
-  /** True if a peer says in a step what is chosen: its sign has the word. */
-  private boolean isChosen(int index) {
-    return IntStream.rangeClosed(index, timeline.lastOfStep(index))
-        .filter(i -> plan.isKept(i) && plan.inShort(i).isEmpty())
-        .anyMatch(i -> EventMarks.chosen(timeline.event(i)));
+    int start = arrow.start();
+    return told
+        && IntStream.rangeClosed(timeline.firstOfStep(start), timeline.lastOfStep(start))
+            .filter(i -> plan.isKept(i) && plan.inShort(i).isEmpty())
+            .anyMatch(i -> EventMarks.chosen(timeline.event(i)));
   }
 
   /**

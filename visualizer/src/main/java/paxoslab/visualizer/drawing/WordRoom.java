@@ -10,7 +10,6 @@ import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.ClientOperation;
 import paxoslab.visualizer.playback.Cut;
-import paxoslab.visualizer.playback.Difference;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.ObjectHistory.Held;
@@ -93,7 +92,7 @@ record WordRoom(Timeline timeline, TextMeasure measure) {
     return view.isWhole() ? withRoomForStarts(withRoomForCuts(wide, shown), shown) : wide;
   }
 
-  /** The words of the evidence stand below its object, side by side; a wrong value is in it. */
+  /** The words of the evidence stand below its object, side by side. */
   private Viewport withRoomForProof(Viewport view, PartHistory parts) {
     Viewport wide = view;
     Map<String, Map.Entry<Integer, String>> last = new HashMap<>();
@@ -104,10 +103,7 @@ record WordRoom(Timeline timeline, TextMeasure measure) {
         wide = wide.wider(before.getKey(), told.getKey(), both / 2 + view.scale() * BESIDE);
       }
     }
-    Difference wrong = Difference.of(timeline, parts).orElse(null);
-    return wrong == null
-        ? wide
-        : wide.wider(wrong.since(), timeline.size(), 2 * strong('"' + wrong.value() + '"', view));
+    return wide;
   }
 
   private double strong(String words, Viewport view) {
