@@ -37,7 +37,7 @@ record RunCards(Consumer<Path> open, Executor background) {
     for (Path trace : runs) {
       String title = Styles.capital(title(trace).replaceFirst("^A store: ", ""));
       CanvasView picture = new CanvasView("A picture of " + title);
-      Label moral = Styles.text("", "second");
+      Label moral = Styles.text("Drawing the run …", "second");
       VBox words = new VBox(Styles.text(title, "name"), moral);
       Pane card = runs.size() > Cards.FEW ? tile(picture, words) : banner(picture, words);
       cards.add(Styles.clickable(card, "Open " + title, () -> open.accept(trace), "card"));
@@ -89,12 +89,12 @@ record RunCards(Consumer<Path> open, Executor background) {
       Platform.runLater(
           () -> {
             picture.paint(diagram::drawSmall);
-            if (!words.isEmpty()) {
-              label.setText(lecture ? lastSentence(words) : words);
+            if (lecture || !words.isEmpty()) {
+              label.setText(lecture && !words.isEmpty() ? lastSentence(words) : words);
             }
           });
     } catch (IOException e) {
-      // The card has a title all the same, and opening it says what is wrong.
+      Platform.runLater(() -> label.setText("This run can't be read; open it to see why."));
     } catch (RuntimeException e) {
       // A mistake of the lab's own is reported like any other, and the next cards are still drawn.
       Thread reader = Thread.currentThread();

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +65,19 @@ class StartViewTest {
   void aRaftCourseSeesNoPaxosAndNoPeersToPlayByHand() throws Exception {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"raft\"}");
     assertThat(titles()).containsExactly("Raft");
+  }
+
+  @Test
+  void aClickOnALabGivesTheKeyboardToItsFirstRun() throws Exception {
+    Toolkit.onScreen(
+        () -> {
+          LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
+          pane.toggleStart();
+          Toolkit.layout(pane);
+          List<Node> labs = List.copyOf(pane.lookupAll(".labs .toggle-button"));
+          ((ToggleButton) labs.get(1)).fire();
+          assertThat(pane.getScene().getFocusOwner().getAccessibleText()).contains("voter");
+        });
   }
 
   /** The runs that the selected lab's cards open. */
