@@ -61,6 +61,12 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
     return own() != null && !accept.v().equals(own()) && reporter().isPresent();
   }
 
+  /** Its words where a mistake could have made a peer lose the value that it reports. */
+  String stillReported() {
+    String tells = "'s promise still tells " + run.laneName(proposer()) + " of " + value();
+    return reporter().map(peer -> peer + tells).orElseGet(this::words);
+  }
+
   String words() {
     String who = run.laneName(proposer());
     String own = run.words(own(), Wording.LABEL_VALUE);

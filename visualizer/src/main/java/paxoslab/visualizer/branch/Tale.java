@@ -35,7 +35,7 @@ public record Tale(
   public static final Tale NONE = of("", "");
 
   /** The verdict on a run of faulty peers in which no rule breaks. */
-  public static final String HIDDEN = "No rule breaks, by luck";
+  public static final String HIDDEN = "No rule breaks this time";
 
   /** That of a recorded run, which has no steps. */
   public static Tale of(String title, String given) {
@@ -82,12 +82,12 @@ public record Tale(
     boolean before = broken && !early.isEmpty() && wrong.stream().allMatch(i -> i < parting);
     List<Integer> made = before || own.equals(broken ? early : List.of()) ? early : List.of();
     Map<Integer, String> all = new HashMap<>();
-    steps.stream()
-        .filter(one -> !before || one.index() >= parting)
-        .forEach(one -> all.put(one.index(), one.words()));
+    // A letter before the choice would seem to change the past.
+    Predicate<ProofPoint> later = one -> one.index() >= parting || early.isEmpty();
+    steps.stream().filter(later).forEach(one -> all.put(one.index(), one.words()));
     other.steps.subList(0, made.size()).forEach(one -> all.put(one.index(), one.words()));
     Set<Integer> red = new HashSet<>(broken && !before ? wrong : other.wrong);
-    red.retainAll(broken && !before ? wrong : made);
+    red.retainAll(broken && !before ? all.keySet() : made);
     return new Tale(title, given, verdict, broken, numbered(all), red, made.size());
   }
 

@@ -49,7 +49,7 @@ final class WayWords {
     } else if (chosen == null || goal == null) {
       return "";
     } else if (way.choice() == Kind.TWICE && way.endsLike(other)) {
-      return run.laneName(chosen.to()) + " has had that message already: the copy does no harm.";
+      return run.laneName(chosen.to()) + " handles the copy like any message, and no harm is done.";
     } else if (winner != null) {
       String who = run.laneName(winner.proposer());
       String lost = other.proposal().map(Proposal::value).orElse("The other value");
@@ -101,7 +101,7 @@ final class WayWords {
     boolean late = way.choice() == Kind.DELAY && chosen != null && chosen.end() < 0;
     Optional<String> again = way.repeat().map(one -> run.laneName(one.from()) + TRIES_AGAIN);
     String instead = again.or(() -> way.sibling(other).map(this::enough)).orElse("");
-    return instead + (late ? " The rule breaks before the late message arrives." : "");
+    return late ? "The rule breaks before the late message arrives." : instead;
   }
 
   private String enough(Arrow sibling) {
@@ -124,8 +124,8 @@ final class WayWords {
   Tale tale(String title, List<ProofPoint> cause) {
     Finding broken = run.trace().failure().orElse(null);
     boolean right = other.run().trace().failure().isEmpty();
-    if (broken == null && !right && way.choice() != null && !Milestone.choosesTwice(other.run())) {
-      // The way on which a mistake stays hidden would only distract from it.
+    if (broken == null && !right && way.choice() != null && !run.isPaxosAlone()) {
+      // The elections and retries by which a mistake stays hidden would only distract from it.
       Tale hidden = Tale.of(title, Tale.HIDDEN, false, Map.of(), Set.of());
       return hidden.adding(goal == null ? "" : "Later, " + goal.words() + ".");
     }
@@ -195,6 +195,10 @@ final class WayWords {
       boolean timed = way.delay(other) != 0 && way.retry(other).isEmpty(); // A retry has the time.
       steps.put(goal.index(), (timed ? after(goal.index()) : "") + goal.step());
     }
+    // Where a mistake has lost a value, a promise is how that value lives on.
+    way.proposal()
+        .filter(p -> other.goal() == null && p.index() >= way.parting() && !p.reports().isEmpty())
+        .ifPresent(one -> add(steps, one.index(), one.stillReported()));
     winner()
         .or(() -> new WayWords(other, way).winner().flatMap(its -> way.proposalOf(its.proposer())))
         .ifPresent(one -> add(steps, one.index(), one.words()));

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import paxoslab.trace.TraceEvent.Call;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
@@ -26,10 +27,6 @@ final class ChoiceArrows extends Marks {
   private static final double AHEAD = 0.4;
 
   private static final double CROSS = 7;
-  private static final double HALO = 15;
-
-  /** Leaves of an ink so little that all shines through. */
-  private static final int SHINES = 0x30ffffff;
 
   /** The rank of a word that matters: it chooses early, but hides no other message. */
   private static final double TELLS = 2 * Labels.PROOF - 2;
@@ -58,11 +55,10 @@ final class ChoiceArrows extends Marks {
 
   void draw() {
     int earlier = 0;
-    List<Arrow> seen = timeline.arrows().stream().filter(a -> isSeen(a.start())).toList();
+    List<Arrow> seen =
+        timeline.arrows().stream().filter(a -> isSeen(a.start()) && !a.loopback()).toList();
     for (Arrow arrow : seen.stream().filter(a -> a.start() != strip.asked()).toList()) {
-      if (arrow.loopback()) {
-        loop(arrow);
-      } else if (!isSeen(arrow.end())) {
+      if (!isSeen(arrow.end())) {
         underWay(arrow);
       } else if (!view.shows(arrow.end())) {
         earlier++;
@@ -94,7 +90,7 @@ final class ChoiceArrows extends Marks {
   private int ink(Arrow arrow) {
     boolean own = isChosen(arrow) || arrow.start() == strip.asked();
     int ink = own ? theme.text() : theme.message(arrow, timeline);
-    return !own && look.repeats(arrow.end()) ? theme.faint(ink, 0.45) : ink;
+    return !own && look.repeats(arrow.end()) ? theme.faint(ink, 0.6) : ink;
   }
 
   /** Says how many messages have moved out of sight. */
@@ -108,15 +104,6 @@ final class ChoiceArrows extends Marks {
   }
 
   // ---- ways ----
-
-  /** A peer's message to itself has a way only if a number stands at its end. */
-  private void loop(Arrow arrow) {
-    if (isSeen(arrow.end()) && plan.isNumbered(arrow.end()) && !look.isByHand()) {
-      List<Point> way = Route.of(arrow, view).points();
-      sketch.add(new Mark.Path(way, sketch.px(2.5), 0, ink(arrow)));
-      labels.line(way);
-    }
-  }
 
   private void asked(Arrow arrow) {
     double ahead = strip.middle() - view.axis().at(plan.present());
@@ -132,8 +119,8 @@ final class ChoiceArrows extends Marks {
     Point sign = places.filter(clear).findFirst().orElse(best);
     FindingMarks.disc(sketch, sign, "?", FindingMarks.DISC, theme.text());
     labels.reserve(Box.around(sign, 2 * disc, 2 * disc));
-    labels.atOrBeside(
-        sign, disc, Side.AFTER, line, name(arrow), sketch.font(18, true), theme.text(), 2 * TELLS);
+    Font large = sketch.font(18, true);
+    labels.atOrBeside(sign, disc, Side.AFTER, line, name(arrow), large, theme.text(), 2 * TELLS);
   }
 
   /** By hand it points to its receiver, unless it only confirms a decision, or crowds a proof. */
@@ -147,6 +134,8 @@ final class ChoiceArrows extends Marks {
       sketch.head(wait.end(), 0, sketch.px(13), Kind.REQUEST, theme.text());
       labels.on(List.of(wait.line()), "1 s late", strong, theme.text(), 2 * TELLS);
       nameChosen(arrow, wait.line());
+    } else if (!look.isByHand() && timeline.bringsValue(arrow.start())) {
+      point(arrow, from, to, 2, 4); // Another run may go on with it.
     } else if (look.isByHand() && !crowds && view.shows(arrow.start()) && !polite) {
       name(arrow, point(arrow, from, to, 2, 4), "");
       if (isLate(arrow)) {
@@ -166,7 +155,7 @@ final class ChoiceArrows extends Marks {
     Point to = cut ? Route.of(arrow, view).end() : shortOf(arrow, from, column);
     boolean told = look.isByHand() || isChosen(arrow);
     double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS : CROSS);
-    stroke(arrow, from, to, width(arrow), 0);
+    sketch.line(from, to, width(arrow), ink(arrow));
     sketch.add(new Mark.Cross(to, size, 0.4 * size, told ? theme.text() : ink(arrow)));
     labels.reserve(Box.around(to, 2 * size, 2 * size));
     Line line = labels.line(List.of(from, to));
@@ -188,23 +177,15 @@ final class ChoiceArrows extends Marks {
   }
 
   private double width(Arrow arrow) {
-    return isChosen(arrow) ? 3.5 : arrow.kind() == Kind.REQUEST ? 2.5 : 2;
+    return isChosen(arrow) ? 4.5 : arrow.kind() == Kind.REQUEST ? 2.5 : 2;
   }
 
   /** Draws a line with a head; it has dashes of some length, or none. */
   private Line point(Arrow arrow, Point from, Point tip, double width, double dash) {
     double angle = from.angleTo(tip);
-    stroke(arrow, from, Sketch.back(tip, angle, sketch.px(width)), width, dash);
+    sketch.dashed(from, Sketch.back(tip, angle, sketch.px(width)), width, dash, ink(arrow));
     sketch.head(tip, angle, sketch.px(width > 2.5 ? 17 : 13), arrow.kind(), ink(arrow));
     return labels.line(List.of(from, tip));
-  }
-
-  /** The message of a choice has a halo, which sets it off from the signs of steps. */
-  private void stroke(Arrow arrow, Point from, Point to, double width, double dash) {
-    if (isChosen(arrow) && look.parts() && !arrow.copy()) {
-      sketch.line(from, to, HALO, theme.text() & SHINES);
-    }
-    sketch.dashed(from, to, width, dash, ink(arrow));
   }
 
   /** The head of a message stays outside of a sign of some radius, and of a client's bar. */
@@ -257,7 +238,7 @@ final class ChoiceArrows extends Marks {
 
   /** Between low lanes a word would hide most of a request, so it stands where that leaves. */
   private void write(Word word, List<Line> lines) {
-    int ink = look.isByHand() ? theme.text() : theme.second();
+    int ink = look.isByHand() || word.rank() >= TELLS ? theme.text() : theme.second();
     if (look.parts() && !look.isByHand() && word.asks()) {
       Point start = lines.get(0).points().get(0);
       Side side = lines.get(0).end().y() < start.y() ? Side.BELOW : Side.MIDDLE;
@@ -268,7 +249,9 @@ final class ChoiceArrows extends Marks {
   }
 
   private void say(Point at, Side side, String fate) {
-    labels.at(at, sketch.px(1.3 * CROSS), side, fate, strong, theme.text(), 2 * TELLS);
+    // By hand, a word that covers another message would be taken for its fate.
+    double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS;
+    labels.at(at, sketch.px(1.3 * CROSS), side, fate, strong, theme.text(), rank);
   }
 
   /** The word of a message that has waited stands at its wait, near its sender. */
@@ -298,6 +281,13 @@ final class ChoiceArrows extends Marks {
     boolean polite = !look.isByHand() && ArrowWords.isPolite(text);
     // Two runs with terms and logs have room for the words of requests alone.
     polite |= look.parts() && !timeline.isPaxos() && arrow.kind() == Kind.REPLY;
+    // With a second proposer, a dot says enough of a vote that has arrived.
+    boolean plain = arrow.kind() == Kind.REPLY && arrow.isHeard() && !timeline.bringsValue(sent);
+    polite |=
+        plain
+            && look.isByHand()
+            && !look.parts()
+            && timeline.where(Call.class::isInstance).cardinality() > 1;
     return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
   }
 
@@ -307,9 +297,11 @@ final class ChoiceArrows extends Marks {
     if (!arrow.copy() && !said && (!plan.isOfBar(arrow) || arrow.kind() == Kind.REPLY)) {
       Point start = view.at(arrow.start(), arrow.from());
       Side side = view.y(arrow.to()) < start.y() ? Side.BELOW : Side.MIDDLE;
-      // The words of a numbered step come first, and then push it aside.
-      double rank = plan.isNumbered(arrow.start()) ? TELLS + 1 : 2 * TELLS;
-      labels.atOrBeside(start, radius, side, line, name(arrow), strong, theme.text(), rank);
+      if (plan.isNumbered(arrow.start())) {
+        labels.on(List.of(line), name(arrow), strong, theme.text(), TELLS + 1);
+      } else {
+        labels.atOrBeside(start, radius, side, line, name(arrow), strong, theme.text(), 2 * TELLS);
+      }
     }
   }
 

@@ -42,6 +42,7 @@ public final class Columns {
   private static final long WAIT = 50_000;
 
   private final Timeline run;
+  private final Strip.@Nullable Choice choice;
   private final boolean byHand;
   private final boolean ofTwo;
   private final Set<Integer> numbered;
@@ -65,13 +66,13 @@ public final class Columns {
    * Places the steps of some events.
    *
    * @param marked the indexes of those that have a number
-   * @param byHand true if a peer's messages to itself take no room
-   * @param ofTwo true if another run stands above or below this one
+   * @param choice how the run may go on; null if it stands above or below another one
    */
-  public Columns(Timeline run, BitSet kept, Set<Integer> marked, boolean byHand, boolean ofTwo) {
+  public Columns(Timeline run, BitSet kept, Set<Integer> marked, Strip.@Nullable Choice choice) {
     this.run = run;
-    this.byHand = byHand;
-    this.ofTwo = ofTwo;
+    this.choice = choice;
+    this.byHand = choice != null && choice.byHand();
+    this.ofTwo = choice == null;
     this.numbered =
         marked.stream().filter(i -> i < run.size()).map(run::column).collect(Collectors.toSet());
     Predicate<Pause> tells = one -> !ofTwo || one.micros(run) >= WAIT;
@@ -149,18 +150,19 @@ public final class Columns {
     }
     middles[run.column(step)] = place;
     // A cross needs room, and so do the words of a new leader and of a number.
-    boolean lost = ofTwo && ends != null && ends.isLost();
+    double cross = ofTwo && ends != null && ends.isLost() ? at(ends.start()) + 1 : 0;
     boolean leads = run.roles().begins(run).anyMatch(i -> run.column(i) == run.column(step));
     boolean told = ofTwo && numbered.contains(run.column(step));
     length = Math.max(length, leads ? place + NUMBERED : told ? place + NEXT : 0);
-    end = Math.max(end, lost ? at(ends.start()) + 1 : place);
+    end = Math.max(end, Math.max(cross, place));
   }
 
   private double arrival(Arrow message) {
     double sent = at(message.start());
     double free =
         past(last, message.to(), message.kind() == Arrow.Kind.REPLY ? SECOND_REPLY : NEXT);
-    double soonest = Math.max(sent + 1, Math.max(floor, free));
+    boolean late = choice != null && choice.late().contains(message.start()) && message.end() >= 0;
+    double soonest = Math.max(sent + (late ? PROMPT + NEXT : 1), Math.max(floor, free));
     return soonest - sent > PROMPT ? Math.max(soonest, end + 1) : soonest;
   }
 

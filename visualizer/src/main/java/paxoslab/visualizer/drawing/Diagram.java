@@ -120,12 +120,11 @@ public final class Diagram {
     return sketch.finish();
   }
 
-  /** The legend alone, of its lanes and those of another run, which have no room for it. */
-  public Drawing drawLegend(DrawingOptions frame, Look look, Diagram other, Look others) {
+  /** The legend alone, for lanes that have no room for it. */
+  public Drawing drawLegend(DrawingOptions frame, Look look) {
     Sketch sketch = new Sketch(frame, measure);
     Box all = new Box(0, 0, frame.width(), frame.height());
-    Plan second = other.plan(sketch, all, Math.max(0, other.timeline.size() - 1), others);
-    new Legend(plan(sketch, all, Math.max(0, timeline.size() - 1), look), second).draw(all);
+    new Legend(plan(sketch, all, Math.max(0, timeline.size() - 1), look)).draw(all);
     return sketch.finish();
   }
 
@@ -152,9 +151,11 @@ public final class Diagram {
     Stops stops = Stops.of(timeline);
     boolean lecture = !stops.notes().isEmpty();
     Look look = lecture ? Look.ALL.lecture(stops, null, timeline) : Look.ALL.forClass(timeline);
+    look = lecture ? look.marking(List.of()) : look; // No words beside it explain numbers.
     int last = Math.max(0, timeline.size() - 1);
     double scale = Math.max(SMALL, Math.min(size.width() / WIDE_STAMP, size.height() / HIGH_STAMP));
     boolean wordy = scale >= WORDY;
+    scale = wordy ? Math.max(scale, 0.92) : scale; // Letters of 13 pixels can be read.
     DrawingOptions frame = new DrawingOptions(size.width(), size.height(), size.theme(), scale);
     Sketch sketch = new Sketch(frame, measure);
     double names = wordy ? LaneHeads.names(sketch, timeline) : 0;
@@ -326,7 +327,9 @@ public final class Diagram {
     LaneMarks lanes = new LaneMarks(plan);
     lanes.drawCuts();
     lanes.drawLanes();
-    new PauseMarks(plan).draw(!whole);
+    if (!whole) {
+      new PauseMarks(plan).draw();
+    }
     Strip strip = plan.look().strip();
     // Outside a lecture, a lab's waits for its disks matter only where a server crashes.
     boolean crashes = !plan.timeline().where(Origins::isCrash).isEmpty() && strip == null;

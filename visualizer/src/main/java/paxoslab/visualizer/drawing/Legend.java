@@ -8,7 +8,6 @@ import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Holdings;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.Timeline;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
 final class Legend extends Marks {
@@ -24,21 +23,23 @@ final class Legend extends Marks {
   private final List<Entry> entries = new ArrayList<>();
   private double unit;
 
-  /** Chooses the entries for what is drawn, in one picture or in two. */
-  Legend(Plan plan, Plan... second) {
+  /** Chooses the entries for what is drawn. */
+  Legend(Plan plan) {
     super(plan);
     if (timeline.parts().isPresent() && look.strip() == null) {
       String part = timeline.parts().get().declared().word();
       line("another " + part, theme.faint(theme.muted(), 0.3), 0);
       return;
     }
-    List<Plan> all = Stream.concat(Stream.of(plan), Stream.of(second)).toList();
-    List<Arrow> drawn = all.stream().flatMap(Legend::drawn).toList();
+    Stream<Arrow> kept = timeline.arrows().stream().limit(FIRST).filter(plan::isDrawn);
+    List<Arrow> drawn =
+        kept.filter(a -> !plan.isHidden(a.end() < 0 ? timeline.size() : a.end())).toList();
     List<Phase> seen = drawn.stream().map(Arrow::phase).toList();
     boolean phases = Holdings.areVotes(timeline) || seen.contains(Phase.ACCEPT);
     // Where Paxos is folded, its decisions have signs.
     boolean decided = timeline.foldsPaxos() || seen.contains(Phase.DECIDE);
-    if (timeline.hasClients() && timeline.roles().time().isEmpty()) {
+    String time = timeline.roles().time();
+    if (timeline.hasClients() && time.isEmpty()) {
       line(phases || decided ? "client's" : "message", theme.phase(Phase.STORE), 0);
     }
     boolean dots = look.strip() != null && look.endsNow() && timeline.isPaxosAlone();
@@ -57,7 +58,6 @@ final class Legend extends Marks {
     } else if (decided && !dots) {
       line(look.strip() == null ? "decided" : "decision", theme.decided(), 0);
     }
-    String time = timeline.roles().time();
     if (drawn.stream().anyMatch(Arrow::rejected)) {
       line("refused", theme.reject(), 0);
     }
@@ -66,7 +66,7 @@ final class Legend extends Marks {
     if (plain.anyMatch(a -> a.isLost() || a.outcome() == Arrow.Outcome.UNHEARD)) {
       sign("lost", at -> sketch.add(new Mark.Cross(at, 5 * unit, 2 * unit, theme.second())));
     }
-    if (all.stream().anyMatch(one -> !one.view().axis().pauses().isEmpty())) {
+    if (!view.axis().pauses().isEmpty()) {
       sign("time passes", at -> PauseMarks.sign(sketch, at));
     }
     if (look.strip() != null) {
@@ -87,12 +87,6 @@ final class Legend extends Marks {
     } else if (Holdings.areVotes(timeline) && plan.acceptors().manyInstances()) {
       entries.add(new Entry("#%d: instance %<d".formatted(plan.lastInstance()), 0, at -> {}));
     }
-  }
-
-  private static Stream<Arrow> drawn(Plan plan) {
-    Timeline run = plan.timeline();
-    Stream<Arrow> drawn = run.arrows().stream().limit(FIRST).filter(plan::isDrawn);
-    return drawn.filter(a -> !plan.isHidden(a.end() < 0 ? run.size() : a.end()));
   }
 
   /** Adds an entry whose symbol is drawn around a point. */

@@ -23,7 +23,7 @@ final class PauseMarks extends Marks {
     return measure.width(pause.words(view.timeline()), font) + 3 * FindingMarks.DISC * view.scale();
   }
 
-  void draw(boolean worded) {
+  void draw() {
     for (Pause pause : view.axis().pauses()) {
       if (view.shows(pause.before()) && view.shows(pause.after())) {
         // Also before it is seen: in a lecture no word moves.
@@ -33,7 +33,7 @@ final class PauseMarks extends Marks {
         double middle = (before + after) / 2;
         view.lanes().forEach(lane -> labels.reserve(cut(middle, lane)));
         if (!plan.isHidden(pause.after())) {
-          draw(pause, middle, worded);
+          draw(pause, middle);
         }
       }
     }
@@ -44,7 +44,7 @@ final class PauseMarks extends Marks {
     return Box.around(new Point(middle, view.y(lane)), sketch.px(16), high);
   }
 
-  private void draw(Pause pause, double middle, boolean worded) {
+  private void draw(Pause pause, double middle) {
     // A wait for an event that never came is the mistake itself.
     boolean last = pause.after() == timeline.size();
     Font font = sketch.font(last ? 16 : FONT, last);
@@ -70,7 +70,7 @@ final class PauseMarks extends Marks {
       Point above = new Point(middle, view.y(view.lanes().get(0)) - off);
       Point below = above.plus(0, (view.lanes().size() - 1) * view.laneHeight() + 2 * off);
       labels.near(List.of(below, above), later, font, theme.second(), RANK);
-    } else if ((look.isByHand() || look.message() < 0) && worded && !look.parts()) {
+    } else if ((look.isByHand() || look.message() < 0) && !look.parts()) {
       labels.near(
           places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
     }

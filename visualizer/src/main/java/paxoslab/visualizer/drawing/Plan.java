@@ -181,6 +181,8 @@ record Plan(
   /** An event's effect in two words, if its sign says so; empty for all others. */
   String inShort(int index) {
     String own = told.containsKey(index) ? told.get(index) : ownWords(index);
+    // Each of two pictures has room for the point alone.
+    own = look.parts() ? own.replaceFirst("(, forgets) .*", "$1") : own;
     return look.steps().words().getOrDefault(index, own);
   }
 
@@ -222,8 +224,7 @@ record Plan(
     }
     boolean leads = timeline.roles().begins(timeline).anyMatch(i -> i == index);
     boolean asks = event instanceof TraceEvent.Send && !timeline.isClient(timeline.lane(index));
-    int parting = Objects.requireNonNull(look.strip()).parting();
-    boolean differs = index >= parting;
+    boolean differs = index >= Objects.requireNonNull(look.strip()).parting();
     boolean tells = (asks && !leads) || (focus.isEmpty() && timeline.bringsValue(index) && differs);
     Record first = look.message() < 0 ? null : timeline.carries(look.message());
     String words =

@@ -196,11 +196,6 @@ record Route(Arrow arrow, List<Point> points) {
     return share > 0 && share < 1 && Math.abs(along(share).x() - at.x()) < near;
   }
 
-  /** True if it ends at its receiver. */
-  boolean arrives(Viewport view) {
-    return arrow.end() >= 0 || Math.abs(end().y() - view.y(arrow.to())) < 1;
-  }
-
   Point start() {
     return points.get(0);
   }

@@ -307,9 +307,7 @@ public final class ServerTable {
   public boolean isAck(int replied) {
     return timeline.event(replied) instanceof TraceEvent.Reply reply
         && Wording.ok(reply.msg())
-        && !log().isEmpty()
-        && !isOfElection(replied)
-        && !timeline.isClient(reply.to());
+        && !(log().isEmpty() || isOfElection(replied) || timeline.isClient(reply.to()));
   }
 
   /** True for a request for a vote, and for all that becomes of it. */

@@ -121,6 +121,7 @@ final class Asking {
     } else if (end && broken == null && over) {
       // These have letters: the digit that delivers each message shall stop here.
       rest().ifPresent(one -> boxes.add(offer("D", arrives(one), () -> branches.play(one))));
+      boxes.add(offer("N", "Let a peer propose a new value", this::toggleProposals));
       boxes.add(offer("R", "Start again", branches::restart));
     } else if (end && broken == null && now.isByHand()) {
       idle(shown).forEach((text, does) -> boxes.add(offer("" + (boxes.size() + 1), text, does)));
@@ -139,7 +140,7 @@ final class Asking {
     branches.tools.show(shown, moment, message);
     int decided = shown.change() == null ? TraceEvent.NONE : shown.change().message();
     // A prepared step shows its message like one that is asked about.
-    boolean ahead = message != null || (!shows && asked().filter(one -> one.has(next)).isPresent());
+    boolean ahead = message != null || asked().filter(one -> one.has(next)).isPresent();
     draw(shown, run.timeline().indexOf(ahead ? asked : decided), ahead, both);
   }
 
@@ -151,16 +152,15 @@ final class Asking {
   }
 
   private void draw(Branch shown, int sent, boolean ahead, boolean both) {
-    boolean byHand = shown.isByHand();
-    Strip.Choice choice = new Strip.Choice(ahead, byHand, shown.delayed());
+    Strip.Choice choice = new Strip.Choice(ahead, shown.isByHand(), shown.delayed());
     if (!both) {
       view.draw(sent, choice);
-    } else if (byHand) {
+    } else if (choice.byHand()) {
       view.drawClusters(choice);
     } else {
       view.drawBoth(sent);
     }
-    branches.tools.legend.paint(frame -> view.lower.legend(frame, both ? view.upper : view.lower));
+    branches.tools.legend.paint(view.lower::legend);
   }
 
   /** The actions that a run by hand offers while the window asks about no message. */
@@ -285,6 +285,7 @@ final class Asking {
       case TAB -> () -> next(key.isShiftDown() ? -1 : 1);
       case ENTER, A -> key.getTarget() instanceof ButtonBase ? null : branches::deliverAll;
       case ESCAPE -> proposes ? this::toggleProposals : null;
+      case N -> branches.isByHand() ? this::toggleProposals : null;
       case J -> branches.isByHand() ? branches::passToNextTimeout : null;
       case S -> branches.isByHand() ? branches.tools::ask : null;
       default -> offered.get(key.getCode().getName());

@@ -267,7 +267,7 @@ final class Branches {
   /** Plays the next prepared step, or takes the last one back; false if none is prepared. */
   boolean walk(boolean forwards) {
     TwoClusters two = session == null ? null : session.two();
-    if (isOn() && hasChosen() && !isByHand()) {
+    if (isOn() && !isByHand()) {
       // A presenter's remote leads back to the lecture, or to the question.
       playing.inTurn(forwards ? this::toggle : this::undo);
       return true;

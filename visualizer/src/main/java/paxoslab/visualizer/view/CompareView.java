@@ -219,7 +219,7 @@ final class CompareView extends BorderPane {
     BitSet all = byHand ? played(timeline) : excerpt.before(run.index(), past);
     BitSet kept = all.get(0, run.index() + 1);
     int steps = getScene().getWidth() < LanesView.HAND ? 12 : 14;
-    Columns columns = new Columns(timeline, kept, proof, byHand, false);
+    Columns columns = new Columns(timeline, kept, proof, choice);
     Axis axis = byHand ? columns.last(steps) : columns.axis();
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
     double free = place;
@@ -227,13 +227,13 @@ final class CompareView extends BorderPane {
       // After a long run, the question still needs room for its words.
       double least = byHand ? 0 : Math.min(1.6, place / 6);
       double ahead = timeline.arrows().leaving(message).findFirst().map(columns::ahead).orElse(0.0);
-      place = Math.max(place + ahead, axis.at(message) + least);
+      place = Math.max(place + ahead, axis.at(message) + (broken ? BALLOT / 2 : least));
       free += 1.5 + 1.5 * least;
     }
     double length = Math.max(byHand ? BALLOT : axis.length(), free);
 
     // Numbers in the picture need words that speak of them.
-    boolean proves = (broken || timeline.trace().failure().isPresent()) && !choice.asks();
+    boolean proves = broken || (timeline.trace().failure().isPresent() && !choice.asks());
     Look look = (proves ? Look.ALL : Look.ALL.marking(past)).keeping(kept);
     Map<Integer, String> words = own ? Evidence.told(timeline, timeline.size()) : Map.of();
     var told = new Strip.Steps(Map.of(), Set.copyOf(past), words, HandWords.turns(timeline), false);
@@ -252,8 +252,8 @@ final class CompareView extends BorderPane {
   void drawClusters(Strip.Choice choice) {
     Timeline own = run.timeline();
     Timeline their = compared().timeline();
-    Axis axis = axis(own, played(own), said.lower(), said.upper(), true);
-    Axes axes = Axes.asLong(axis, axis(their, played(their), said.upper(), said.lower(), true));
+    Axis axis = axis(own, played(own), said.lower(), said.upper(), choice);
+    Axes axes = Axes.asLong(axis, axis(their, played(their), said.upper(), said.lower(), choice));
     drawCluster(lower, run, said.lower(), axes.own, choice);
     drawCluster(upper, compared(), said.upper(), axes.theirs, choice);
   }
@@ -287,8 +287,7 @@ final class CompareView extends BorderPane {
   }
 
   private Look look(Excerpt excerpt, BitSet kept, Axis axis) {
-    Tale its = excerpt.tale() == said.lower() ? said.upper() : said.lower();
-    Strip.Steps steps = excerpt.steps(its, its == said.upper());
+    Strip.Steps steps = excerpt.steps(excerpt.tale() == said.lower());
     Strip strip = new Strip(axis, 0, excerpt.message(), null, fork(), steps);
     return Look.ALL.marking(excerpt.told()).keeping(kept).in(strip);
   }
@@ -316,15 +315,15 @@ final class CompareView extends BorderPane {
     others.or(kept.get(0, parting.index()));
   }
 
-  /** A crash, timeout or proposal that both runs have stands at the same place in both. */
+  /** A step, crash, timeout or proposal that both runs have stands at the same place in both. */
   private Axes axes(BitSet kept, BitSet others) {
     Timeline own = run.timeline();
     Timeline their = compared().timeline();
     share(kept, others);
-    Axis axis = axis(own, kept, said.lower(), said.upper(), false);
-    Axis theirs = axis(their, others, said.upper(), said.lower(), false);
-    for (int one : scripted(own, kept)) {
-      for (int twin : scripted(their, others)) {
+    Axis axis = axis(own, kept, said.lower(), said.upper(), null);
+    Axis theirs = axis(their, others, said.upper(), said.lower(), null);
+    for (int one : scripted(own, kept, said.lower())) {
+      for (int twin : scripted(their, others, said.upper())) {
         long apart = Math.abs(own.time(one) - their.time(twin));
         boolean alike = own.event(one).getClass() == their.event(twin).getClass();
         Axis moved = axis.from(one, theirs.at(twin));
@@ -342,19 +341,21 @@ final class CompareView extends BorderPane {
     return Axes.asLong(axis, theirs);
   }
 
-  /** The crashes, timeouts, proposals and healings after the runs have parted. */
-  private int[] scripted(Timeline timeline, BitSet kept) {
+  /** The steps, crashes, timeouts, proposals and healings after the runs have parted. */
+  private int[] scripted(Timeline timeline, BitSet kept, Tale tale) {
     BitSet done = timeline.where(e -> e instanceof TraceEvent.Kill || Origins.endsWait(e));
     done.or(timeline.where(e -> e instanceof TraceEvent.Call && timeline.isPaxosAlone()));
     done.or(timeline.where(TraceEvent.Heal.class::isInstance));
+    tale.events().forEach(done::set);
     return kept.stream().filter(i -> i >= parting.index() && done.get(i)).toArray();
   }
 
   /** The places of one run, with room for its numbers; before the runs part, for those of both. */
-  private Axis axis(Timeline of, BitSet kept, Tale tale, Tale other, boolean byHand) {
+  private Axis axis(
+      Timeline of, BitSet kept, Tale tale, Tale other, Strip.@Nullable Choice choice) {
     Set<Integer> marked = new HashSet<>(tale.events());
     other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);
-    return new Columns(of, kept, marked, byHand, !byHand).axis();
+    return new Columns(of, kept, marked, choice).axis();
   }
 
   /** Both have the same columns. */

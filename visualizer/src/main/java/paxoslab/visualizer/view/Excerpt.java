@@ -40,17 +40,10 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return tale.events().stream().filter(index -> index < run.size()).toList();
   }
 
-  /** How its steps are drawn above or below those of another run. */
-  Strip.Steps steps(Tale other, boolean below) {
-    // A step that the other run numbers before they part has happened here, too.
+  /** How its steps are drawn, below those of another run or above them. */
+  Strip.Steps steps(boolean below) {
     Map<Integer, String> turns = HandWords.turns(run);
-    for (int step : other.events().stream().filter(i -> i < parting).toList()) {
-      String own = run.table().told(step);
-      int cause = Origins.trigger(run, step);
-      turns.put(step, own.isEmpty() && cause >= 0 ? run.table().told(cause) : own);
-    }
     run.arrows().stream().filter(this::commits).forEach(ack -> turns.put(ack.end(), "commits"));
-    turns.values().removeIf(String::isEmpty);
     return new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), turns, below);
   }
 
@@ -59,7 +52,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     boolean beside = run.table().isAck(ack.start()) && isBeside(run.matter().sentAt(ack.start()));
     IntUnaryOperator committed = index -> run.table().log().committed(index, ack.to());
     int got = beside && ack.isHeard() ? ack.end() : 0;
-    return got > 0 && committed.applyAsInt(run.lastOfStep(got)) > committed.applyAsInt(got - 1);
+    return got > 0
+        && !tale.broken()
+        && committed.applyAsInt(run.lastOfStep(got)) > committed.applyAsInt(got - 1);
   }
 
   /** Where logs show what clients have written, these need lanes only for what is told. */
@@ -117,6 +112,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
       int last = told().stream().map(run::lastOfStep).reduce(parting, Math::max);
       kept.clear(last + 1, run.size() + 1);
     }
+    // Both runs shall be seen to commit, or the choice would seem to bring that about.
+    kept.or(run.arrows().events(this::commits));
     BitSet all = run.selection().all();
     int end = Math.max(parting, kept.length());
     // A server's term or log would change without a cause, so there all that matters is drawn.
@@ -128,13 +125,11 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     addReplies(kept, withClients ? first : run.size());
     Predicate<Arrow> heard = a -> a.isHeard() && a.end() < end;
     Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && told().contains(a.start());
-    // The same entry to other servers, and their answers, show whether it is committed without it.
-    Predicate<Arrow> shares =
-        a -> !run.isPaxos() && !tale.broken() && isBeside(run.matter().sentAt(a.start()));
     Predicate<Arrow> beside = a -> isBeside(a.start());
-    kept.or(run.arrows().events(heard.and(asks.or(shares).or(beside.and(a -> kept.get(a.end()))))));
+    kept.or(run.arrows().events(heard.and(asks.or(beside.and(a -> kept.get(a.end()))))));
     kept.or(run.arrows().events(a -> a.start() == message || (beside.test(a) && a.isLost())));
-    Stream<Arrow> arrived = run.arrows().leaving(message).filter(heard);
+    Predicate<Arrow> own = a -> a.start() == message || told().contains(a.end());
+    Stream<Arrow> arrived = run.arrows().stream().filter(own.and(heard));
     arrived.forEach(a -> a.refusal(run).ifPresent(no -> no.addTo(kept)));
     // A late message that ends after all steps is drawn as under way.
     Stream<Arrow> late = run.arrows().leaving(message).filter(a -> a.isDelayed(run));
@@ -157,15 +152,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     // How a new leader searches a follower's log would be a second story.
     int leads = run.roles().begins(run).filter(i -> i > message + 1).findFirst().orElse(end);
     Predicate<Arrow> fails = a -> a.rejected() || a.refusal(run).isPresent();
-    kept.andNot(
-        run.arrows()
-            .events(
-                a ->
-                    a.start() >= leads
-                        && a.start() < end
-                        && !told().contains(a.end())
-                        && !told().contains(a.start())
-                        && fails.test(a)));
+    Predicate<Arrow> after = a -> a.start() >= leads && a.start() < end;
+    kept.andNot(run.arrows().events(after.and(fails)));
+    told().forEach(kept::set);
     return withClients ? kept : run.selection().withoutClients(kept, told());
   }
 
@@ -201,7 +190,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         .forEach(arrow -> sent.set(arrow.start(), theirs.get(arrow.start())));
     long soon =
         run.time(Math.max(0, kept.length() - 1)) + (run.isPaxosAlone() ? Milestone.AT_ONCE : 0);
-    Predicate<Arrow> ends = a -> !a.loopback() && (a.end() < 0 || run.time(a.end()) <= soon);
+    Predicate<Arrow> ends =
+        a ->
+            !a.loopback() && a.refusal(run).isEmpty() && (a.end() < 0 || run.time(a.end()) <= soon);
     kept.or(run.arrows().events(ends.and(a -> sent.get(a.start()))));
   }
 
@@ -224,7 +215,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     }
     // Earlier losses, and what a server sends itself, would compete with the question.
     kept.andNot(run.arrows().events(Arrow::loopback));
-    Stream<Arrow> lost = run.arrows().stream().filter(a -> a.isLost() && a.start() != message);
+    Predicate<Arrow> stays = a -> numbered.isEmpty() ? isBeside(a.start()) : a.start() == message;
+    Stream<Arrow> lost = run.arrows().stream().filter(a -> a.isLost() && !stays.test(a));
     lost.map(Arrow::end).filter(i -> i >= 0).forEach(kept::clear);
     addRequest(kept, message);
     // A client's answer needs the majority that came before it.

@@ -14,6 +14,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -64,7 +65,7 @@ final class HandTools extends VBox {
     code = Styles.button(null, "Show my code", "The code that is wrong", this::showCode, "framed");
     fillWhenOpened(another, this::underWay);
     propose =
-        button("Another proposal…", "S for any value", () -> branches.asking.toggleProposals());
+        button("Another proposal…", "N; S for any value", () -> branches.asking.toggleProposals());
     fillWhenOpened(rules, this::otherRules);
     MenuButton more = Styles.styled(new MenuButton("More"), "framed");
     more.setId("more-by-hand");
@@ -105,7 +106,9 @@ final class HandTools extends VBox {
 
   private void showCode() {
     branches.toggle();
-    branches.window.screens.desk.openCode();
+    ToggleButton tab = branches.window.screens.desk.codeTab;
+    tab.setSelected(false);
+    tab.fire();
   }
 
   private List<MenuItem> otherRules() {
@@ -137,9 +140,8 @@ final class HandTools extends VBox {
     boolean wrong = recorded.timeline().trace().failure().isPresent() && !run.isByHand();
     boolean own = !recorded.code().staffs() && !recorded.code().files().isEmpty();
     Styles.shown(code, wrong && own && undo.isVisible());
-    int waiting = moment.waiting().size();
     another.setText(prepared ? "Choose yourself…" : "Another message…");
-    Styles.shown(another, waiting > (asked != null ? 1 : 0));
+    Styles.shown(another, moment.waiting().size() > (asked != null ? 1 : 0));
 
     Styles.shown(row, row.isVisible() && goesOn && run == opened);
     Styles.shown(propose, goesOn && run.number() > 0);

@@ -41,7 +41,7 @@ final class Keys {
       L                 play by hand: start a run, or go on with it
       1 2 3 4  Tab      choose a message's end; ask about the next message
       Enter             deliver all messages, or play on to the end
-      S  J              by hand: start a value; on to the next timeout
+      N  S  J           by hand: propose; start any value; next timeout
       Ctrl+Z Y S        undo, redo, save
 
       Window

@@ -15,7 +15,7 @@ final class Notice extends HBox {
   private static final Duration SHORT = Duration.seconds(6);
   private static final Duration EACH_LETTER = Duration.millis(60);
 
-  private final Label label = new Label();
+  final Label label = new Label();
   private final PauseTransition time = new PauseTransition();
 
   Notice() {
@@ -37,9 +37,5 @@ final class Notice extends HBox {
       time.setDuration(SHORT.add(EACH_LETTER.multiply(text.length())));
       time.playFromStart();
     }
-  }
-
-  String text() {
-    return label.getText();
   }
 }

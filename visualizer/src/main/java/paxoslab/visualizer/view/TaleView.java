@@ -31,10 +31,13 @@ final class TaleView extends VBox {
     getChildren().setAll(Styles.text(tale.title(), "heading"));
     // A step that says how the run ends stands out, and that isn't said twice.
     String end = tale.verdict();
-    // A broken rule's verdict tells its last step, if both speak of the same server.
+    // A broken rule's verdict tells its last step, if that is all of its proof, or has the same
+    // subject.
     int last = tale.wrong().stream().reduce(-1, Math::max);
+    boolean alone = tale.wrong().size() == 1 && tale.steps().size() <= 2;
     String who = end.split(" ")[0] + " ";
-    Predicate<ProofPoint> breaks = step -> step.index() == last && step.words().startsWith(who);
+    Predicate<ProofPoint> breaks =
+        step -> step.index() == last && (alone || step.words().startsWith(who));
     Predicate<ProofPoint> ends = tale.broken() ? breaks : step -> step.words().contains(end);
     boolean told = !end.isEmpty();
     if (told && tale.steps().stream().skip(Math.max(0, tale.shared())).noneMatch(ends)) {

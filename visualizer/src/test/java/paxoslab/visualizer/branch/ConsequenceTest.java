@@ -181,7 +181,7 @@ class ConsequenceTest {
     assertThat(came.detail()).as("no line is to blame").endsWith("the code is still wrong.");
     assertThat(came.before().verdict()).isEqualTo("Two values were chosen");
     assertThat(came.before().steps()).hasSize(2);
-    assertThat(came.after().verdict()).isEqualTo("No rule breaks, by luck");
+    assertThat(came.after().verdict()).isEqualTo("No rule breaks this time");
   }
 
   @Test

@@ -51,8 +51,8 @@ class ChoiceArrowsTest {
     Timeline timeline = run.timeline();
     BitSet kept = timeline.selection().all();
     kept.or(timeline.arrows().events(arrow -> !arrow.loopback()));
-    Axis axis = new Columns(timeline, kept, Set.of(), true, false).last(columns);
     Strip.Choice choice = new Strip.Choice(false, true, run.delayed());
+    Axis axis = new Columns(timeline, kept, Set.of(), choice).last(columns);
     Look look =
         Look.ALL
             .marking(List.of())
@@ -106,6 +106,15 @@ class ChoiceArrowsTest {
     List<Point> promises = votes(Theme.DARK.prepare());
     assertThat(promises.get(1).x()).isEqualTo(promises.get(2).x());
     assertThat(promises.get(0).x()).isLessThan(promises.get(1).x());
+  }
+
+  @Test
+  void aLateMessageIsSeenToWaitAlsoIfItArrivesNext() {
+    run = live.play(live.original(), LiveStep.start(0, 0, "x"));
+    choose(Kind.DROP, "prepare 3 from p0 to p2");
+    choose(Kind.DELAY, "prepare 3 from p0 to p1");
+    choose(Kind.DELIVER, "prepare 3 from p0 to p1");
+    assertThat(drawing(12).marks(Mark.Path.class)).anyMatch(wait -> wait.dash() > 0);
   }
 
   @Test

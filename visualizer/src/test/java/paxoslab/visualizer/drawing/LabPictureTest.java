@@ -322,6 +322,24 @@ class LabPictureTest {
   }
 
   @Test
+  void aMistakeInAnElectionIsDrawnWithoutClientsAndWithAFenceAroundWhoIsCutOff()
+      throws IOException {
+    Labs.use("raft", ProjectRoot.ofProcess());
+    Drawing drawing =
+        draw(
+            new Timeline(
+                TraceFile.open(
+                        ProjectRoot.ofProcess()
+                            .resolve("visualizer/src/test/resources/any-log-wins.jsonl"))
+                    .trace()));
+    assertThat(texts(drawing)).contains("s0 is cut off", "voted for s0").doesNotContain("c0", "c1");
+    assertThat(drawing.marks(Mark.Path.class))
+        .filteredOn(path -> path.dash() > 0 && path.ink() == THEME.text())
+        .singleElement()
+        .satisfies(fence -> assertThat(fence.points()).hasSize(5));
+  }
+
+  @Test
   void aLeaderSaysWhatItCommits() throws IOException {
     assertThat(texts(draw(run("raft", "figure-8")))).contains("commits \"old\"");
   }

@@ -87,7 +87,7 @@ class BranchesTest {
       press(pane, KeyCode.LEFT);
     }
     assertThat(said(pane).heading()).isEqualTo("What becomes of prepare 3 from p0 to p1?");
-    assertThat(pane.notice.text()).isEqualTo("There is no earlier message.");
+    assertThat(pane.notice.label.getText()).isEqualTo("There is no earlier message.");
   }
 
   /** The gallery's third run has notes, which say what broke and number its proof. */
@@ -247,9 +247,9 @@ class BranchesTest {
     Toolkit.onScreen(
         () -> {
           pane.branches.save(directory.resolve("branch.txt"));
-          assertThat(pane.notice.text()).contains("use a name that ends in .jsonl");
+          assertThat(pane.notice.label.getText()).contains("use a name that ends in .jsonl");
           pane.branches.save(file);
-          assertThat(pane.notice.text())
+          assertThat(pane.notice.label.getText())
               .isEqualTo("saved " + file + "; ./lab replay plays it again");
         });
     Trace read = TraceReader.read(file).trace();
@@ -269,7 +269,7 @@ class BranchesTest {
     LabPane pane = pane(trace -> WhatIf.of(trace, null, directory));
     Toolkit.onScreen(() -> Toolkit.show(pane, Samples.brokenPromise()));
     press(pane, KeyCode.W);
-    assertThat(pane.notice.text()).startsWith("No what-if: ").contains("--solution DIR");
+    assertThat(pane.notice.label.getText()).startsWith("No what-if: ").contains("--solution DIR");
     assertThat(pane.screens.compares()).isFalse();
   }
 
@@ -292,11 +292,13 @@ class BranchesTest {
         () -> {
           Toolkit.show(pane, RUN);
           Toolkit.press(pane.getCenter(), KeyCode.W);
-          assertThat(pane.notice.text()).startsWith("What if: the run is played again");
+          assertThat(pane.notice.label.getText()).startsWith("What if: the run is played again");
           Toolkit.press(pane.getCenter(), KeyCode.RIGHT);
           assertThat(pane.index()).isEqualTo(1);
           Toolkit.press(pane.getCenter(), KeyCode.W);
-          assertThat(pane.notice.text()).as("nothing is refused").startsWith("What if: the run");
+          assertThat(pane.notice.label.getText())
+              .as("nothing is refused")
+              .startsWith("What if: the run");
           pane.open(other);
           go.countDown();
         });
@@ -304,7 +306,7 @@ class BranchesTest {
     Toolkit.onScreen(
         () -> {
           assertThat(pane.screens.compares()).isFalse();
-          assertThat(pane.notice.text()).isEmpty();
+          assertThat(pane.notice.label.getText()).isEmpty();
         });
   }
 
@@ -324,7 +326,7 @@ class BranchesTest {
           LanesView lanes = pane.screens.compare.lower;
           Drawing drawing =
               legend
-                  ? lanes.legend(pane.branches.tools.legend.frame(), lanes)
+                  ? lanes.legend(pane.branches.tools.legend.frame())
                   : pane.run().diagram().drawLanes(lanes.frame(), pane.index(), lanes.look());
           words.addAll(drawing.marks(Mark.Words.class));
         });

@@ -260,7 +260,7 @@ class FirstMinuteTest {
           Bounds before = place(pane.screens.desk.lanes);
           pane.open(directory.resolve("none.jsonl"));
           Toolkit.layout(pane);
-          assertThat(pane.notice.text()).contains("none.jsonl");
+          assertThat(pane.notice.label.getText()).contains("none.jsonl");
           assertThat(place(pane.screens.desk.lanes)).isEqualTo(before);
         });
   }

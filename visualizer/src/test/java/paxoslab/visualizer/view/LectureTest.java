@@ -71,7 +71,10 @@ class LectureTest {
         "{\"notes\": [" + "{\"evnt\": 1},\n".repeat(9) + "]}");
     inWindow(
         trace,
-        pane -> assertThat(pane.notice.text()).contains("did you mean event?").hasLineCount(3));
+        pane ->
+            assertThat(pane.notice.label.getText())
+                .contains("did you mean event?")
+                .hasLineCount(3));
   }
 
   @Test

@@ -119,7 +119,7 @@ class WindowSmokeTest {
   void aBrokenFileIsToldAndTheRunStays() throws IOException {
     Path broken = Files.writeString(directory.resolve("broken.jsonl"), "{]\n");
     robot.interact(() -> pane.open(broken));
-    assertThat(onScreen(() -> pane.notice.text())).contains("broken.jsonl", "line 1");
+    assertThat(onScreen(() -> pane.notice.label.getText())).contains("broken.jsonl", "line 1");
     robot.type(KeyCode.END);
     assertThat(index()).isEqualTo(28);
   }
