@@ -90,7 +90,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       result = "the mistake stays hidden";
       int last = upper.steps().size();
       boolean alone = last == lower.shared() + 1 && !Milestone.choosesTwice(was);
-      detail = alone ? "Step " + last + " doesn't happen now" : "This order of messages hides it";
+      detail = alone ? "Step " + last + " doesn't happen now" : "Your choice hides it";
       detail += ", but the code is still wrong" + where(broke, code) + ".";
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -124,14 +125,15 @@ final class WayWords {
   Tale tale(String title, List<ProofPoint> cause) {
     Finding broken = run.trace().failure().orElse(null);
     boolean right = other.run().trace().failure().isEmpty();
-    if (broken == null && !right && way.choice() != null && !run.isPaxosAlone()) {
-      // The elections and retries by which a mistake stays hidden would only distract from it.
+    // If only a proof's last step is lost, or elections follow, the way on would distract.
+    Stream<Integer> ahead = Evidence.of(other.run()).steps().values().stream();
+    boolean last = way.choice() == Kind.DROP && ahead.filter(i -> i >= way.parting()).count() == 1;
+    if (broken == null && !right && way.choice() != null && (last || !run.isPaxosAlone())) {
       Tale hidden = Tale.of(title, Tale.HIDDEN, false, Map.of(), Set.of());
-      return hidden.adding(goal == null ? "" : "Later, " + goal.words() + ".");
+      return hidden.adding(goal == null ? "" : "The run goes on, and " + goal.words() + ".");
     }
     Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
-    String kept = right ? outcome() : Tale.HIDDEN;
-    String verdict = broken == null ? kept : Evidence.of(broken, run).verdict();
+    String verdict = broken == null ? outcome(right) : Evidence.of(broken, run).verdict();
     verdict = verdict.replaceFirst("(\\. [A-Z]|, because ).*", ""); // A lecture goes on to say why.
     boolean twice = Milestone.choosesTwice(run);
     if (twice && run.notes() == null) {
@@ -161,10 +163,8 @@ final class WayWords {
     }
     String name = title + (way.choice() == null ? fate() : "");
     Tale tale = Tale.of(name, verdict, broken != null, steps, proof);
-    if (chosen == null || way.choice() != Kind.DELAY || !isIdle(chosen)) {
-      return tale;
-    }
-    return tale.adding(end(chosen, "After that, the") + ".");
+    Arrow late = chosen != null && way.choice() == Kind.DELAY && isIdle(chosen) ? chosen : null;
+    return late == null ? tale : tale.adding(end(late, "After that, the") + ".");
   }
 
   /** True for a late message whose end is only told: unless in Paxos, much happens before it. */
@@ -173,12 +173,12 @@ final class WayWords {
     return !drawn && goal != null && goal.index() < message.end();
   }
 
-  /** Where no rule breaks, the milestone tells two runs apart. */
-  private String outcome() {
-    if (goal == null) {
+  /** Where the other run is right as well, the milestone tells the two apart. */
+  private String outcome(boolean right) {
+    if (right && goal == null) {
       return other.goal() == null ? "No rule breaks" : Evidence.asHeadline(other.goal().never());
     }
-    return goal.words();
+    return right && goal != null ? goal.words() : Tale.HIDDEN;
   }
 
   /** Each number needs a step of its own in the picture. */

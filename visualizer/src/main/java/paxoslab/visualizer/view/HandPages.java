@@ -62,7 +62,7 @@ final class HandPages {
     return Cards.page(
         "Switch off a rule",
         "Two clusters get the same messages, but one lacks the rule that you choose here."
-            + " Page Down leads to where that one chooses two values, and then shows both.",
+            + " Page Down shows how that cluster chooses two values, and then compares both.",
         new Cards(rules.stream().map(rule -> card(rule, live)).toList()));
   }
 

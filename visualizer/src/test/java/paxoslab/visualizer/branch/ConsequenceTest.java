@@ -217,7 +217,7 @@ class ConsequenceTest {
     assertThat(came.after().steps())
         .startsWith(came.before().steps().get(0), came.before().steps().get(1));
     assertThat(came.after().signs().values()).containsExactlyInAnyOrder("1", "2");
-    assertThat(came.after().given()).isEqualTo("Later, s0 leads term 2.");
+    assertThat(came.after().given()).endsWith("The run goes on, and s0 leads term 2.");
     assertThat(came.after().wrong()).hasSameElementsAs(came.before().events().subList(0, 2));
   }
 
