@@ -48,12 +48,13 @@ public final class GalleryRuns {
   private static WhatIf scripted(Trace trace, InstalledLab lab, Path root)
       throws NoWhatIfException, IOException {
     Shelf shelf = Shelf.of(lab, root);
+    ScriptedRuns scripted = new ScriptedRuns(root, any -> {});
     for (Path file : shelf.scriptFiles()) {
       Path run = shelf.run(Shelf.name(file));
       if (Files.isRegularFile(run) && TraceFile.header(run).equals(trace.header())) {
         Script script = Script.read(file);
-        LessonMethod lesson = new ScriptedRuns(root, any -> {}).lesson(script.lesson(), lab);
-        Solution servers = new ScriptPlayer(root, any -> {}).solution(script.fault(), lesson);
+        LessonMethod lesson = scripted.lesson(script.lesson(), lab);
+        Solution servers = scripted.solution(script.fault(), lesson);
         return WhatIf.of(trace, servers, Scenario.of(lesson, servers));
       }
     }

@@ -8,12 +8,24 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.UserError;
+import paxoslab.faults.FaultFile;
+import paxoslab.faults.FaultTrial;
+import paxoslab.host.CarrierPool;
 import paxoslab.junit.LessonMethod;
+import paxoslab.junit.LessonResult;
+import paxoslab.junit.LessonRunner;
 import paxoslab.junit.Nearest;
 import paxoslab.junit.OwnLessons;
+import paxoslab.junit.RunOptions;
+import paxoslab.junit.SeedRun;
+import paxoslab.junit.Shortener;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
+import paxoslab.solution.Solution;
+import paxoslab.store.Assignment;
 import paxoslab.store.Part;
+import paxoslab.trace.OutputFolder;
+import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.playback.Notes;
 import paxoslab.visualizer.playback.TraceFile;
 
@@ -23,6 +35,14 @@ import paxoslab.visualizer.playback.TraceFile;
  * @param progress is told what is being played
  */
 record ScriptedRuns(Path root, Consumer<String> progress) {
+  /** The search for a seed gives up after so many short runs, or fewer long ones. */
+  private static final long MOST_SEEDS = 1_000;
+
+  private static final long MOST_EVENTS = 200_000;
+
+  /** So many sentences are suggested for words that no run has. */
+  private static final int NEAREST = 5;
+
   /**
    * A run that was written.
    *
@@ -69,7 +89,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     LessonMethod lesson = lesson(script.lesson(), lab);
     Path trace = Shelf.of(lab, root).run(Shelf.name(file));
     long seed = Files.exists(trace) ? TraceFile.header(trace).seed() : 1;
-    Moments moments = new ScriptPlayer(root, progress).play(script, lesson, seed);
+    Moments moments = play(script, lesson, seed);
     Notes.write(trace.resolveSibling(trace.getFileName() + ".notes.json"), moments.notes(), true);
     Shelf.write(trace, Recorder.shown(moments.trace(), script.title()));
     if (lab == null) {
@@ -96,5 +116,87 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
           "no file and no lesson %s; did you mean the lesson %s?".formatted(id, near));
     }
     return found.get(0);
+  }
+
+  /**
+   * Plays a script's lesson under one seed after another, until the run has all moments of the
+   * script.
+   *
+   * @param first the seed to begin with: if it still does, the run stays the same
+   * @throws UserError if no run has all moments
+   */
+  Moments play(Script script, LessonMethod lesson, long first) throws IOException {
+    String fault = script.fault();
+    Solution solution = solution(fault, lesson);
+    @Nullable Moments nearest = null;
+    long seeds = 0;
+    try (CarrierPool pool = new CarrierPool()) {
+      LessonRunner runner = new LessonRunner(solution, pool);
+      for (long events = 0; events < MOST_EVENTS; seeds++) {
+        progress.accept("%s, seed %d".formatted(lesson.id(), seeds));
+        SeedRun run = runner.run(lesson, seeds == 0 ? first : seeds);
+        events += Math.max(MOST_EVENTS / MOST_SEEDS, run.events());
+        if (run.passed() == fault.isEmpty() && run.events() > 0) {
+          Moments moments = new Moments(script, run.trace());
+          if (moments.missing() == null) {
+            return fault.isEmpty() ? moments : told(script, runner, lesson, run);
+          } else if (nearest == null || moments.notes().size() > nearest.notes().size()) {
+            nearest = moments;
+          }
+        }
+      }
+    }
+    throw none(script, lesson, seeds - 1, nearest);
+  }
+
+  /** The failing run as a report tells it, unless a moment is lost there. */
+  private static Moments told(
+      Script script, LessonRunner runner, LessonMethod lesson, SeedRun failing) {
+    LessonResult whole = runner.run(lesson, new RunOptions(0, failing.seed(), true));
+    LessonResult shortest = new Shortener().shorten(runner, whole);
+    Moments moments = new Moments(script, shortest.told().orElseThrow());
+    return moments.missing() == null
+        ? moments
+        : new Moments(script, whole.firstFailure().orElseThrow().trace());
+  }
+
+  private UserError none(Script script, LessonMethod lesson, long seeds, @Nullable Moments nearest)
+      throws IOException {
+    if (nearest == null) {
+      String why = script.fault().isEmpty() ? "fails" : "passes in spite of " + script.fault();
+      return new UserError("%s %s under each of %d seeds".formatted(lesson.id(), why, seeds));
+    }
+    Path file = OutputFolder.of(root).resolve(lesson.id() + "-nearest.jsonl");
+    TraceWriter.write(file, nearest.trace());
+    String after = nearest.notes().isEmpty() ? "" : " after the moments before it";
+    String sentences = String.join("\n  ", nearest.nearest(NEAREST));
+    Path all = file.startsWith(root) ? root.relativize(file) : file;
+    return new UserError(
+        "no run of %s under %d seeds shows \"%s\"%s. The nearest sentences are\n  %s\nSee all of them: ./lab view %s"
+            .formatted(lesson.id(), seeds, nearest.missing(), after, sentences, all));
+  }
+
+  /** The staff's solution, with a fault unless its name is empty. */
+  Solution solution(String fault, LessonMethod lesson) {
+    InstalledLab lab = lesson.lab();
+    Assignment assignment =
+        lab == null ? Assignment.of(Part.of(lesson)) : new Assignment(null, lab);
+    if (fault.isEmpty()) {
+      return assignment.solution(InstalledLab.REFERENCE, root);
+    }
+    Path faults = lab == null ? root.resolve(Recorder.FAULTS) : lab.faults();
+    Path file = faults.resolve(fault + ".fault");
+    if (!Files.isRegularFile(file)) {
+      throw new UserError(
+          "no fault %s; \"./lab faults %s--list\" names all"
+              .formatted(fault, lab == null ? "" : "--lab " + lab.name() + " "));
+    }
+    FaultTrial trial =
+        lab == null
+            ? new FaultTrial(
+                FaultTrial.student(assignment.sources(InstalledLab.REFERENCE, root).files()),
+                List.of())
+            : new FaultTrial(lab.referenceAsStudents(root), List.of());
+    return trial.broken(FaultFile.read(file));
   }
 }

@@ -122,7 +122,7 @@ class ScriptedRunsTest {
   void aSeedIsFoundThatShowsAllMomentsInTheirOrder() throws IOException {
     LessonMethod lesson = scene("split-vote");
     Moments moments =
-        new ScriptPlayer(ROOT, progress -> {}).play(split("yes in term 3"), lesson, 1);
+        new ScriptedRuns(ROOT, progress -> {}).play(split("yes in term 3"), lesson, 1);
     List<String> sentences = moments.notes().keySet().stream().map(moments::sentence).toList();
     assertThat(sentences.get(0)).contains("refused (term 2)");
     assertThat(sentences.get(1)).contains("yes in term 3");
