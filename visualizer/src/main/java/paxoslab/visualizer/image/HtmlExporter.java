@@ -168,7 +168,7 @@ final class HtmlExporter {
             Map.entry("@NARROW@", String.valueOf(Math.round(NARROW))),
             Map.entry("@TALL@", String.valueOf(Math.round(TALL))),
             Map.entry("@KIND@", lecture ? "lecture" : "run"),
-            Map.entry("@FACES@", SvgText.FACES),
+            Map.entry("@FACES@", SvgPainter.FACES),
             Map.entry("@INKS@", inks.style(".dark{%s}.light{%s}\n")),
             Map.entry("@PART@", shown.leftOut().map(HtmlExporter::part).orElse("")),
             Map.entry("@PAGE@", GSON.toJson(page)),

@@ -1,7 +1,9 @@
 package paxoslab.visualizer.image;
 
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +19,32 @@ import paxoslab.visualizer.drawing.TextMeasure;
 public final class SvgPainter {
   private static final String FILL = "fill";
 
+  /** The faces to ask for, widest first. */
+  static final String FACES = "Verdana, DejaVu Sans, sans-serif";
+
+  private static final double BOLD = 1.14;
+
+  /** By characters: their width at size 1 in Verdana and DejaVu Sans, rounded up. */
+  private static final Map<String, Double> GROUPS =
+      Map.of(
+          "ijl'", 0.3,
+          " ,.IJ/:;\\|", 0.35,
+          "()-[]tf", 0.4,
+          "!r\"", 0.46,
+          "*_`", 0.52,
+          "?FLcszkvxy", 0.6,
+          "$0123456789EPSTYabdeghnopqu{}–", 0.65,
+          "ABCHKNRUVXZ", 0.76,
+          "&DGMOQ#+<=>^w~·", 0.87);
+
+  /** By character, since a page asks for millions; all others are taken for the widest. */
+  private static final double[] WIDTHS = new double['–' + 1];
+
+  static {
+    Arrays.fill(WIDTHS, 1);
+    GROUPS.forEach((characters, width) -> characters.chars().forEach(c -> WIDTHS[c] = width));
+  }
+
   /** Control characters, and those that reverse the direction of the text after them. */
   private static final Pattern NO_TEXT =
       Pattern.compile("[\\p{Cc}\\p{Cs}\\u202a-\\u202e\\u2066-\\u2069\\ufffe\\uffff]");
@@ -29,9 +57,21 @@ public final class SvgPainter {
 
   private SvgPainter() {}
 
-  /** Measures texts as this painter writes them. */
+  /**
+   * Measures texts as this painter writes them. The reader chooses the face, so the widest counts.
+   * No font is asked, so a picture is the same everywhere.
+   */
   public static TextMeasure measure() {
-    return SvgText::width;
+    return SvgPainter::width;
+  }
+
+  private static double width(String text, Mark.Font font) {
+    double width = 0;
+    for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
+      int character = text.codePointAt(at);
+      width += character < WIDTHS.length ? WIDTHS[character] : 1;
+    }
+    return width * font.size() * (font.bold() ? BOLD : 1);
   }
 
   /**
@@ -45,7 +85,7 @@ public final class SvgPainter {
     Mark ground = new Mark.Box(0, 0, drawing.width(), drawing.height(), 0, drawing.ground());
     return "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%s\" height=\"%s\""
             .formatted(width, height)
-        + " viewBox=\"0 0 %s %s\" font-family=\"%s\"".formatted(width, height, SvgText.FACES)
+        + " viewBox=\"0 0 %s %s\" font-family=\"%s\"".formatted(width, height, FACES)
         + " stroke-linecap=\"round\" stroke-linejoin=\"round\">\n"
         + "<title>%s</title>\n".formatted(escaped(title))
         + Stream.concat(Stream.of(ground), drawing.marks().stream())
