@@ -2,6 +2,8 @@ package paxoslab.visualizer.view;
 
 import java.awt.GraphicsEnvironment;
 import java.awt.SplashScreen;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +12,10 @@ import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
+import paxoslab.course.CourseException;
+import paxoslab.course.CourseRubric;
 import paxoslab.junit.ProjectRoot;
+import paxoslab.store.Part;
 import paxoslab.trace.OutputFolder;
 import paxoslab.visualizer.gallery.GalleryRuns;
 
@@ -19,6 +24,7 @@ import paxoslab.visualizer.gallery.GalleryRuns;
  * solution}, {@code live}, {@code peers}, {@code without}.
  */
 public final class LabWindow extends Application {
+  private static final String LAB = "Paxos Lab";
   private static final double WIDTH = 1280;
   private static final double HEIGHT = 720;
 
@@ -34,15 +40,29 @@ public final class LabWindow extends Application {
     }
   }
 
+  /** The name of the assignment, as {@code course.json} beside the project's pom gives it. */
+  static String course(Path root) throws IOException {
+    Path file = root.resolve("course.json");
+    return Files.isRegularFile(file)
+        ? CourseRubric.read(file, Part.all(), Part.all()).assignment()
+        : LAB;
+  }
+
   @Override
   public void start(Stage stage) {
     Map<String, String> parameters = getParameters().getNamed();
     boolean present = Boolean.parseBoolean(parameters.get("present"));
     Path root = ProjectRoot.ofProcess();
-    CourseName course = CourseName.in(root);
+    String course = LAB;
+    String problem = "";
+    try {
+      course = course(root);
+    } catch (IOException | CourseException e) {
+      problem = String.valueOf(e.getMessage());
+    }
     Settings settings = new Settings(OutputFolder.of(root));
     Branches.Opener whatIf = trace -> GalleryRuns.whatIf(trace, parameters.get("solution"), root);
-    LabPane pane = new LabPane(course.title(), root.resolve("docs/gallery"), settings, whatIf);
+    LabPane pane = new LabPane(course, root.resolve("docs/gallery"), settings, whatIf);
     if (present) {
       pane.screens.togglePresent();
     }
@@ -65,7 +85,7 @@ public final class LabWindow extends Application {
     double width = present ? screen.getWidth() : Math.min(WIDTH, screen.getWidth());
     double height = present ? screen.getHeight() : Math.min(HEIGHT, screen.getHeight());
     Scene scene = new Scene(pane, width, height, CanvasPainter.color(pane.theme().ground()));
-    stage.setTitle(course.title());
+    stage.setTitle(course);
     stage.setScene(scene);
     stage.setMaximized(present);
     stage.setOnHidden(e -> pane.leave());
@@ -74,8 +94,8 @@ public final class LabWindow extends Application {
     stage.setOnShown(e -> closeSplash());
     stage.show();
     pane.focus();
-    if (!course.problem().isEmpty()) {
-      pane.say(course.problem());
+    if (!problem.isEmpty()) {
+      pane.say(problem);
     }
   }
 }

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import paxoslab.cli.CommandProvider;
+import paxoslab.course.CourseException;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Header;
@@ -260,11 +262,13 @@ class CommandsTest {
 
   @Test
   void theWindowIsNamedAfterTheCourse() throws IOException {
-    assertThat(CourseName.in(directory).title()).isEqualTo("Paxos Lab");
+    assertThat(LabWindow.course(directory)).isEqualTo("Paxos Lab");
     Path file = directory.resolve("course.json");
     Files.writeString(file, "{\"assignment\": \"CS 244b, lab 3\"}");
-    assertThat(CourseName.in(directory)).isEqualTo(new CourseName("CS 244b, lab 3", ""));
+    assertThat(LabWindow.course(directory)).isEqualTo("CS 244b, lab 3");
     Files.writeString(file, "{\"assignments\": 1}");
-    assertThat(CourseName.in(directory).problem()).isNotEmpty();
+    assertThatThrownBy(() -> LabWindow.course(directory))
+        .isInstanceOf(CourseException.class)
+        .hasMessageContaining("assignments");
   }
 }
