@@ -302,7 +302,7 @@ final class LaneHeads extends Marks {
         String safe = Wording.kept(entry.name(), entry.safe(), HELD);
         line("disk", safe, changed && entry.open() == null, theme.text());
       }
-      Disks.Write open = entry.open();
+      TraceEvent.Disk open = entry.open();
       if (open != null && isTold(open.value())) {
         String name = entry.name();
         String value =

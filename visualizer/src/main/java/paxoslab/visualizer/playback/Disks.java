@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -33,44 +34,36 @@ public final class Disks {
    * @param open the last write or deletion that a crash may undo, or null if there is none
    * @param changed the index of the event that made it so
    */
-  public record Entry(String name, @Nullable Value safe, @Nullable Write open, int changed) {}
-
-  /**
-   * A write, or with a null value a deletion.
-   *
-   * @param event its id
-   */
-  public record Write(int event, String name, @Nullable Value value) {}
+  public record Entry(String name, @Nullable Value safe, @Nullable Disk open, int changed) {}
 
   /** One peer's disk. */
   private static final class Shelf {
     private final ChangingValues<String, Entry> entries = new ChangingValues<>(NOTHING);
-    private final List<Write> open = new ArrayList<>();
+    private final List<Disk> open = new ArrayList<>();
 
     void see(int index, Disk disk) {
       if (disk.op() == DiskOp.SYNCED) {
-        close(index, write -> write.event() < disk.cause(), true);
+        close(index, write -> write.id() < disk.cause(), true);
       } else if (disk.op() == DiskOp.LOST) {
-        close(index, write -> write.event() == disk.cause(), false);
+        close(index, write -> write.id() == disk.cause(), false);
       } else if (disk.name() != null) {
-        open.add(new Write(disk.id(), disk.name(), disk.value()));
+        open.add(disk);
         change(index, disk.name(), entries.at(index, disk.name()).safe());
       }
     }
 
     /** These writes are open no more: they survive every crash from now on, or are lost. */
-    void close(int index, Predicate<Write> which, boolean survive) {
-      List<Write> closed = open.stream().filter(which).toList();
+    void close(int index, Predicate<Disk> which, boolean survive) {
+      List<Disk> closed = open.stream().filter(which).toList();
       open.removeAll(closed);
-      for (Write write : closed) {
-        change(
-            index, write.name(), survive ? write.value() : entries.at(index, write.name()).safe());
+      for (Disk write : closed) {
+        String name = Objects.requireNonNull(write.name());
+        change(index, name, survive ? write.value() : entries.at(index, name).safe());
       }
     }
 
     private void change(int index, String name, @Nullable Value safe) {
-      Write last =
-          open.stream().filter(w -> w.name().equals(name)).reduce((a, b) -> b).orElse(null);
+      Disk last = open.stream().filter(w -> name.equals(w.name())).reduce((a, b) -> b).orElse(null);
       entries.set(index, name, new Entry(name, safe, last, index));
     }
   }
@@ -83,7 +76,7 @@ public final class Disks {
       if (events.get(i) instanceof Disk disk) {
         shelves.computeIfAbsent(disk.peer(), peer -> new Shelf()).see(i, disk);
       } else if (events.get(i) instanceof Kill kill && shelves.containsKey(kill.peer())) {
-        shelves.get(kill.peer()).close(i, write -> !lost.contains(write.event()), true);
+        shelves.get(kill.peer()).close(i, write -> !lost.contains(write.id()), true);
       }
     }
   }
