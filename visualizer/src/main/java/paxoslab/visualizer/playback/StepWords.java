@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
-import paxoslab.visualizer.playback.Clauses.Clause;
+import paxoslab.visualizer.playback.FindingText.Clause;
 
 /** Finds the words with which a finding's sentence speaks of the steps of its proof. */
 record StepWords(Finding finding, String sentence, Timeline timeline) {
@@ -30,7 +30,7 @@ record StepWords(Finding finding, String sentence, Timeline timeline) {
     // What broke is what the sentence is about, whatever its words.
     int broken = timeline.indexOf(finding.at());
     Map<List<Integer>, Integer> places = new HashMap<>();
-    Map<Integer, Clause> clauses = new Clauses(finding, timeline).in(sentence);
+    Map<Integer, Clause> clauses = new FindingText(finding, timeline).clauses(sentence);
     for (List<Integer> step : inOrder(steps, broken)) {
       int end = clauses.isEmpty() ? end(step, places.values()) : -1;
       for (int index : step) {
