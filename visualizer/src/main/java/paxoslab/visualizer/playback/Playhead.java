@@ -13,10 +13,6 @@ public final class Playhead {
     this.timeline = timeline;
   }
 
-  public Timeline timeline() {
-    return timeline;
-  }
-
   /** The index of the present event; 0 in an empty trace. */
   public int index() {
     return index;
@@ -29,11 +25,6 @@ public final class Playhead {
   /** Goes to an index; one outside the run goes to the nearest end. */
   public void seek(int newIndex) {
     index = Math.max(0, Math.min(newIndex, timeline.size() - 1));
-  }
-
-  /** Goes some events forwards, or backwards if negative. */
-  public void step(int events) {
-    seek((int) Math.max(0, Math.min((long) index + events, Integer.MAX_VALUE)));
   }
 
   /**

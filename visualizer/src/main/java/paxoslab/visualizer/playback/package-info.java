@@ -11,9 +11,10 @@
  * paxoslab.solution}, Gson.
  *
  * <pre>{@code
- * Playhead playhead = new Playhead(new Timeline(trace));
+ * Timeline run = new Timeline(trace);
+ * Playhead playhead = new Playhead(run);
  * playhead.nextFinding();
- * String sentence = new Captions(playhead.timeline()).at(playhead.index());
+ * String sentence = new Captions(run).at(playhead.index());
  * }</pre>
  */
 package paxoslab.visualizer.playback;

@@ -33,7 +33,7 @@ final class Transport {
     if (window.run().playhead().atEnd()) {
       clock.stop();
     } else {
-      window.run().playhead().step(1);
+      window.run().playhead().seek(window.index() + 1);
     }
     window.moved();
   }
@@ -56,7 +56,7 @@ final class Transport {
   }
 
   void step(int events) {
-    move(run -> run.step(events));
+    goTo(window.index() + events);
   }
 
   /** Stops playing, and goes where a playhead can go. */

@@ -12,12 +12,12 @@ import paxoslab.visualizer.sample.TraceBuilder;
 class PlayheadTest {
   @Test
   void onALaneOnlyThatPeersEventsAreVisited() {
-    Playhead playhead =
-        new Playhead(new Timeline(paxoslab.visualizer.sample.Samples.brokenPromise()));
-    int lane = playhead.timeline().lane(0);
-    for (int i = 0; i < playhead.timeline().size(); i++) {
+    Timeline run = new Timeline(Samples.brokenPromise());
+    Playhead playhead = new Playhead(run);
+    int lane = run.lane(0);
+    for (int i = 0; i < run.size(); i++) {
       playhead.stepOnLane(1);
-      assertThat(playhead.timeline().lane(playhead.index())).isEqualTo(lane);
+      assertThat(run.lane(playhead.index())).isEqualTo(lane);
     }
     int last = playhead.index();
     assertThat(last).isPositive();
@@ -27,13 +27,14 @@ class PlayheadTest {
 
   @Test
   void stepsStayWithinTheRun() {
-    Playhead playhead = new Playhead(new Timeline(Samples.healthy()));
-    playhead.step(-1);
+    Timeline run = new Timeline(Samples.healthy());
+    Playhead playhead = new Playhead(run);
+    playhead.seek(-1);
     assertThat(playhead.index()).isZero();
-    playhead.step(Integer.MAX_VALUE);
+    playhead.seek(Integer.MAX_VALUE);
     assertThat(playhead.atEnd()).isTrue();
-    playhead.step(1);
-    assertThat(playhead.index()).isEqualTo(playhead.timeline().size() - 1);
+    playhead.seek(playhead.index() + 1);
+    assertThat(playhead.index()).isEqualTo(run.size() - 1);
   }
 
   @Test
@@ -44,13 +45,13 @@ class PlayheadTest {
     }
     builder.finding("one", 2, 0, "first", List.of());
     builder.finding("two", 4, 0, "second", List.of());
-    Playhead playhead = new Playhead(new Timeline(builder.build()));
+    Timeline run = new Timeline(builder.build());
+    Playhead playhead = new Playhead(run);
 
     playhead.previousFinding();
     assertThat(playhead.index()).isZero();
     playhead.nextFinding();
-    assertThat(Evidence.focus(playhead.timeline(), playhead.index()).map(f -> f.rule()))
-        .contains("one");
+    assertThat(Evidence.focus(run, playhead.index()).map(f -> f.rule())).contains("one");
     playhead.nextFinding();
     assertThat(playhead.index()).isEqualTo(4);
     playhead.nextFinding();
@@ -77,10 +78,11 @@ class PlayheadTest {
 
   @Test
   void anEmptyRunHasNoPresentEvent() {
-    Playhead playhead = new Playhead(new Timeline(new TraceBuilder("T", "test", 3).build()));
+    Timeline run = new Timeline(new TraceBuilder("T", "test", 3).build());
+    Playhead playhead = new Playhead(run);
     playhead.seek(10);
-    playhead.seek(playhead.timeline().indexAtOrBefore(3));
-    playhead.step(-1);
+    playhead.seek(run.indexAtOrBefore(3));
+    playhead.seek(-1);
     assertThat(playhead.event()).isEmpty();
     assertThat(playhead.index()).isZero();
   }

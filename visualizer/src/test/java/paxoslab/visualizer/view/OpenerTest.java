@@ -72,7 +72,7 @@ class OpenerTest {
   }
 
   private static int size(RunScreen screen) {
-    return screen.playhead().timeline().size();
+    return screen.timeline().size();
   }
 
   @Test
