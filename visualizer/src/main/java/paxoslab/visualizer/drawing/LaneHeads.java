@@ -2,12 +2,15 @@ package paxoslab.visualizer.drawing;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.Fate;
+import paxoslab.rules.Rules;
+import paxoslab.trace.Finding;
 import paxoslab.trace.Header.Group;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -15,6 +18,7 @@ import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.AcceptorState;
 import paxoslab.visualizer.playback.Disks;
 import paxoslab.visualizer.playback.Holdings;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Roles;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -145,8 +149,7 @@ final class LaneHeads extends Marks {
     Font font = sketch.font(14, false);
     // Near the upper edge they stand closer to their columns.
     double baseline = Math.max(font.size(), wanted);
-    Predicate<Integer> worded =
-        lane -> instance >= 0 && RowWords.of(plan, instance, lane).isPresent();
+    Predicate<Integer> worded = lane -> instance >= 0 && rowWords(lane).isPresent();
     if (baseline > wanted + font.size() || view.lanes().stream().allMatch(worded)) {
       return; // There is no room above so many lanes, or no row has ballots.
     }
@@ -220,7 +223,7 @@ final class LaneHeads extends Marks {
     if (!cells) {
       return;
     }
-    RowWords words = instance < 0 ? null : RowWords.of(plan, instance, lane).orElse(null);
+    RowWords words = instance < 0 ? null : rowWords(lane).orElse(null);
     if (words == null) {
       row(lane, baseline);
     } else {
@@ -255,6 +258,38 @@ final class LaneHeads extends Marks {
       next += stopped && next == below ? sketch.px(LINE) : 0;
       held(lane);
     }
+  }
+
+  /**
+   * What stands beside a peer's name where the dashes of an empty acceptor would say that it holds
+   * nothing, and that is wrong or not known.
+   */
+  private record RowWords(String text, int ink) {}
+
+  private Optional<RowWords> rowWords(int lane) {
+    AcceptorState state = plan.acceptors().at(plan.present(), instance, lane);
+    Finding kept =
+        plan.focus().filter(f -> f.rule().equals(Rules.VALUES_RELEASED.id())).orElse(null);
+    if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() == lane) {
+      return Optional.of(new RowWords("still holds a value", theme.violation()));
+    } else if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() < lane) {
+      // The peers are searched in their order, and the first value that is found ends the run.
+      return Optional.of(new RowWords("not checked", theme.muted()));
+    }
+    boolean silent = state.np() < 0 && state.na() < 0 && state.chosen() == null;
+    var disk = plan.acceptors().disks().at(plan.present(), lane);
+    boolean holds = disk.stream().anyMatch(entry -> entry.safe() != null);
+    return silent && holds
+        ? crash(lane).map(its -> new RowWords(its + ", disk only", theme.muted()))
+        : Optional.empty();
+  }
+
+  /** The fate of a peer that has lost its memory, in a few words; empty for all others. */
+  private Optional<String> crash(int lane) {
+    return timeline
+        .last(plan.present(), lane, Origins::isCrash)
+        .filter(event -> !(event instanceof TraceEvent.Restart back && back.memory()))
+        .map(e -> e instanceof TraceEvent.Kill ? EventMarks.stopped(e, timeline) : "is back");
   }
 
   private void log(int lane, boolean stopped, double baseline) {
