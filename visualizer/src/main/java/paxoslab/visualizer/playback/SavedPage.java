@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.Locale;
 import java.util.zip.GZIPInputStream;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
@@ -38,10 +37,6 @@ public final class SavedPage {
     } finally {
       Files.deleteIfExists(file);
     }
-  }
-
-  static boolean isPage(Path file) {
-    return file.toString().toLowerCase(Locale.ROOT).matches(".*\\.html?");
   }
 
   /**

@@ -92,7 +92,7 @@ public record TraceFile(Trace trace, List<String> problems) {
   /** Reads a trace, or the one inside a saved page. */
   private static List<String> read(Path path, TraceSink sink, LongConsumer bytes)
       throws IOException {
-    if (!SavedPage.isPage(path)) {
+    if (!path.toString().matches("(?i).*\\.html?")) {
       return TraceReader.read(path, sink, bytes);
     }
     try (InputStream in = SavedPage.open(path)) {

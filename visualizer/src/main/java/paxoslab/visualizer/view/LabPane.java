@@ -76,11 +76,7 @@ final class LabPane extends BorderPane implements Opener.Window {
 
   /** Opens a file; if it can't be read, says why, and what was open stays open. */
   void open(Path path) {
-    open(path, TraceEvent.NONE);
-  }
-
-  void open(Path path, int at) {
-    opener.open(path, at);
+    opener.open(path, TraceEvent.NONE);
   }
 
   /** The run that follows this one in the lecture, if it is part of one. */

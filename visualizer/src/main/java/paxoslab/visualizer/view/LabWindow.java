@@ -69,7 +69,7 @@ public final class LabWindow extends Application {
     boolean live = Boolean.parseBoolean(parameters.get("live"));
     if (parameters.containsKey("trace")) {
       int at = Integer.parseInt(parameters.getOrDefault("at", "-1"));
-      pane.open(Path.of(parameters.get("trace")), at);
+      pane.opener.open(Path.of(parameters.get("trace")), at);
       if (live) {
         pane.controls.playByHand();
       }

@@ -95,7 +95,7 @@ class BranchesTest {
   void afterWhatIfARunStillHasItsNotesAndOneCanAskAgain() throws Exception {
     LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
     Path run = Toolkit.GALLERY.resolve("03-why-promises.jsonl");
-    Toolkit.onScreen(() -> pane.open(run, 62));
+    Toolkit.onScreen(() -> pane.opener.open(run, 62));
     press(pane, KeyCode.P);
     String broke = headline(pane);
     assertThat(broke).contains("because p0 broke its promise");
@@ -149,7 +149,7 @@ class BranchesTest {
     LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
     Toolkit.onScreen(
         () -> {
-          pane.open(Toolkit.GALLERY.resolve("01-one-proposer.jsonl"), 17);
+          pane.opener.open(Toolkit.GALLERY.resolve("01-one-proposer.jsonl"), 17);
           Toolkit.press(pane.getCenter(), KeyCode.W);
           Toolkit.press(pane.getCenter(), KeyCode.DIGIT2);
         });
@@ -164,7 +164,7 @@ class BranchesTest {
   void ofTwoRunsWithFiveServersOneIsDrawnAndTheArrowKeysChooseIt() throws Exception {
     LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
     Path run = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8.jsonl");
-    Toolkit.onScreen(() -> pane.open(run, 0));
+    Toolkit.onScreen(() -> pane.opener.open(run, 0));
     press(pane, KeyCode.END);
     press(pane, KeyCode.W);
     press(pane, KeyCode.DIGIT2);
@@ -313,7 +313,8 @@ class BranchesTest {
   /** The words of the legend, or of the picture, of a lecture's run after W and some more keys. */
   private List<String> drawn(String lecture, boolean legend, KeyCode... keys) throws Exception {
     LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
-    Toolkit.onScreen(() -> pane.open(ProjectRoot.ofProcess().resolve(lecture + ".jsonl"), 0));
+    Toolkit.onScreen(
+        () -> pane.opener.open(ProjectRoot.ofProcess().resolve(lecture + ".jsonl"), 0));
     press(pane, KeyCode.END);
     press(pane, KeyCode.W);
     for (KeyCode key : keys) {
@@ -355,7 +356,7 @@ class BranchesTest {
   void atACrashOfRaftsLeaderTheQuestionIsAboutAnEntry() throws Exception {
     LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
     Path lecture = ProjectRoot.ofProcess().resolve("labs/raft/gallery/03-next-leader.jsonl");
-    Toolkit.onScreen(() -> pane.open(lecture, -1));
+    Toolkit.onScreen(() -> pane.opener.open(lecture, -1));
     press(pane, KeyCode.PAGE_DOWN);
     press(pane, KeyCode.W);
     assertThat(pane.screens.compare.said.heading())
@@ -395,7 +396,7 @@ class BranchesTest {
   @Test
   void whoeverHasFollowedARunToItsMistakeCanChooseAgain() throws Exception {
     LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
-    Toolkit.onScreen(() -> pane.open(Toolkit.GALLERY.resolve("03-why-promises.jsonl"), 62));
+    Toolkit.onScreen(() -> pane.opener.open(Toolkit.GALLERY.resolve("03-why-promises.jsonl"), 62));
     press(pane, KeyCode.W);
     press(pane, KeyCode.ENTER);
     assertThat(said(pane).heading()).startsWith("As it ran: ");

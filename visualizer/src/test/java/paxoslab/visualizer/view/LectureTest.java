@@ -155,9 +155,9 @@ class LectureTest {
         broken,
         pane -> {
           assertThat(event(pane)).isEqualTo(42);
-          pane.open(Toolkit.GALLERY.resolve("03-why-promises.jsonl"), TraceEvent.NONE);
+          pane.opener.open(Toolkit.GALLERY.resolve("03-why-promises.jsonl"), TraceEvent.NONE);
           assertThat(event(pane)).isEqualTo(27);
-          pane.open(broken, 45);
+          pane.opener.open(broken, 45);
           assertThat(event(pane)).isEqualTo(45);
         });
   }

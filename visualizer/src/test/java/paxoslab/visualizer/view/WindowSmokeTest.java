@@ -47,7 +47,7 @@ class WindowSmokeTest {
           pane = Toolkit.window(directory, Toolkit.GALLERY, opener);
           stage.setScene(pane.getScene());
           stage.show();
-          pane.open(trace, 0);
+          pane.opener.open(trace, 0);
           stage.toFront();
         });
     WaitForAsyncUtils.waitForFxEvents();
