@@ -1,7 +1,5 @@
 package paxoslab.visualizer.image;
 
-import static paxoslab.visualizer.image.StoryPicture.escaped;
-
 import java.util.List;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Code;
@@ -84,5 +82,10 @@ final class PageWords {
     if (!text.isEmpty()) {
       html.append("<%1$s>%2$s</%1$s>".formatted(element, escaped(text)));
     }
+  }
+
+  /** Text that may stand in an attribute, too. */
+  static String escaped(String text) {
+    return SvgPainter.escaped(text).replace("\"", "&quot;");
   }
 }
