@@ -44,14 +44,10 @@ public final class Playhead {
     return index >= timeline.size() - 1;
   }
 
-  /** Goes to the next finding after the present event, if there is one. */
-  public void nextFinding() {
-    Optional.ofNullable(timeline.findingIndexes().higher(index)).ifPresent(this::seek);
-  }
-
-  /** Goes to the finding before the present event, if there is one. */
-  public void previousFinding() {
-    Optional.ofNullable(timeline.findingIndexes().lower(index)).ifPresent(this::seek);
+  /** Goes to the next finding after the present event, or to the one before, if there is one. */
+  public void toFinding(boolean forwards) {
+    var all = timeline.findingIndexes();
+    Optional.ofNullable(forwards ? all.higher(index) : all.lower(index)).ifPresent(this::seek);
   }
 
   /** Goes to where the run fails, or else to its first finding, if it has any. */

@@ -13,7 +13,7 @@
  * <pre>{@code
  * Timeline run = new Timeline(trace);
  * Playhead playhead = new Playhead(run);
- * playhead.nextFinding();
+ * playhead.toFinding(true);
  * String sentence = new Captions(run).at(playhead.index());
  * }</pre>
  */

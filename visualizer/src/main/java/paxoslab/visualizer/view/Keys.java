@@ -6,7 +6,6 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.Followed.By;
-import paxoslab.visualizer.playback.Playhead;
 
 /** The window's keys. */
 final class Keys {
@@ -117,7 +116,7 @@ final class Keys {
       case DIGIT0, NUMPAD0 -> () -> screens.zoom(0);
       // Space plays wherever the focus is; a button that has it is pressed with Enter.
       case SPACE -> player::playOrPause;
-      case V -> () -> player.move(shift ? Playhead::previousFinding : Playhead::nextFinding);
+      case V -> () -> player.move(run -> run.toFinding(!shift));
       case N -> () -> window.lecture.nextNote(!shift);
       case F -> screens.spotlight::toggleCauses;
       case I -> () -> screens.spotlight.follow(By.INSTANCE);

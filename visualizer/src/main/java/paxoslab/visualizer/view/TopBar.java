@@ -12,7 +12,6 @@ import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveRun;
 import paxoslab.trace.Header;
-import paxoslab.visualizer.playback.Playhead;
 
 /** Above all: which run is open, and what can be done with it. */
 final class TopBar extends HBox {
@@ -62,7 +61,7 @@ final class TopBar extends HBox {
             Styles.item("Compare with another run (C)", controls::toggleCompare),
             Styles.item("Note on this event (M)", window.notes::write),
             new SeparatorMenuItem(),
-            Styles.item("Next broken rule (V)", () -> window.player.move(Playhead::nextFinding)),
+            Styles.item("Next broken rule (V)", () -> window.player.move(at -> at.toFinding(true))),
             Styles.item("Search the events (/)", screens::search),
             Styles.item("By order or by virtual time (X)", screens::toggleSpacing),
             new SeparatorMenuItem(),

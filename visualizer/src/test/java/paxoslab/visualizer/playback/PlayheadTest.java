@@ -48,15 +48,15 @@ class PlayheadTest {
     Timeline run = new Timeline(builder.build());
     Playhead playhead = new Playhead(run);
 
-    playhead.previousFinding();
+    playhead.toFinding(false);
     assertThat(playhead.index()).isZero();
-    playhead.nextFinding();
+    playhead.toFinding(true);
     assertThat(Evidence.focus(run, playhead.index()).map(f -> f.rule())).contains("one");
-    playhead.nextFinding();
+    playhead.toFinding(true);
     assertThat(playhead.index()).isEqualTo(4);
-    playhead.nextFinding();
+    playhead.toFinding(true);
     assertThat(playhead.index()).isEqualTo(4);
-    playhead.previousFinding();
+    playhead.toFinding(false);
     assertThat(playhead.index()).isEqualTo(2);
   }
 
