@@ -11,11 +11,10 @@ final class ColumnWords extends Marks {
   /** So many things that a lab's servers know have room there. */
   private static final int ROWS = 2;
 
-  private final Sketch page;
+  private final Sketch page = sketch.upright();
 
-  ColumnWords(Plan plan, Sketch page) {
+  ColumnWords(Plan plan) {
     super(plan);
-    this.page = page;
   }
 
   void draw() {

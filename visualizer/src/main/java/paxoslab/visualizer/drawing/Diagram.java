@@ -185,7 +185,7 @@ public final class Diagram {
     Viewport view = framing.view(frame, lanes, present, look);
     Plan plan = Plan.of(sketch, view, labels, present, look, framing.shown(present, look));
     drawMarks(plan, false);
-    new ColumnWords(plan, page).draw();
+    new ColumnWords(plan).draw();
     labels.write();
     return page.finish();
   }
@@ -222,7 +222,7 @@ public final class Diagram {
     lanes.forEach(new LaneMarks(plan)::drawLane);
     new ArrowMarks(plan).draw();
     new EventMarks(plan).drawPoints();
-    new ColumnWords(plan, page).drawNames();
+    new ColumnWords(plan).drawNames();
     labels.write();
     return page.finish();
   }

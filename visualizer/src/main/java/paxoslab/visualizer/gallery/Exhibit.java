@@ -26,11 +26,7 @@ record Exhibit(String name, String title, @Nullable Scope duel, String breaks, S
   private static final String DURABLE = SolutionFinder.DURABLE;
 
   static Exhibit played(String name, String title) {
-    return played(name, title, REFERENCE);
-  }
-
-  private static Exhibit played(String name, String title, String peers) {
-    return new Exhibit(name, title, null, "", peers);
+    return new Exhibit(name, title, null, "", REFERENCE);
   }
 
   private static Exhibit mistaken(String name, String title, RuleEntry breaks, String peers) {
@@ -70,7 +66,8 @@ record Exhibit(String name, String title, @Nullable Scope duel, String breaks, S
               "A store: a get from local state is not linearizable",
               StoreRules.KV_LINEARIZABLE,
               REFERENCE),
-          played("17-all-crash", "All peers crash, and the decision survives", DURABLE),
+          new Exhibit(
+              "17-all-crash", "All peers crash, and the decision survives", null, "", DURABLE),
           mistaken(
               "18-early-reply",
               "A reply that leaves before its sync ends",
