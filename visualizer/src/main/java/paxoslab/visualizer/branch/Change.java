@@ -59,7 +59,7 @@ public record Change(Kind kind, String words, int message, int after, Map<String
   }
 
   /** The beginning of a sentence that says what came of it. */
-  String condition() {
+  public String condition() {
     String when = kind == Kind.DELIVER ? " at once" : "";
     return message == TraceEvent.NONE ? "" : "If " + words + " " + fate() + when + ", ";
   }

@@ -12,6 +12,7 @@ import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Snippet;
 import paxoslab.visualizer.playback.Stops;
@@ -73,7 +74,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       String still =
           Milestone.choosesTwice(is) ? "two values are still chosen" : again(is, verdict, same);
       String made = cause.isEmpty() ? "" : upper.signs().get(cause.get(cause.size() - 1).index());
-      String early = "Your choice can't undo the mistake of step " + made + ".";
+      String early = "The mistake has already been made, in step " + made + ".";
       result = again ? still : another + verdict;
       if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
         String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
@@ -88,9 +89,12 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      int last = upper.steps().size();
-      boolean alone = last == lower.shared() + 1 && !Milestone.choosesTwice(was);
-      detail = alone ? "Step " + last + " doesn't happen now" : "Your choice hides it";
+      int got = before.chosen() == null ? -1 : before.chosen().end();
+      Stream<Integer> steps = upper.events().stream().filter(i -> i < was.size() && got >= 0);
+      Optional<Integer> caused =
+          steps.filter(i -> i == got || Origins.trigger(was, i) == got).findFirst();
+      Optional<String> step = caused.map(upper.signs()::get);
+      detail = step.map("Step %s doesn't happen now"::formatted).orElse("Your choice hides it");
       detail += ", but the code is still wrong" + where(broke, code) + ".";
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.

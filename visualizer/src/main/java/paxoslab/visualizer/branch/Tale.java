@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
@@ -99,6 +100,18 @@ public record Tale(
       signs.put(step.index(), own > 0 ? Character.toString('A' + own - 1) : "" + step.number());
     }
     return signs;
+  }
+
+  /** The index of the event whose step says how the run ends; -1 if the verdict has to. */
+  public int outcome() {
+    // A broken rule's verdict tells the last step if that is all the proof, or has its subject.
+    int last = wrong.stream().reduce(-1, Math::max);
+    boolean alone = wrong.size() == 1 && steps.size() <= 2;
+    String who = verdict.split(" ")[0] + " ";
+    Predicate<ProofPoint> breaks = s -> s.index() == last && (alone || s.words().startsWith(who));
+    Predicate<ProofPoint> ends = broken ? breaks : step -> step.words().contains(verdict);
+    Stream<ProofPoint> own = steps.stream().skip(Math.max(0, shared)).filter(ends);
+    return verdict.isEmpty() ? -1 : own.mapToInt(ProofPoint::index).max().orElse(-1);
   }
 
   /** The indexes of the events that have a number. */

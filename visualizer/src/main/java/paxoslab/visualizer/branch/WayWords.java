@@ -89,19 +89,24 @@ final class WayWords {
           ? "It is a refusal, so " + asker + " needn't hear it."
           : "That doesn't depend on this message.";
     }
-    Proposal last = other.proposal().orElse(null);
-    boolean retried =
-        last != null && last.proposer() == chosen.from() && last.index() > way.parting();
-    String to = run.laneName(chosen.to());
-    String again = "As it ran, %s refused it, and %s tried again.".formatted(to, asker);
-    return retried ? again : to + " would have refused it anyway.";
+    boolean rivals = other.proposal().filter(last -> last.index() > way.parting()).isPresent();
+    Optional<Proposal> wins =
+        way.proposal().filter(one -> rivals && one.proposer() != chosen.from());
+    return refused()
+        + wins.map(one -> " Ballot %d gets the majority.".formatted(one.accept().n())).orElse("");
+  }
+
+  /** That the other run's receiver refuses the chosen message; else "". */
+  private String refused() {
+    boolean no = chosen != null && other.refusal(chosen).isPresent();
+    return no ? run.laneName(chosen.to()) + " would have refused it anyway." : "";
   }
 
   /** Says how the run gets to its mistake without the message; "" if nothing stands in for it. */
   String despite() {
     boolean late = way.choice() == Kind.DELAY && chosen != null && chosen.end() < 0;
     Optional<String> again = way.repeat().map(one -> run.laneName(one.from()) + TRIES_AGAIN);
-    String instead = again.or(() -> way.sibling(other).map(this::enough)).orElse("");
+    String instead = again.or(() -> way.sibling(other).map(this::enough)).orElse(refused());
     return late ? "The rule breaks before the late message arrives." : instead;
   }
 
@@ -265,6 +270,7 @@ final class WayWords {
     TraceEvent reply = run.isPaxosAlone() ? run.answer(message.end()).orElse(null) : null;
     if (reply != null && !message.copy() && changes(message)) {
       String caption = new Captions(run).at(run.indexOf(reply.id()));
+      caption = caption.replaceFirst("ballot \\d+ with (.*) as accepted", "$1");
       return "At last, "
           + caption.replaceFirst(" to \\w+( for instance \\d+)?", "").replaceFirst("\\.$", "");
     }

@@ -130,8 +130,9 @@ final class ChoiceArrows extends Marks {
     boolean crowds = look.parts() || !plan.findings().isEmpty();
     Point to = shortOf(arrow, from, from.x() + view.columnWidth());
     if (isChosen(arrow) && !arrow.copy()) {
-      Wait wait = waits(arrow, view.area().right());
-      sketch.head(wait.end(), 0, sketch.px(13), Kind.REQUEST, theme.text());
+      Point end = new Point(view.area().right(), view.y(arrow.to()));
+      Wait wait = waits(arrow, end.x() - sketch.px(3 * TRACK));
+      point(arrow, wait.end(), tip(arrow, wait.end(), end, 0), 2, 4);
       labels.on(List.of(wait.line()), "1 s late", strong, theme.text(), 2 * TELLS);
       nameChosen(arrow, wait.line());
     } else if (!look.isByHand() && timeline.bringsValue(arrow.start())) {

@@ -54,7 +54,17 @@ final class ChoiceMarks extends Marks {
       Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
       Font font = sketch.font(loud ? 16 : 14, loud);
       int ink = loud ? theme.text() : theme.second();
-      labels.at(at, sketch.px(RING), side, words, font, ink, look.parts() ? TURN : 2 * TURN);
+      int lane = timeline.lane(index);
+      if (loud && lane > 0 && lane < timeline.peerLanes().size() - 1 && !words.equals("refuses")) {
+        // Messages leave a middle lane to both sides, so the words stand between them.
+        double wide = sketch.width(words, font) + sketch.px(8);
+        Box place = Box.around(at.plus(wide / 2 + sketch.px(2 * RING), 0), wide, font.size());
+        sketch.box(place, 0, theme.ground());
+        sketch.words(place.x() + sketch.px(4), at.y() + font.size() * 0.36, words, font, ink);
+        labels.reserve(place);
+      } else {
+        labels.at(at, sketch.px(RING), side, words, font, ink, look.parts() ? TURN : 2 * TURN);
+      }
     }
   }
 

@@ -3,15 +3,18 @@ package paxoslab.visualizer.drawing;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Milestone;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -46,6 +49,7 @@ public final class Columns {
   private final boolean byHand;
   private final boolean ofTwo;
   private final Set<Integer> numbered;
+  private final Set<Integer> origins = new HashSet<>();
   private final List<Pause> pauses;
   private final double[] middles;
 
@@ -75,6 +79,9 @@ public final class Columns {
     this.ofTwo = choice == null;
     this.numbered =
         marked.stream().filter(i -> i < run.size()).map(run::column).collect(Collectors.toSet());
+    marked.stream()
+        .filter(i -> i < run.size())
+        .forEach(i -> origins.add(run.column(origin(run.firstOfStep(i)))));
     Predicate<Pause> tells = one -> !ofTwo || one.micros(run) >= WAIT;
     this.pauses = Pause.among(kept, run, true).stream().filter(tells).toList();
     this.middles = new double[run.columnCount()];
@@ -129,11 +136,13 @@ public final class Columns {
   private void place(int step, @Nullable Arrow ends) {
     double place = floor;
     // Unless it is played by hand, a loss is drawn right where the message leaves.
-    if (ends == null || (byHand ? !ends.loopback() : !ends.isLost())) {
+    if (joins(step, origin(step))) {
+      place = at(origin(step));
+    } else if (ends == null || (byHand ? !ends.loopback() : !ends.isLost())) {
       int lane = ends == null ? run.lane(step) : ends.to();
       // The word of a refusal needs as much room as that of a number.
       boolean refused = ofTwo && ends != null && ends.refusal(run).isPresent();
-      boolean number = refused || numbered.contains(run.column(step));
+      boolean number = refused || isNumbered(step) || origins.contains(run.column(step));
       place = Math.max(place, ends == null ? past(last, lane, NEXT) : arrival(ends));
       place = Math.max(place, number ? past(last, lane, 1) : past(lastNumber, lane, 0.8));
       if (ofTwo && ends != null && ends.copy()) {
@@ -152,9 +161,34 @@ public final class Columns {
     // A cross needs room, and so do the words of a new leader and of a number.
     double cross = ofTwo && ends != null && ends.isLost() ? at(ends.start()) + 1 : 0;
     boolean leads = run.roles().begins(run).anyMatch(i -> run.column(i) == run.column(step));
-    boolean told = ofTwo && numbered.contains(run.column(step));
-    length = Math.max(length, leads ? place + NUMBERED : told ? place + NEXT : 0);
+    boolean told = ofTwo && isNumbered(step) && !run.isPaxosAlone();
+    length = Math.max(length, leads || told ? place + NUMBERED : 0);
     end = Math.max(end, Math.max(cross, place));
+  }
+
+  /**
+   * The index of the event that a step only completes, after a wait for the disk or as a peer's
+   * message to itself; else its own.
+   */
+  private int origin(int step) {
+    Arrow ends = run.arrows().ending(step).findFirst().orElse(null);
+    int cause = ends == null ? Origins.trigger(run, step) : ends.loopback() ? ends.start() : -1;
+    boolean own = cause >= 0 && run.lane(cause) == run.lane(step) && !run.isClient(run.lane(step));
+    return own && !byHand && run.time(step) - run.time(cause) < Milestone.AT_ONCE ? cause : step;
+  }
+
+  /** True if a step can stand at its origin: no other one lies between, nor two numbers there. */
+  private boolean joins(int step, int origin) {
+    boolean next = origin < step && at(origin) == last.getOrDefault(run.lane(step), -1.0);
+    boolean hides =
+        isNumbered(step)
+            && IntStream.range(origin, run.firstOfStep(step))
+                .anyMatch(i -> isNumbered(i) && run.lane(i) == run.lane(step));
+    return next && !hides && (!ofTwo || at(origin) >= floor);
+  }
+
+  private boolean isNumbered(int index) {
+    return numbered.contains(run.column(index));
   }
 
   private double arrival(Arrow message) {

@@ -162,6 +162,7 @@ public final class Diagram {
     Box lanes = new Box(names, 0, frame.width() - names, frame.height()).grown(-BEFORE / 2);
     Viewport view = framing.view(frame, lanes, last, look);
     Plan plan = Plan.of(sketch, view, new Labels(sketch, lanes), last, look, look.kept());
+    plan.labels().leads = false;
     drawMarks(plan, true);
     if (wordy) {
       new LaneHeads(plan, names).draw();

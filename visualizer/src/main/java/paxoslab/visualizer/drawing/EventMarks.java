@@ -82,7 +82,8 @@ final class EventMarks extends Marks {
       sketch.add(new Mark.Cross(at, sketch.px(CROSS), sketch.px(5), text));
     } else if (e instanceof TraceEvent.Timeout
         || e instanceof TraceEvent.Deaf
-        || e instanceof TraceEvent.Restart) {
+        || e instanceof TraceEvent.Restart
+        || (look.strip() != null && timeline.table().beginsElection(i))) {
       sketch.add(new Mark.Ring(at, sketch.px(6), sketch.px(2), text));
     } else if (isBare(i)) {
       return;
@@ -173,7 +174,7 @@ final class EventMarks extends Marks {
     boolean turns = starts || e instanceof TraceEvent.Kill || chosen(e);
     if (text.isEmpty() || !plan.inShort(i).isEmpty() || view.isFolded(lane) || !plan.isKept(i)) {
       return;
-    } else if (look.parts() && !turns && !timeline.table().beginsElection(i)) {
+    } else if (look.parts() && !turns) {
       return; // Two runs have room only for words on how they go on.
     }
     boolean now = i == plan.present() && !look.isForClass();
@@ -196,7 +197,8 @@ final class EventMarks extends Marks {
       labels.near(List.of(above), fits, font, plan.inkAt(i, theme.muted()), rank);
     } else {
       boolean disc = evidence.contains(i) || (stops != null && stops.contains(i));
-      double sign = disc || e instanceof TraceEvent.Kill ? FindingMarks.DISC : SIGN;
+      boolean large = disc || e instanceof TraceEvent.Kill || (begins && look.strip() != null);
+      double sign = large ? FindingMarks.DISC : SIGN;
       sign = plan.hasBars() && timeline.isClient(lane) ? OperationMarks.BESIDE : sign;
       Side side = starts ? Side.LEFT : e instanceof TraceEvent.Restart ? Side.RIGHT : Side.MIDDLE;
       labels.at(view.at(i, lane), sketch.px(sign), side, text, font, ink, rank);

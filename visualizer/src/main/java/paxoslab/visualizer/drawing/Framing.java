@@ -80,10 +80,8 @@ final class Framing {
     boolean clients =
         kept == null || kept.stream().map(timeline::lane).anyMatch(timeline::isClient);
     view = IdleClients.fold(view.inPlainOrder(), clients ? null : kept);
-    // Two runs need the room of a server that has stopped before their pictures begin.
     BitSet folded = (BitSet) view.folded().clone();
-    int begins = strip.parting() < 0 || kept == null ? 0 : kept.nextSetBit(0);
-    timeline.peerLanes().stream().filter(i -> timeline.killedAt(i) < begins).forEach(folded::set);
+    strip.idle().forEach(folded::set);
     return view.folding(folded);
   }
 

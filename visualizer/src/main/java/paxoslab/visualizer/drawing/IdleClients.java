@@ -3,7 +3,6 @@ package paxoslab.visualizer.drawing;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import paxoslab.diagnose.Names;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -60,12 +59,8 @@ final class IdleClients {
   /** How many share a row, in words, and whether they wait for an answer all the while. */
   static String words(Viewport view) {
     BitSet folded = view.folded();
-    int all = folded.cardinality();
     Timeline run = view.timeline();
-    List<String> stopped = run.peerLanes().stream().filter(folded::get).map(run::laneName).toList();
-    if (!stopped.isEmpty()) {
-      return Names.listed(stopped) + (stopped.size() == 1 ? " has" : " have") + " stopped";
-    }
+    long all = folded.stream().filter(run::isClient).count();
     long waiting =
         run.operations().all().stream()
             .filter(o -> folded.get(o.client()) && o.call() < view.first())

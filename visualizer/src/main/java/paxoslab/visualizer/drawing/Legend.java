@@ -70,10 +70,19 @@ final class Legend extends Marks {
       sign("time passes", at -> PauseMarks.sign(sketch, at));
     }
     if (look.strip() != null) {
+      if (look.kept() != null && look.kept().stream().anyMatch(timeline.table()::beginsElection)) {
+        sign(
+            "election timeout",
+            at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));
+      }
       int last = look.kept() == null ? 0 : look.kept().length();
       if (view.lanes().stream().anyMatch(i -> timeline.table().log().committed(last, i) > 0)) {
         int ink = theme.term(1);
         sign("committed entry", at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, ink));
+      }
+      List<String> idle = look.strip().idle().stream().map(this::idle).toList();
+      if (!idle.isEmpty()) {
+        entries.add(new Entry("not drawn: " + String.join(", ", idle), 0, at -> {}));
       }
       return;
     }
@@ -87,6 +96,16 @@ final class Legend extends Marks {
     } else if (Holdings.areVotes(timeline) && plan.acceptors().manyInstances()) {
       entries.add(new Entry("#%d: instance %<d".formatted(plan.lastInstance()), 0, at -> {}));
     }
+  }
+
+  private String idle(int server) {
+    String name = timeline.laneName(server);
+    Stream<String> cuts =
+        timeline.cuts().stream()
+            .filter(cut -> cut.start() < look.message() && look.message() < cut.end())
+            .map(cut -> cut.words(timeline, timeline.peerLanes()::contains));
+    String state = cuts.anyMatch((name + " is cut off")::equals) ? " (cut off)" : "";
+    return name + (timeline.killedAt(server) < look.message() ? " (stopped)" : state);
   }
 
   /** Adds an entry whose symbol is drawn around a point. */

@@ -2,7 +2,6 @@ package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import paxoslab.visualizer.drawing.Mark.Font;
 
 /** Breaks the lanes where a long time passes, and says how long. */
@@ -63,14 +62,7 @@ final class PauseMarks extends Marks {
         places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
       }
     }
-    if (look.strip() != null && look.parts() && pause.after() >= look.strip().parting()) {
-      // Two runs have different time scales, and these words say so.
-      String later = String.format(Locale.ROOT, "%.1f s later", pause.micros(timeline) / 1e6);
-      double off = view.ribbon() / 2 + 1.3 * font.size();
-      Point above = new Point(middle, view.y(view.lanes().get(0)) - off);
-      Point below = above.plus(0, (view.lanes().size() - 1) * view.laneHeight() + 2 * off);
-      labels.near(List.of(below, above), later, font, theme.second(), RANK);
-    } else if ((look.isByHand() || look.message() < 0) && !look.parts()) {
+    if ((look.isByHand() || look.message() < 0) && !look.parts()) {
       labels.near(
           places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
     }

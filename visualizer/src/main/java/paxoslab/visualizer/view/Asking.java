@@ -13,7 +13,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
-import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveStep;
@@ -134,8 +133,11 @@ final class Asking {
       boolean plays = now.isByHand() && now.two() == null;
       boolean turns = HandWords.turn(shown).isPresent();
       view.headline.leadWithDetail(!plays ? "turn" : turns ? "good" : "news");
-      String chosen = plays && end ? HandWords.chosen(run.timeline()) : "";
-      view.headline.recall(turns || words.heading().contains(chosen) ? "" : chosen);
+      String chosen = now.isByHand() && end && !both ? HandWords.chosen(run.timeline()) : "";
+      view.headline.recall((plays && turns) || words.heading().contains(chosen) ? "" : chosen);
+    }
+    if (both && !now.isByHand() && shown.change() != null) {
+      view.headline.stress(shown.change().condition(), words.lower().outcome() >= 0);
     }
     branches.tools.show(shown, moment, message);
     int decided = shown.change() == null ? TraceEvent.NONE : shown.change().message();
@@ -281,7 +283,6 @@ final class Asking {
           () -> asked().flatMap(message -> message.end(Kind.DROP)).ifPresent(branches::play);
       case LEFT -> branches.isByHand() ? null : () -> move(-1);
       case RIGHT -> branches.isByHand() ? null : () -> move(1);
-      case UP, DOWN -> () -> view.prefer(key.getCode() == KeyCode.UP);
       case TAB -> () -> next(key.isShiftDown() ? -1 : 1);
       case ENTER, A -> key.getTarget() instanceof ButtonBase ? null : branches::deliverAll;
       case ESCAPE -> proposes ? this::toggleProposals : null;

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -31,7 +30,7 @@ import paxoslab.visualizer.playback.Timeline;
 
 /**
  * A run in which somebody chooses how it goes on; and once it parts from another run, both above
- * each other, or with many lanes one at a time.
+ * each other.
  */
 final class CompareView extends BorderPane {
   /** Beside the pictures, letters are at least so large; at most larger by a share of the width. */
@@ -42,9 +41,6 @@ final class CompareView extends BorderPane {
   /** The words take this share of the width. */
   private static final double WORDS = 0.3;
 
-  /** A lower lane has no room for words between itself and the next one. */
-  private static final double LOWEST = 60;
-
   /** By hand, a ballot takes so many columns from its start until all have learned its value. */
   private static final double BALLOT = 6.5;
 
@@ -52,19 +48,12 @@ final class CompareView extends BorderPane {
   private static final double SQUEEZE = 1.25;
 
   final HeadlinePane headline = new HeadlinePane();
-  private final TaleView above = new TaleView("↑", () -> prefer(true));
-  private final TaleView below = new TaleView("↓", () -> prefer(false));
+  private final TaleView above = new TaleView();
+  private final TaleView below = new TaleView();
   private final VBox tales = new VBox(above, below);
   final LanesView upper = new LanesView();
   final LanesView lower = new LanesView();
-  private final Label shown = Styles.label("", "shown");
-  private final VBox runs = new VBox(shown, upper, lower);
-
-  /** So many lanes each of two pictures needs; 0 if the two are to be seen in any case. */
-  private int lanes;
-
-  /** True if somebody wants to see the upper run where only one has room. */
-  private boolean wantsUpper;
+  private final VBox runs = new VBox(upper, lower);
 
   /** True if the headline tells of a broken rule. */
   private boolean broken;
@@ -104,34 +93,15 @@ final class CompareView extends BorderPane {
     runs.layoutBoundsProperty().addListener((o, was, is) -> fit());
   }
 
-  /** Shows the pictures that have room, and their words in the largest letters that have. */
+  /** Gives the words beside the pictures the largest letters that have room. */
   private void fit() {
     double high = runs.getHeight() / (above.isVisible() ? 2 : 1);
-    boolean alone = above.isVisible() && high < lanes * LOWEST;
-    Styles.shown(upper, above.isVisible() && (!alone || wantsUpper));
-    Styles.shown(lower, !alone || !wantsUpper);
-    Styles.shown(shown, alone);
-    shown.setText("Shown here: " + (wantsUpper ? said.upper() : said.lower()).title());
-    int size = SMALLEST + (int) (getWidth() * LARGER);
-    shown.setStyle("-fx-font-size: " + size + "px;");
-    boolean repeats = said.upper().broken() && said.lower().broken() && said.lower().shared() < 1;
-    above.stand(alone, upper.isVisible(), repeats);
-    below.stand(alone, lower.isVisible(), repeats);
     double wide = WORDS * getWidth();
-    double needs;
+    int size = SMALLEST + (int) (getWidth() * LARGER);
     do {
       tales.setStyle("-fx-font-size: " + size + "px;");
       tales.applyCss();
-      double first = above.needs(wide);
-      needs = alone ? (first + below.needs(wide)) / 2 : Math.max(first, below.needs(wide));
-    } while (--size >= SMALLEST && needs > high);
-  }
-
-  /** Where only one run has room, shows the upper or the lower one. */
-  void prefer(boolean upperOne) {
-    wantsUpper = upperOne;
-    fit();
-    (lower.isVisible() ? lower : upper).requestFocus();
+    } while (--size >= SMALLEST && Math.max(above.needs(wide), below.needs(wide)) > high);
   }
 
   /** The run above the open one; that one itself if they are the same. */
@@ -180,8 +150,7 @@ final class CompareView extends BorderPane {
     Styles.shown(tales, !words.lower().equals(Tale.NONE));
     Styles.shown(above, other != null && !words.upper().equals(Tale.NONE));
     runs.getStyleClass().setAll(tales.isVisible() ? "two" : "one");
-    lanes = 0;
-    wantsUpper = false;
+    Styles.shown(upper, above.isVisible());
     fit();
   }
 
@@ -236,8 +205,9 @@ final class CompareView extends BorderPane {
     boolean proves = broken || (timeline.trace().failure().isPresent() && !choice.asks());
     Look look = (proves ? Look.ALL : Look.ALL.marking(past)).keeping(kept);
     Map<Integer, String> words = own ? Evidence.told(timeline, timeline.size()) : Map.of();
-    var told = new Strip.Steps(Map.of(), Set.copyOf(past), words, HandWords.turns(timeline), false);
-    Strip strip = new Strip(axis.until(length), place, message, choice, -1, told);
+    var told =
+        new Strip.Steps(Map.of(), Set.copyOf(past), words, HandWords.turns(timeline), -1, false);
+    Strip strip = new Strip(axis.until(length), place, message, choice, -1, told, List.of());
     lower.strip(run, run.index(), look.in(strip));
   }
 
@@ -259,9 +229,13 @@ final class CompareView extends BorderPane {
   }
 
   private void drawCluster(LanesView in, RunScreen of, Tale tale, Axis axis, Strip.Choice choice) {
-    Strip.Steps steps = new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), Map.of(), false);
+    Strip.Steps steps =
+        new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), Map.of(), tale.outcome(), false);
     Look look = Look.ALL.marking(tale.events()).keeping(played(of.timeline()));
-    in.strip(of, of.timeline().size() - 1, look.in(new Strip(axis, 0, -1, choice, fork(), steps)));
+    in.strip(
+        of,
+        of.timeline().size() - 1,
+        look.in(new Strip(axis, 0, -1, choice, fork(), steps, List.of())));
   }
 
   /**
@@ -280,15 +254,14 @@ final class CompareView extends BorderPane {
     own.follow(kept, their.run(), others);
     their.follow(others, own.run(), kept);
     Axes axes = axes(kept, others);
-    lanes = (clients ? run.timeline().laneNames() : run.timeline().peerLanes()).size();
-    fit();
-    lower.strip(run, own.last(kept), look(own, kept, axes.own));
-    upper.strip(compared(), their.last(others), look(their, others, axes.theirs));
+    List<Integer> idle = own.idle(kept, clients, their.active(others));
+    lower.strip(run, own.last(kept), look(own, kept, axes.own, idle));
+    upper.strip(compared(), their.last(others), look(their, others, axes.theirs, idle));
   }
 
-  private Look look(Excerpt excerpt, BitSet kept, Axis axis) {
+  private Look look(Excerpt excerpt, BitSet kept, Axis axis, List<Integer> idle) {
     Strip.Steps steps = excerpt.steps(excerpt.tale() == said.lower());
-    Strip strip = new Strip(axis, 0, excerpt.message(), null, fork(), steps);
+    Strip strip = new Strip(axis, 0, excerpt.message(), null, fork(), steps, idle);
     return Look.ALL.marking(excerpt.told()).keeping(kept).in(strip);
   }
 

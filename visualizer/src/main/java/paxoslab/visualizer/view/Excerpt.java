@@ -1,8 +1,11 @@
 package paxoslab.visualizer.view;
 
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -32,6 +35,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** Before a question, so many are. */
   private static final int ASKED = 7;
 
+  /** So many lanes each of two runs has room for. */
+  private static final int FEW = 3;
+
   /** So many steps, times the lanes, can be told apart. */
   private static final int ROOM = 120;
 
@@ -44,12 +50,14 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   Strip.Steps steps(boolean below) {
     Map<Integer, String> turns = HandWords.turns(run);
     run.arrows().stream().filter(this::commits).forEach(ack -> turns.put(ack.end(), "commits"));
-    return new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), turns, below);
+    return new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), turns, tale.outcome(), below);
   }
 
   /** True for the reply that commits what the message and those beside it bring. */
   private boolean commits(Arrow ack) {
-    boolean beside = run.table().isAck(ack.start()) && isBeside(run.matter().sentAt(ack.start()));
+    int asked = run.table().isAck(ack.start()) ? run.matter().sentAt(ack.start()) : -1;
+    boolean beside =
+        isBeside(asked) || told().contains(asked) || (asked >= 0 && ack.start() == message);
     IntUnaryOperator committed = index -> run.table().log().committed(index, ack.to());
     int got = beside && ack.isHeard() ? ack.end() : 0;
     return got > 0
@@ -65,6 +73,26 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         || message < 0
         || told().stream().anyMatch(index -> run.isClient(run.lane(index)))
         || run.arrows().stream().filter(a -> a.isOfClient(run)).anyMatch(tells);
+  }
+
+  /** The lanes that have a part in some events. */
+  Set<Integer> active(BitSet kept) {
+    Set<Integer> lanes = new HashSet<>(told().stream().map(run::lane).toList());
+    for (Arrow a : run.arrows()) {
+      boolean drawn = a.isHeard() && !a.loopback() && kept.get(a.start()) && kept.get(a.end());
+      lanes.addAll(drawn || a.start() == message ? List.of(a.from(), a.to()) : List.of());
+    }
+    return lanes;
+  }
+
+  /** The servers that get no lanes: they have stopped, or do nothing in either run among many. */
+  List<Integer> idle(BitSet kept, boolean clients, Set<Integer> others) {
+    List<Integer> idle = new ArrayList<>(run.peerLanes());
+    idle.removeAll(active(kept));
+    idle.removeAll(others);
+    int spare = (clients ? run.laneNames() : run.peerLanes()).size() - FEW;
+    Predicate<Integer> stopped = lane -> run.killedAt(lane) < kept.nextSetBit(0);
+    return idle.stream().filter(stopped.or(lane -> idle.indexOf(lane) < spare)).toList();
   }
 
   /** All that matters up to an event. */
@@ -161,7 +189,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** The index of the event with which the message's step begins; for a reply, its request's. */
   private int begin() {
     int asked = message < 0 ? -1 : run.matter().sentAt(message);
-    return asked < 0 ? run.size() : run.firstOfStep(asked);
+    int cause = asked < 0 ? -1 : Origins.trigger(run, asked);
+    boolean elects = cause >= 0 && run.table().beginsElection(cause);
+    return asked < 0 ? run.size() : run.firstOfStep(elects ? cause : asked);
   }
 
   /** True for a crash, a healing and an election timeout: else lanes change without a cause. */
@@ -215,7 +245,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     }
     // Earlier losses, and what a server sends itself, would compete with the question.
     kept.andNot(run.arrows().events(Arrow::loopback));
-    Predicate<Arrow> stays = a -> numbered.isEmpty() ? isBeside(a.start()) : a.start() == message;
+    boolean votes = numbered.isEmpty() && run.isPaxos();
+    Predicate<Arrow> stays = a -> votes ? isBeside(a.start()) : a.start() == message;
     Stream<Arrow> lost = run.arrows().stream().filter(a -> a.isLost() && !stays.test(a));
     lost.map(Arrow::end).filter(i -> i >= 0).forEach(kept::clear);
     addRequest(kept, message);

@@ -140,8 +140,9 @@ final class HandTools extends VBox {
     boolean wrong = recorded.timeline().trace().failure().isPresent() && !run.isByHand();
     boolean own = !recorded.code().staffs() && !recorded.code().files().isEmpty();
     Styles.shown(code, wrong && own && undo.isVisible());
-    another.setText(prepared ? "Choose yourself…" : "Another message…");
-    Styles.shown(another, moment.waiting().size() > (asked != null ? 1 : 0));
+    long more = moment.waiting().stream().filter(one -> one != asked && !one.isPolite()).count();
+    another.setText(prepared ? "Choose yourself…" : more + " more under way…");
+    Styles.shown(another, more > 0);
 
     Styles.shown(row, row.isVisible() && goesOn && run == opened);
     Styles.shown(propose, goesOn && run.number() > 0);

@@ -65,7 +65,8 @@ class ChoiceArrowsTest {
                     choice,
                     -1,
                     new Strip.Steps(
-                        Map.of(), Set.of(), Map.of(), HandWords.turns(timeline), false)));
+                        Map.of(), Set.of(), Map.of(), HandWords.turns(timeline), -1, false),
+                    List.of()));
     DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
     return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), look);
   }

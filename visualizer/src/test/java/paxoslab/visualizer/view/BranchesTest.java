@@ -2,14 +2,10 @@ package paxoslab.visualizer.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
@@ -26,8 +22,6 @@ import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
-import paxoslab.visualizer.drawing.Drawing;
-import paxoslab.visualizer.drawing.Mark;
 import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.sample.Samples;
 
@@ -45,7 +39,7 @@ class BranchesTest {
   }
 
   /** Presses a key, and waits until what that plays has been played. */
-  private static void press(LabPane pane, KeyCode key) throws Exception {
+  static void press(LabPane pane, KeyCode key) throws Exception {
     Toolkit.onScreen(() -> Toolkit.press(pane.getCenter(), key));
     pane.branches.work().get(60, TimeUnit.SECONDS);
   }
@@ -109,7 +103,7 @@ class BranchesTest {
   }
 
   private static String headline(LabPane pane) {
-    return ((Text) pane.screens.desk.lookup(".words")).getText();
+    return ((Text) pane.screens.desk.lookup(".sentence")).getText();
   }
 
   @Test
@@ -158,25 +152,6 @@ class BranchesTest {
       Toolkit.onScreen(() -> {});
     }
     assertThat(said(pane).lower().title()).isEqualTo("What if it is lost");
-  }
-
-  @Test
-  void ofTwoRunsWithFiveServersOneIsDrawnAndTheArrowKeysChooseIt() throws Exception {
-    LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
-    Path run = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8.jsonl");
-    Toolkit.onScreen(() -> pane.opener.open(run, 0));
-    press(pane, KeyCode.END);
-    press(pane, KeyCode.W);
-    press(pane, KeyCode.DIGIT2);
-    CompareView view = pane.screens.compare;
-    Toolkit.onScreen(pane::layout);
-    assertThat(List.of(view.upper, view.lower))
-        .filteredOn(Node::isVisible)
-        .containsExactly(view.lower);
-    press(pane, KeyCode.UP);
-    assertThat(List.of(view.upper, view.lower))
-        .filteredOn(Node::isVisible)
-        .containsExactly(view.upper);
   }
 
   @Test
@@ -310,48 +285,6 @@ class BranchesTest {
         });
   }
 
-  /** The words of the legend, or of the picture, of a lecture's run after W and some more keys. */
-  private List<String> drawn(String lecture, boolean legend, KeyCode... keys) throws Exception {
-    LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
-    Toolkit.onScreen(
-        () -> pane.opener.open(ProjectRoot.ofProcess().resolve(lecture + ".jsonl"), 0));
-    press(pane, KeyCode.END);
-    press(pane, KeyCode.W);
-    for (KeyCode key : keys) {
-      press(pane, key);
-    }
-    List<Mark.Words> words = new ArrayList<>();
-    Toolkit.onScreen(
-        () -> {
-          Toolkit.layout(pane);
-          LanesView lanes = pane.screens.compare.lower;
-          Drawing drawing =
-              legend
-                  ? lanes.legend(pane.branches.tools.legend.frame())
-                  : pane.run().diagram().drawLanes(lanes.frame(), pane.index(), lanes.look());
-          words.addAll(drawing.marks(Mark.Words.class));
-        });
-    return words.stream().map(Mark.Words::text).toList();
-  }
-
-  @Test
-  void theLegendNamesTheSignsOfTheRunsOwnProtocol() throws Exception {
-    assertThat(drawn("labs/raft/gallery/figure-8", true, KeyCode.DIGIT2))
-        .contains("time passes", "committed entry")
-        .doesNotContain("prepare");
-    assertThat(drawn("docs/gallery/02-adoption", true))
-        .contains("promises", "accepts")
-        .doesNotContain("term", "committed entry");
-  }
-
-  @Test
-  void aLostMessageAndALateOneSayWhatBecameOfThem() throws Exception {
-    assertThat(drawn("labs/raft/gallery/03-next-leader", false, KeyCode.DIGIT2)).contains("lost");
-    assertThat(drawn("labs/raft/gallery/01-election", false, KeyCode.DIGIT3))
-        .containsAnyOf("late", "1 s late")
-        .doesNotContain("lost");
-  }
-
   @Test
   void atACrashOfRaftsLeaderTheQuestionIsAboutAnEntry() throws Exception {
     LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
@@ -361,28 +294,6 @@ class BranchesTest {
     press(pane, KeyCode.W);
     assertThat(pane.screens.compare.said.heading())
         .isEqualTo("What becomes of entry \"a\" from s0 to s2?");
-  }
-
-  @Test
-  void aServerThatHasStoppedLeavesItsRoomToTheOthers() throws Exception {
-    assertThat(drawn("labs/raft/gallery/05-who-may-lead", false, KeyCode.DIGIT2))
-        .contains("s0 has stopped", "s1", "s2")
-        .doesNotContain("s0");
-  }
-
-  @Test
-  void theLowerRunHasNoWordsForWhatTheUpperOneShows() throws Exception {
-    assertThat(drawn("docs/gallery/03-why-promises", false)).contains("prepare 4");
-    assertThat(drawn("docs/gallery/03-why-promises", false, KeyCode.DIGIT2))
-        .contains("lost")
-        .doesNotContain("prepare 4");
-  }
-
-  @Test
-  void aRunWithoutNotesKeepsItsNumberedStepsAtTheQuestion() throws Exception {
-    Path own = directory.resolve("own.jsonl");
-    Files.copy(ProjectRoot.ofProcess().resolve("docs/gallery/04-why-the-highest.jsonl"), own);
-    assertThat(drawn(directory.resolve("own").toString(), false)).contains("1", "?");
   }
 
   @Test
@@ -402,12 +313,5 @@ class BranchesTest {
     assertThat(said(pane).heading()).startsWith("As it ran: ");
     Toolkit.onScreen(() -> pane.branches.undo());
     assertThat(said(pane).heading()).startsWith("What becomes of");
-  }
-
-  @Test
-  void aPartitionNamesNoClientThatHasNoLane() throws Exception {
-    assertThat(drawn("labs/raft/gallery/figure-8", false, KeyCode.DIGIT2))
-        .contains("s0 is cut off")
-        .noneMatch(words -> words.contains("c1"));
   }
 }

@@ -1,0 +1,126 @@
+package paxoslab.visualizer.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static paxoslab.visualizer.view.BranchesTest.press;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import javafx.scene.input.KeyCode;
+import javafx.scene.text.Text;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import paxoslab.junit.ProjectRoot;
+import paxoslab.visualizer.drawing.Drawing;
+import paxoslab.visualizer.drawing.Mark;
+import paxoslab.visualizer.gallery.GalleryRuns;
+
+/** The pictures of a question and of two runs, at the end of a lecture. */
+class WhatIfPictureTest {
+  @TempDir Path directory;
+
+  private static <T> T onScreen(Supplier<T> value) throws Exception {
+    CompletableFuture<T> made = new CompletableFuture<>();
+    Toolkit.onScreen(() -> made.complete(value.get()));
+    return made.join();
+  }
+
+  /** A lecture's run after W and some more keys. */
+  private LabPane after(String lecture, KeyCode... keys) throws Exception {
+    Branches.Opener opener = trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess());
+    LabPane pane = onScreen(() -> Toolkit.window(directory, directory, opener));
+    Toolkit.onScreen(() -> pane.opener.open(ProjectRoot.ofProcess().resolve(lecture + ".jsonl"), 0));
+    press(pane, KeyCode.END);
+    press(pane, KeyCode.W);
+    for (KeyCode key : keys) {
+      press(pane, key);
+    }
+    Toolkit.onScreen(() -> Toolkit.layout(pane));
+    return pane;
+  }
+
+  private static Drawing lower(LabPane pane) throws Exception {
+    LanesView lanes = pane.screens.compare.lower;
+    return onScreen(
+        () -> pane.run().diagram().drawLanes(lanes.frame(), pane.index(), lanes.look()));
+  }
+
+  /** The words of the legend, or of the lower picture. */
+  private List<String> drawn(String lecture, boolean legend, KeyCode... keys) throws Exception {
+    LabPane pane = after(lecture, keys);
+    LanesView lanes = pane.screens.compare.lower;
+    Drawing drawing =
+        legend ? onScreen(() -> lanes.legend(pane.branches.tools.legend.frame())) : lower(pane);
+    return drawing.marks(Mark.Words.class).stream().map(Mark.Words::text).toList();
+  }
+
+  @Test
+  void theLegendNamesTheSignsOfTheRunsOwnProtocol() throws Exception {
+    assertThat(drawn("labs/raft/gallery/figure-8", true, KeyCode.DIGIT2))
+        .contains("time passes", "committed entry")
+        .doesNotContain("prepare");
+    assertThat(drawn("docs/gallery/02-adoption", true))
+        .contains("promises", "accepts")
+        .doesNotContain("term", "committed entry");
+  }
+
+  @Test
+  void aLostMessageAndALateOneSayWhatBecameOfThem() throws Exception {
+    assertThat(drawn("labs/raft/gallery/03-next-leader", false, KeyCode.DIGIT2)).contains("lost");
+    assertThat(drawn("labs/raft/gallery/01-election", false, KeyCode.DIGIT3))
+        .containsAnyOf("late", "1 s late")
+        .doesNotContain("lost");
+  }
+
+  @Test
+  void theLowerRunHasNoWordsForWhatTheUpperOneShows() throws Exception {
+    assertThat(drawn("docs/gallery/03-why-promises", false)).contains("prepare 4");
+    assertThat(drawn("docs/gallery/03-why-promises", false, KeyCode.DIGIT2))
+        .contains("lost")
+        .doesNotContain("prepare 4");
+  }
+
+  @Test
+  void aRunWithoutNotesKeepsItsNumberedStepsAtTheQuestion() throws Exception {
+    Path own = directory.resolve("own.jsonl");
+    Files.copy(ProjectRoot.ofProcess().resolve("docs/gallery/04-why-the-highest.jsonl"), own);
+    assertThat(drawn(directory.resolve("own").toString(), false)).contains("1", "?");
+  }
+
+  @Test
+  void aServerThatHasStoppedLeavesItsRoomToTheOthers() throws Exception {
+    String lecture = "labs/raft/gallery/05-who-may-lead";
+    assertThat(drawn(lecture, false, KeyCode.DIGIT2)).contains("s1", "s2").doesNotContain("s0");
+    assertThat(drawn(lecture, true, KeyCode.DIGIT2)).contains("not drawn: s0 (stopped)");
+  }
+
+  @Test
+  void ofFiveServersThreeKeepTheirLanes() throws Exception {
+    String lecture = "labs/raft/gallery/figure-8";
+    assertThat(drawn(lecture, false, KeyCode.DIGIT2))
+        .filteredOn(words -> words.matches("s\\d"))
+        .containsExactly("s1", "s3", "s4");
+    assertThat(drawn(lecture, true, KeyCode.DIGIT2)).contains("not drawn: s0 (cut off), s2");
+  }
+
+  @Test
+  void aPartitionNamesNoClientThatHasNoLane() throws Exception {
+    assertThat(drawn("labs/raft/gallery/figure-8", false))
+        .contains("s0 is cut off")
+        .noneMatch(words -> words.contains("c1"));
+  }
+
+  @Test
+  void theOutcomeHasItsColourInTheHeadlineAndInThePicture() throws Exception {
+    LabPane pane = after("labs/raft/gallery/01-election", KeyCode.DIGIT2);
+    HeadlinePane headline = pane.screens.compare.headline;
+    assertThat(((Text) headline.lookup(".condition")).getText()).matches("If .* is lost, ");
+    assertThat(((Text) headline.lookup(".well .sentence")).getText()).startsWith("s1 leads");
+    int green = pane.screens.compare.lower.frame().theme().decided();
+    assertThat(lower(pane).marks(Mark.Disc.class))
+        .filteredOn(disc -> disc.ink() == green)
+        .hasSize(1);
+  }
+}
