@@ -86,11 +86,12 @@ record RunCards(Consumer<Path> open, Executor background) {
       List<Slide> slides = Stops.of(run).slides(run);
       String words =
           slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(slides.size() - 1).sentence();
+      String faulty = run.trace().failure().isPresent() ? "Faulty code. " : "";
       Platform.runLater(
           () -> {
             picture.paint(diagram::drawSmall);
             if (lecture || !words.isEmpty()) {
-              label.setText(lecture && !words.isEmpty() ? lastSentence(words) : words);
+              label.setText(lecture && !words.isEmpty() ? faulty + lastSentence(words) : words);
             }
           });
     } catch (IOException e) {
