@@ -79,7 +79,9 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
         String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
         result = chosen + ", but " + verdict;
-        detail = cause.isEmpty() ? LIGHT : early;
+        String stays = ", but step " + made + " is a mistake all the same.";
+        detail =
+            cause.isEmpty() ? LIGHT : missed(upper, before).map(step -> step + stays).orElse(early);
       } else {
         String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : early;
         boolean students = again && Stops.of(noted).notes().isEmpty();
@@ -89,12 +91,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      int got = before.chosen() == null ? -1 : before.chosen().end();
-      Stream<Integer> steps = upper.events().stream().filter(i -> i < was.size() && got >= 0);
-      Optional<Integer> caused =
-          steps.filter(i -> i == got || Origins.trigger(was, i) == got).findFirst();
-      Optional<String> step = caused.map(upper.signs()::get);
-      detail = step.map("Step %s doesn't happen now"::formatted).orElse("Your choice hides it");
+      detail = missed(upper, before).orElse("Your choice hides it");
       detail += ", but the code is still wrong" + where(broke, code) + ".";
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.
@@ -106,6 +103,16 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     }
     return new Consequence(
         Evidence.asHeadline(change.condition() + result), detail.strip(), upper, lower);
+  }
+
+  /** Says which step of a run the chosen message brings about, and so is missing without it. */
+  private static Optional<String> missed(Tale tale, Way way) {
+    int got = way.chosen() == null ? -1 : way.chosen().end();
+    return tale.events().stream()
+        .filter(i -> got >= 0 && i < way.run().size())
+        .filter(i -> i == got || Origins.trigger(way.run(), i) == got)
+        .findFirst()
+        .map(i -> "Step " + tale.signs().get(i) + " doesn't happen now");
   }
 
   /** Names the server that breaks the same rule, if the verdict does. */

@@ -67,7 +67,7 @@ public record Tale(
       int step = steps.keySet().stream().filter(same).findFirst().orElse(at);
       String by = chosen.step().replaceFirst(": (.*) accepted it at .*", " by $1");
       String so = run.event(at) instanceof TraceEvent.Reply ? ", so " + by : "";
-      steps.merge(step, chosen.step(), (words, own) -> step < parting ? own : words + so);
+      steps.merge(step, by, (words, own) -> step < parting ? own : words + so);
     }
   }
 

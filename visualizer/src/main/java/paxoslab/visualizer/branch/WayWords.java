@@ -18,6 +18,7 @@ import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Roles;
 import paxoslab.visualizer.playback.ServerLog;
@@ -112,8 +113,11 @@ final class WayWords {
 
   private String enough(Arrow sibling) {
     int asker = Way.asker(sibling);
-    return "The answer of %s is enough for %s."
-        .formatted(run.laneName(sibling.from() + sibling.to() - asker), run.laneName(asker));
+    String instead = run.laneName(sibling.from() + sibling.to() - asker);
+    String of = sibling.phase() == Phase.PREPARE ? " of promises" : "";
+    return run.isPaxosAlone() && sibling.phase() != Phase.DECIDE
+        ? "%s gets its majority%s with %s instead.".formatted(run.laneName(asker), of, instead)
+        : "The answer of %s is enough for %s.".formatted(instead, run.laneName(asker));
   }
 
   /** In Paxos, the proposal after the parting by which another value wins here. */

@@ -48,7 +48,7 @@ final class ChoiceArrows extends Marks {
   ChoiceArrows(Plan plan, Strip strip) {
     super(plan);
     this.strip = strip;
-    this.font = sketch.font(look.parts() ? 14 : 15, false);
+    this.font = sketch.font(look.parts() && look.isByHand() ? 14 : 15, false);
     this.radius = Math.max(sketch.px(CROSS), view.ribbon() / 2);
     this.strong = sketch.font(16, true);
   }
@@ -148,8 +148,11 @@ final class ChoiceArrows extends Marks {
   private void lost(Arrow arrow) {
     // Unless it is played by hand, its way parts from those of the messages that arrive.
     boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
-    double own = next && (arrow.kind() == Kind.REQUEST || !timeline.isPaxos()) ? 1.6 : 0.8;
-    double wide = view.columnWidth() * (look.isByHand() ? 1 : isChosen(arrow) ? own : 0.5);
+    Stream<Arrow> heard = timeline.arrows().stream().filter(a -> a.isHeard() && !a.loopback());
+    boolean fans = heard.anyMatch(a -> plan.isWith(a.start(), arrow.start()));
+    double own = next && (fans || !timeline.isPaxosAlone()) ? 1.6 : 0.8;
+    double other = next ? 1.2 : 0.5;
+    double wide = view.columnWidth() * (look.isByHand() ? 1 : isChosen(arrow) ? own : other);
     double column = Math.max(view.x(arrow.end()), view.x(arrow.start()) + wide);
     boolean cut = Route.isCut(arrow, timeline);
     Point from = setsOut(arrow, cut ? 0 : column);
@@ -239,7 +242,8 @@ final class ChoiceArrows extends Marks {
 
   /** Between low lanes a word would hide most of a request, so it stands where that leaves. */
   private void write(Word word, List<Line> lines) {
-    int ink = look.isByHand() || word.rank() >= TELLS ? theme.text() : theme.second();
+    int ink =
+        look.isByHand() || word.rank() >= TELLS || word.asks() ? theme.text() : theme.second();
     if (look.parts() && !look.isByHand() && word.asks()) {
       Point start = lines.get(0).points().get(0);
       Side side = lines.get(0).end().y() < start.y() ? Side.BELOW : Side.MIDDLE;
@@ -279,7 +283,7 @@ final class ChoiceArrows extends Marks {
     boolean alike =
         plan.isWith(own, sent) && Objects.equals(timeline.carries(own), timeline.carries(sent));
     boolean told = plan.says(sent, text);
-    boolean polite = !look.isByHand() && ArrowWords.isPolite(text);
+    boolean polite = !look.isByHand() && (ArrowWords.isPolite(text) || text.equals("accepted"));
     // Two runs with terms and logs have room for the words of requests alone.
     polite |= look.parts() && !timeline.isPaxos() && arrow.kind() == Kind.REPLY;
     // With a second proposer, a dot says enough of a vote that has arrived.

@@ -93,20 +93,24 @@ final class ChoiceMarks extends Marks {
     boolean seen = plan.isKept(index) && !plan.isHidden(index) && view.shows(index);
     boolean votes = timeline.isPaxosAlone() && timeline.event(index) instanceof TraceEvent.Reply;
     if (seen && votes && !plan.isNumbered(index)) {
+      // A second value breaks the rule.
+      boolean twice =
+          Milestone.choosesTwice(timeline) && Milestone.decisions(timeline, 0).indexOf(chosen) == 1;
+      int ink = twice ? theme.violation() : theme.decided();
       Point at = view.at(index, timeline.lane(index));
-      sketch.add(new Mark.Disc(at, sketch.px(7), theme.decided()));
-      sketch.add(new Mark.Ring(at, sketch.px(RING), sketch.px(2), theme.decided()));
+      sketch.add(new Mark.Disc(at, sketch.px(7), ink));
+      sketch.add(new Mark.Ring(at, sketch.px(RING), sketch.px(2), ink));
       // Between the lanes, the words would hide the other acceptors' messages.
       boolean above = view.y(0) + view.laneHeight() >= at.y();
       Point outer = view.at(index, above ? 0 : timeline.peerLanes().size() - 1);
       if (!outer.equals(at)) {
         List<Point> lead = List.of(at.toward(outer, sketch.px(RING) / at.distance(outer)), outer);
-        sketch.add(new Mark.Path(lead, sketch.px(1.5), sketch.px(2), theme.decided()));
+        sketch.add(new Mark.Path(lead, sketch.px(1.5), sketch.px(2), ink));
         labels.line(lead);
       }
       Font font = sketch.font(17, true);
       Side side = above ? Side.MIDDLE : Side.BELOW;
-      labels.at(outer, sketch.px(RING), side, chosen.words(), font, theme.decided(), 2 * TURN);
+      labels.at(outer, sketch.px(RING), side, chosen.words(), font, ink, 2 * TURN);
     }
   }
 }

@@ -1,12 +1,14 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Holdings;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
@@ -70,7 +72,14 @@ final class Legend extends Marks {
       sign("time passes", at -> PauseMarks.sign(sketch, at));
     }
     if (look.strip() != null) {
-      if (look.kept() != null && look.kept().stream().anyMatch(timeline.table()::beginsElection)) {
+      // A step's sign covers that of the timeout with which it begins.
+      BitSet rings = look.kept() == null ? new BitSet() : (BitSet) look.kept().clone();
+      look.steps().signs().keySet().stream()
+          .filter(i -> i < timeline.size())
+          .map(i -> Origins.trigger(timeline, i))
+          .filter(i -> i >= 0)
+          .forEach(rings::clear);
+      if (rings.stream().anyMatch(timeline.table()::beginsElection)) {
         sign(
             "election timeout",
             at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));

@@ -65,7 +65,8 @@ final class HandTools extends VBox {
     code = Styles.button(null, "Show my code", "The code that is wrong", this::showCode, "framed");
     fillWhenOpened(another, this::underWay);
     propose =
-        button("Another proposal…", "N; S for any value", () -> branches.asking.toggleProposals());
+        button("Another proposal", "N; S for any value", () -> branches.asking.toggleProposals());
+    propose.setText("Another proposal (N)");
     fillWhenOpened(rules, this::otherRules);
     MenuButton more = Styles.styled(new MenuButton("More"), "framed");
     more.setId("more-by-hand");

@@ -15,6 +15,7 @@ import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -99,7 +100,10 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     // Where a request has just arrived, that is the one to ask about.
     TraceEvent here = index < run.size() ? run.event(index) : null;
     boolean arrives = here instanceof TraceEvent.Deliver got && got.from() != got.to();
-    int breaks = run.trace().failure().map(run::indexOf).map(run::firstOfStep).orElse(run.size());
+    int found = run.trace().failure().map(run::indexOf).orElse(run.size());
+    // Once two values are chosen, no choice matters, although the peers have yet to report them.
+    found = Milestone.choosesTwice(run) ? Milestone.decisions(run, 0).get(1).index() : found;
+    int breaks = found < run.size() ? run.firstOfStep(found) : found;
     int last = Math.max(0, Math.min(arrives ? index - 1 : index, breaks - 1));
     Predicate<InFlight> inner = one -> stop && isAboutLogs(one);
     int any = nearest(last, -1, inner).or(() -> nearest(last, -1, one -> true)).orElse(index);

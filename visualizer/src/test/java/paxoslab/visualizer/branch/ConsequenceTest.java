@@ -169,9 +169,7 @@ class ConsequenceTest {
     assertThat(came.heading()).endsWith("comes twice, two values are still chosen");
     assertThat(steps(came.after())).containsSequence(steps(came.before()));
     assertThat(steps(came.before()))
-        .containsExactly(
-            "\"v0\" is chosen: p0 and p2 accepted it at ballot 3",
-            "\"v1\" is chosen: p0 and p1 accepted it at ballot 4");
+        .containsExactly("\"v0\" is chosen by p0 and p2", "\"v1\" is chosen by p0 and p1");
   }
 
   @Test
@@ -189,7 +187,8 @@ class ConsequenceTest {
     Path file = ROOT.resolve("docs/gallery/04-why-the-highest.jsonl");
     Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
     Consequence came = of(file, "drop accept 6 \"v0\" from p0 to p2", branch -> noted);
-    assertThat(came.detail()).isEqualTo("The mistake has already been made, in step 3.");
+    assertThat(came.detail())
+        .isEqualTo("Step 4 doesn't happen now, but step 3 is a mistake all the same.");
     assertThat(steps(came.before()).get(2)).startsWith("But p0 proposes \"v0\"");
     assertThat(came.before().wrong()).hasSameElementsAs(came.before().events().subList(2, 4));
   }

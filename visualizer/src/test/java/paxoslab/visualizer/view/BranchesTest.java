@@ -116,7 +116,7 @@ class BranchesTest {
     assertThat(pane.run().timeline()).isSameAs(branch.timeline());
     assertThat(said(pane).heading())
         .isEqualTo("If promise 3 from p1 to p0 is lost, \"hello\" is chosen all the same");
-    assertThat(said(pane).detail()).isEqualTo("The answer of p2 is enough for p0.");
+    assertThat(said(pane).detail()).isEqualTo("p0 gets its majority of promises with p2 instead.");
     assertThat(said(pane).upper().title()).isEqualTo("As it ran: it arrives");
     assertThat(said(pane).lower().title()).isEqualTo("What if it is lost");
     Toolkit.onScreen(() -> pane.branches.undo());

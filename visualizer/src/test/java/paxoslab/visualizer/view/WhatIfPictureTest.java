@@ -31,7 +31,8 @@ class WhatIfPictureTest {
   private LabPane after(String lecture, KeyCode... keys) throws Exception {
     Branches.Opener opener = trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess());
     LabPane pane = onScreen(() -> Toolkit.window(directory, directory, opener));
-    Toolkit.onScreen(() -> pane.opener.open(ProjectRoot.ofProcess().resolve(lecture + ".jsonl"), 0));
+    Toolkit.onScreen(
+        () -> pane.opener.open(ProjectRoot.ofProcess().resolve(lecture + ".jsonl"), 0));
     press(pane, KeyCode.END);
     press(pane, KeyCode.W);
     for (KeyCode key : keys) {
@@ -103,6 +104,12 @@ class WhatIfPictureTest {
         .filteredOn(words -> words.matches("s\\d"))
         .containsExactly("s1", "s3", "s4");
     assertThat(drawn(lecture, true, KeyCode.DIGIT2)).contains("not drawn: s0 (cut off), s2");
+  }
+
+  @Test
+  void atALecturesEndTheQuestionComesBeforeTheSecondValueIsChosen() throws Exception {
+    assertThat(after("docs/gallery/03-why-promises").screens.compare.said.heading())
+        .isEqualTo("What becomes of accept 4 \"v1\" from p1 to p0?");
   }
 
   @Test
