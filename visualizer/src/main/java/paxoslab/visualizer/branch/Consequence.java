@@ -63,6 +63,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     Tale own = told.tale(change.title(), cause);
     Tale lower = first.same() ? own : own.below(upper, parting);
 
+    Optional<String> missed = missed(upper, before);
     String result;
     String detail;
     if (lower.broken()) {
@@ -80,8 +81,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
         result = chosen + ", but " + verdict;
         String stays = ", but step " + made + " is a mistake all the same.";
-        detail =
-            cause.isEmpty() ? LIGHT : missed(upper, before).map(step -> step + stays).orElse(early);
+        detail = cause.isEmpty() ? LIGHT : missed.map(step -> step + stays).orElse(early);
       } else {
         String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : early;
         boolean students = again && Stops.of(noted).notes().isEmpty();
@@ -91,7 +91,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      detail = missed(upper, before).orElse("Your choice hides it");
+      detail = missed.orElse("Your choice hides it");
       detail += ", but the code is still wrong" + where(broke, code) + ".";
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,8 +23,8 @@ import paxoslab.visualizer.playback.Timeline;
  * @param verdict how it ends; empty while it goes on
  * @param broken true if it breaks a rule, which its steps prove
  * @param wrong the indexes of the steps that have a part in a mistake
- * @param shared so many of its first steps are told of the run above already; -1 if its numbers
- *     stand for themselves
+ * @param above the steps of the run above; none if its numbers stand for themselves
+ * @param shared so many of its first steps are told there already
  */
 public record Tale(
     String title,
@@ -32,6 +33,7 @@ public record Tale(
     boolean broken,
     List<ProofPoint> steps,
     Set<Integer> wrong,
+    List<ProofPoint> above,
     int shared) {
   public static final Tale NONE = of("", "");
 
@@ -40,13 +42,13 @@ public record Tale(
 
   /** That of a recorded run, which has no steps. */
   public static Tale of(String title, String given) {
-    return new Tale(title, given, "", false, List.of(), Set.of(), -1);
+    return new Tale(title, given, "", false, List.of(), Set.of(), List.of(), 0);
   }
 
   /** With the words for some events by their indexes. */
   static Tale of(
       String title, String verdict, boolean broken, Map<Integer, String> words, Set<Integer> red) {
-    return new Tale(title, "", verdict, broken, numbered(words), red, -1);
+    return new Tale(title, "", verdict, broken, numbered(words), red, List.of(), 0);
   }
 
   private static List<ProofPoint> numbered(Map<Integer, String> events) {
@@ -72,7 +74,7 @@ public record Tale(
   }
 
   Tale adding(String sentence) {
-    return new Tale(title, sentence, verdict, broken, steps, wrong, shared);
+    return new Tale(title, sentence, verdict, broken, steps, wrong, above, shared);
   }
 
   /** The same below another run; the steps of a mistake that both share come first. */
@@ -81,25 +83,37 @@ public record Tale(
     List<Integer> own = events().stream().filter(i -> i < parting).toList();
     // Two rules may tell one mistake, each in its own steps.
     boolean before = broken && !early.isEmpty() && wrong.stream().allMatch(i -> i < parting);
-    List<Integer> made = before || own.equals(broken ? early : List.of()) ? early : List.of();
+    List<Integer> made = broken || own.isEmpty() ? early : List.of();
     Map<Integer, String> all = new HashMap<>();
     // A letter before the choice would seem to change the past.
     Predicate<ProofPoint> later = one -> one.index() >= parting || early.isEmpty();
     steps.stream().filter(later).forEach(one -> all.put(one.index(), one.words()));
     other.steps.subList(0, made.size()).forEach(one -> all.put(one.index(), one.words()));
+    Stream<ProofPoint> past =
+        steps.stream().filter(one -> !before && !all.containsKey(one.index()));
+    String said = past.map(one -> one.words() + ".").findFirst().orElse(given);
     Set<Integer> red = new HashSet<>(broken && !before ? wrong : other.wrong);
     red.retainAll(broken && !before ? all.keySet() : made);
-    return new Tale(title, given, verdict, broken, numbered(all), red, made.size());
+    return new Tale(title, said, verdict, broken, numbered(all), red, other.steps, made.size());
   }
 
-  /** By their events, the signs of its steps: below another run, its own steps have letters. */
+  /** By their events, the signs of its steps: one that the run above lacks has a letter. */
   public Map<Integer, String> signs() {
     Map<Integer, String> signs = new HashMap<>();
+    char letter = 'A';
+    List<String> told = above.stream().map(Tale::deed).toList();
     for (ProofPoint step : steps) {
-      int own = shared < 0 ? 0 : step.number() - shared;
-      signs.put(step.index(), own > 0 ? Character.toString('A' + own - 1) : "" + step.number());
+      int number = above.isEmpty() ? step.number() : told.indexOf(deed(step)) + 1;
+      boolean own = number == 0 || signs.containsValue("" + number);
+      signs.put(step.index(), own ? "" + letter++ : "" + number);
     }
     return signs;
+  }
+
+  private static String deed(ProofPoint step) {
+    return step.words()
+        .replaceAll("^After [^,]*, |, with the answer .*", "")
+        .toLowerCase(Locale.ROOT);
   }
 
   /** The index of the event whose step says how the run ends; -1 if the verdict has to. */
@@ -110,7 +124,7 @@ public record Tale(
     String who = verdict.split(" ")[0] + " ";
     Predicate<ProofPoint> breaks = s -> s.index() == last && (alone || s.words().startsWith(who));
     Predicate<ProofPoint> ends = broken ? breaks : step -> step.words().contains(verdict);
-    Stream<ProofPoint> own = steps.stream().skip(Math.max(0, shared)).filter(ends);
+    Stream<ProofPoint> own = steps.stream().skip(shared).filter(ends);
     return verdict.isEmpty() ? -1 : own.mapToInt(ProofPoint::index).max().orElse(-1);
   }
 

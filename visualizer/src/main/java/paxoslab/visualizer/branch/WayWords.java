@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,11 +91,11 @@ final class WayWords {
           ? "It is a refusal, so " + asker + " needn't hear it."
           : "That doesn't depend on this message.";
     }
-    boolean rivals = other.proposal().filter(last -> last.index() > way.parting()).isPresent();
-    Optional<Proposal> wins =
-        way.proposal().filter(one -> rivals && one.proposer() != chosen.from());
-    return refused()
-        + wins.map(one -> " Ballot %d gets the majority.".formatted(one.accept().n())).orElse("");
+    Optional<Proposal> again = other.proposal().filter(last -> last.index() > way.parting());
+    boolean retried = again.filter(last -> last.proposer() == chosen.from()).isPresent();
+    Optional<Proposal> wins = way.proposal().filter(p -> retried && p.proposer() != chosen.from());
+    String missed = asker + " hears no refusal and doesn't try again in time, so ballot %d wins.";
+    return wins.map(one -> missed.formatted(one.accept().n())).orElse(refused());
   }
 
   /** That the other run's receiver refuses the chosen message; else "". */
@@ -138,8 +139,7 @@ final class WayWords {
     Stream<Integer> ahead = Evidence.of(other.run()).steps().values().stream();
     boolean last = way.choice() == Kind.DROP && ahead.filter(i -> i >= way.parting()).count() == 1;
     if (broken == null && !right && way.choice() != null && (last || !run.isPaxosAlone())) {
-      Tale hidden = Tale.of(title, Tale.HIDDEN, false, Map.of(), Set.of());
-      return hidden.adding(goal == null ? "" : "The run goes on, and " + goal.words() + ".");
+      return Tale.of(title, Tale.HIDDEN, false, Map.of(), Set.of());
     }
     Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
     String verdict = broken == null ? outcome(right) : Evidence.of(broken, run).verdict();
@@ -275,8 +275,7 @@ final class WayWords {
     if (reply != null && !message.copy() && changes(message)) {
       String caption = new Captions(run).at(run.indexOf(reply.id()));
       caption = caption.replaceFirst("ballot \\d+ with (.*) as accepted", "$1");
-      return "At last, "
-          + caption.replaceFirst(" to \\w+( for instance \\d+)?", "").replaceFirst("\\.$", "");
+      return "At last, " + caption.replaceAll(" to \\w+( for instance \\d+)?|\\.$", "");
     }
     return which + "reaches " + to + (changes(message) ? "" : ", and changes nothing");
   }
@@ -311,9 +310,14 @@ final class WayWords {
 
   /** True if its receiver holds or says something new after it, or after a wait for the disk. */
   private boolean changes(Arrow message) {
-    return run.selection().all().get(message.end())
-        || IntStream.range(message.end(), run.size())
-            .filter(i -> i == message.end() || Origins.trigger(run, i) == message.end())
+    int got = message.end();
+    if (message.copy() && run.isPaxosAlone()) {
+      IntFunction<Object> held = i -> run.acceptors().at(i, way.instance(), message.to());
+      return !held.apply(got - 1).equals(held.apply(run.lastOfStep(got)));
+    }
+    return run.selection().all().get(got)
+        || IntStream.range(got, run.size())
+            .filter(i -> i == got || Origins.trigger(run, i) == got)
             .anyMatch(i -> !run.table().told(i).isEmpty());
   }
 

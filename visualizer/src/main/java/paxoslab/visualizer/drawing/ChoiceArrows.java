@@ -48,7 +48,7 @@ final class ChoiceArrows extends Marks {
   ChoiceArrows(Plan plan, Strip strip) {
     super(plan);
     this.strip = strip;
-    this.font = sketch.font(look.parts() && look.isByHand() ? 14 : 15, false);
+    this.font = sketch.font(look.parts() ? 14 : 15, false);
     this.radius = Math.max(sketch.px(CROSS), view.ribbon() / 2);
     this.strong = sketch.font(16, true);
   }
@@ -134,7 +134,9 @@ final class ChoiceArrows extends Marks {
       Wait wait = waits(arrow, end.x() - sketch.px(3 * TRACK));
       point(arrow, wait.end(), tip(arrow, wait.end(), end, 0), 2, 4);
       labels.on(List.of(wait.line()), "1 s late", strong, theme.text(), 2 * TELLS);
-      nameChosen(arrow, wait.line());
+      if (!plan.isNumbered(arrow.start())) {
+        nameChosen(arrow, wait.line());
+      }
     } else if (!look.isByHand() && timeline.bringsValue(arrow.start())) {
       point(arrow, from, to, 2, 4); // Another run may go on with it.
     } else if (look.isByHand() && !crowds && view.shows(arrow.start()) && !polite) {
@@ -150,10 +152,11 @@ final class ChoiceArrows extends Marks {
     boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
     Stream<Arrow> heard = timeline.arrows().stream().filter(a -> a.isHeard() && !a.loopback());
     boolean fans = heard.anyMatch(a -> plan.isWith(a.start(), arrow.start()));
-    double own = next && (fans || !timeline.isPaxosAlone()) ? 1.6 : 0.8;
-    double other = next ? 1.2 : 0.5;
-    double wide = view.columnWidth() * (look.isByHand() ? 1 : isChosen(arrow) ? own : other);
-    double column = Math.max(view.x(arrow.end()), view.x(arrow.start()) + wide);
+    double alone = arrow.kind() == Kind.REPLY ? 0.5 : 0.8;
+    double own = next && (fans || !timeline.isPaxosAlone()) ? 1.6 : alone;
+    double share = look.isByHand() ? 1 : isChosen(arrow) ? own : next ? 1.2 : 0.5;
+    double column =
+        Math.max(view.x(arrow.end()), view.x(arrow.start()) + share * view.columnWidth());
     boolean cut = Route.isCut(arrow, timeline);
     Point from = setsOut(arrow, cut ? 0 : column);
     Point to = cut ? Route.of(arrow, view).end() : shortOf(arrow, from, column);
@@ -242,8 +245,8 @@ final class ChoiceArrows extends Marks {
 
   /** Between low lanes a word would hide most of a request, so it stands where that leaves. */
   private void write(Word word, List<Line> lines) {
-    int ink =
-        look.isByHand() || word.rank() >= TELLS || word.asks() ? theme.text() : theme.second();
+    boolean plain = !look.isByHand() && word.rank() < TELLS && !word.asks();
+    int ink = plain ? theme.second() : theme.text();
     if (look.parts() && !look.isByHand() && word.asks()) {
       Point start = lines.get(0).points().get(0);
       Side side = lines.get(0).end().y() < start.y() ? Side.BELOW : Side.MIDDLE;
@@ -255,7 +258,7 @@ final class ChoiceArrows extends Marks {
 
   private void say(Point at, Side side, String fate) {
     // By hand, a word that covers another message would be taken for its fate.
-    double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS;
+    double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS + 1;
     labels.at(at, sketch.px(1.3 * CROSS), side, fate, strong, theme.text(), rank);
   }
 

@@ -51,20 +51,12 @@ final class ChoiceMarks extends Marks {
         sketch.add(new Mark.Disc(at, sketch.px(4), theme.second()));
         labels.reserve(Box.around(at, sketch.px(8), sketch.px(8)));
       }
-      Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
+      double below = at.y() - view.area().y() - view.area().height() / 2;
+      // Messages leave a middle lane to both sides, so there the words stand between them.
+      Side side = loud && Math.abs(below) < 1 ? Side.ON : below > 0 ? Side.BELOW : Side.MIDDLE;
       Font font = sketch.font(loud ? 16 : 14, loud);
       int ink = loud ? theme.text() : theme.second();
-      int lane = timeline.lane(index);
-      if (loud && lane > 0 && lane < timeline.peerLanes().size() - 1 && !words.equals("refuses")) {
-        // Messages leave a middle lane to both sides, so the words stand between them.
-        double wide = sketch.width(words, font) + sketch.px(8);
-        Box place = Box.around(at.plus(wide / 2 + sketch.px(2 * RING), 0), wide, font.size());
-        sketch.box(place, 0, theme.ground());
-        sketch.words(place.x() + sketch.px(4), at.y() + font.size() * 0.36, words, font, ink);
-        labels.reserve(place);
-      } else {
-        labels.at(at, sketch.px(RING), side, words, font, ink, look.parts() ? TURN : 2 * TURN);
-      }
+      labels.at(at, sketch.px(RING), side, words, font, ink, look.parts() ? TURN : 2 * TURN);
     }
   }
 
@@ -93,10 +85,8 @@ final class ChoiceMarks extends Marks {
     boolean seen = plan.isKept(index) && !plan.isHidden(index) && view.shows(index);
     boolean votes = timeline.isPaxosAlone() && timeline.event(index) instanceof TraceEvent.Reply;
     if (seen && votes && !plan.isNumbered(index)) {
-      // A second value breaks the rule.
-      boolean twice =
-          Milestone.choosesTwice(timeline) && Milestone.decisions(timeline, 0).indexOf(chosen) == 1;
-      int ink = twice ? theme.violation() : theme.decided();
+      boolean later = Milestone.decisions(timeline, 0).get(0).index() < index;
+      int ink = later && Milestone.choosesTwice(timeline) ? theme.violation() : theme.decided();
       Point at = view.at(index, timeline.lane(index));
       sketch.add(new Mark.Disc(at, sketch.px(7), ink));
       sketch.add(new Mark.Ring(at, sketch.px(RING), sketch.px(2), ink));

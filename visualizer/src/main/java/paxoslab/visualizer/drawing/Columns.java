@@ -77,11 +77,9 @@ public final class Columns {
     this.choice = choice;
     this.byHand = choice != null && choice.byHand();
     this.ofTwo = choice == null;
-    this.numbered =
-        marked.stream().filter(i -> i < run.size()).map(run::column).collect(Collectors.toSet());
-    marked.stream()
-        .filter(i -> i < run.size())
-        .forEach(i -> origins.add(run.column(origin(run.firstOfStep(i)))));
+    List<Integer> signs = marked.stream().filter(i -> i < run.size()).toList();
+    this.numbered = signs.stream().map(run::column).collect(Collectors.toSet());
+    signs.forEach(i -> origins.add(run.column(origin(run.firstOfStep(i)))));
     Predicate<Pause> tells = one -> !ofTwo || one.micros(run) >= WAIT;
     this.pauses = Pause.among(kept, run, true).stream().filter(tells).toList();
     this.middles = new double[run.columnCount()];
@@ -135,10 +133,10 @@ public final class Columns {
 
   private void place(int step, @Nullable Arrow ends) {
     double place = floor;
-    // Unless it is played by hand, a loss is drawn right where the message leaves.
     if (joins(step, origin(step))) {
       place = at(origin(step));
     } else if (ends == null || (byHand ? !ends.loopback() : !ends.isLost())) {
+      // Unless it is played by hand, a loss gets no place: it is drawn where the message leaves.
       int lane = ends == null ? run.lane(step) : ends.to();
       // The word of a refusal needs as much room as that of a number.
       boolean refused = ofTwo && ends != null && ends.refusal(run).isPresent();

@@ -1,12 +1,13 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Holdings;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
@@ -73,16 +74,12 @@ final class Legend extends Marks {
     }
     if (look.strip() != null) {
       // A step's sign covers that of the timeout with which it begins.
-      BitSet rings = look.kept() == null ? new BitSet() : (BitSet) look.kept().clone();
-      look.steps().signs().keySet().stream()
-          .filter(i -> i < timeline.size())
-          .map(i -> Origins.trigger(timeline, i))
-          .filter(i -> i >= 0)
-          .forEach(rings::clear);
-      if (rings.stream().anyMatch(timeline.table()::beginsElection)) {
-        sign(
-            "election timeout",
-            at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));
+      Stream<Integer> signs = look.steps().signs().keySet().stream().filter(plan::isKept);
+      List<Integer> covered = signs.map(step -> Origins.trigger(timeline, step)).toList();
+      IntStream rings = IntStream.range(0, plan.present()).filter(plan::isKept);
+      if (rings.anyMatch(i -> timeline.table().beginsElection(i) && !covered.contains(i))) {
+        int ink = theme.text();
+        sign("election timeout", at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, ink)));
       }
       int last = look.kept() == null ? 0 : look.kept().length();
       if (view.lanes().stream().anyMatch(i -> timeline.table().log().committed(last, i) > 0)) {
@@ -109,12 +106,11 @@ final class Legend extends Marks {
 
   private String idle(int server) {
     String name = timeline.laneName(server);
-    Stream<String> cuts =
-        timeline.cuts().stream()
-            .filter(cut -> cut.start() < look.message() && look.message() < cut.end())
-            .map(cut -> cut.words(timeline, timeline.peerLanes()::contains));
-    String state = cuts.anyMatch((name + " is cut off")::equals) ? " (cut off)" : "";
-    return name + (timeline.killedAt(server) < look.message() ? " (stopped)" : state);
+    int sent = look.message();
+    Stream<Cut> cuts = timeline.cuts().stream().filter(c -> c.start() < sent && sent < c.end());
+    Stream<String> told = cuts.map(cut -> cut.words(timeline, timeline.peerLanes()::contains));
+    String state = told.anyMatch((name + " is cut off")::equals) ? " (cut off)" : "";
+    return name + (timeline.killedAt(server) < sent ? " (stopped)" : state);
   }
 
   /** Adds an entry whose symbol is drawn around a point. */

@@ -83,7 +83,7 @@ public record Theme(
   }
 
   /** An ink for small letters, which need more contrast. */
-  int words(int ink) {
+  public int words(int ink) {
     return mixed(ink, text, equals(LIGHT) ? 0.6 : 0.68);
   }
 

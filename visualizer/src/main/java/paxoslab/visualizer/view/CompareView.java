@@ -45,7 +45,7 @@ final class CompareView extends BorderPane {
   private static final double BALLOT = 6.5;
 
   /** Two runs may get so much longer if an event that both have stands at one place then. */
-  private static final double SQUEEZE = 1.25;
+  private static final double SQUEEZE = 1.45;
 
   final HeadlinePane headline = new HeadlinePane();
   private final TaleView above = new TaleView();
@@ -232,10 +232,8 @@ final class CompareView extends BorderPane {
     Strip.Steps steps =
         new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), Map.of(), tale.outcome(), false);
     Look look = Look.ALL.marking(tale.events()).keeping(played(of.timeline()));
-    in.strip(
-        of,
-        of.timeline().size() - 1,
-        look.in(new Strip(axis, 0, -1, choice, fork(), steps, List.of())));
+    Strip strip = new Strip(axis, 0, -1, choice, fork(), steps, List.of());
+    in.strip(of, of.timeline().size() - 1, look.in(strip));
   }
 
   /**

@@ -1,11 +1,8 @@
 package paxoslab.visualizer.view;
 
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -76,20 +73,21 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   }
 
   /** The lanes that have a part in some events. */
-  Set<Integer> active(BitSet kept) {
-    Set<Integer> lanes = new HashSet<>(told().stream().map(run::lane).toList());
+  BitSet active(BitSet kept) {
+    BitSet lanes = new BitSet();
+    told().stream().map(run::lane).filter(lane -> lane >= 0).forEach(lanes::set);
     for (Arrow a : run.arrows()) {
       boolean drawn = a.isHeard() && !a.loopback() && kept.get(a.start()) && kept.get(a.end());
-      lanes.addAll(drawn || a.start() == message ? List.of(a.from(), a.to()) : List.of());
+      Stream.of(a.from(), a.to()).filter(any -> drawn || a.start() == message).forEach(lanes::set);
     }
     return lanes;
   }
 
   /** The servers that get no lanes: they have stopped, or do nothing in either run among many. */
-  List<Integer> idle(BitSet kept, boolean clients, Set<Integer> others) {
-    List<Integer> idle = new ArrayList<>(run.peerLanes());
-    idle.removeAll(active(kept));
-    idle.removeAll(others);
+  List<Integer> idle(BitSet kept, boolean clients, BitSet others) {
+    BitSet busy = active(kept);
+    busy.or(others);
+    List<Integer> idle = run.peerLanes().stream().filter(lane -> !busy.get(lane)).toList();
     int spare = (clients ? run.laneNames() : run.peerLanes()).size() - FEW;
     Predicate<Integer> stopped = lane -> run.killedAt(lane) < kept.nextSetBit(0);
     return idle.stream().filter(stopped.or(lane -> idle.indexOf(lane) < spare)).toList();
@@ -220,9 +218,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         .forEach(arrow -> sent.set(arrow.start(), theirs.get(arrow.start())));
     long soon =
         run.time(Math.max(0, kept.length() - 1)) + (run.isPaxosAlone() ? Milestone.AT_ONCE : 0);
-    Predicate<Arrow> ends =
-        a ->
-            !a.loopback() && a.refusal(run).isEmpty() && (a.end() < 0 || run.time(a.end()) <= soon);
+    Predicate<Arrow> plain = a -> !a.loopback() && a.refusal(run).isEmpty();
+    Predicate<Arrow> ends = plain.and(a -> a.end() < 0 || run.time(a.end()) <= soon);
     kept.or(run.arrows().events(ends.and(a -> sent.get(a.start()))));
   }
 

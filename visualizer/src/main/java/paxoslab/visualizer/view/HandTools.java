@@ -141,7 +141,7 @@ final class HandTools extends VBox {
     boolean wrong = recorded.timeline().trace().failure().isPresent() && !run.isByHand();
     boolean own = !recorded.code().staffs() && !recorded.code().files().isEmpty();
     Styles.shown(code, wrong && own && undo.isVisible());
-    long more = moment.waiting().stream().filter(one -> one != asked && !one.isPolite()).count();
+    long more = moment.waiting().stream().filter(m -> !m.equals(asked) && !m.isPolite()).count();
     another.setText(prepared ? "Choose yourself…" : more + " more under way…");
     Styles.shown(another, more > 0);
 

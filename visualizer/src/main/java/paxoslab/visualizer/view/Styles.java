@@ -62,7 +62,8 @@ final class Styles {
         + colour("-second", theme.second())
         + colour("-third", theme.muted())
         + colour("-broken", theme.violation())
-        + colour("-kept", theme.decided());
+        + colour("-kept", theme.decided())
+        + colour("-good", theme.words(theme.decided()));
   }
 
   private static String colour(String name, int argb) {

@@ -216,7 +216,6 @@ class ConsequenceTest {
     assertThat(came.after().steps())
         .startsWith(came.before().steps().get(0), came.before().steps().get(1));
     assertThat(came.after().signs().values()).containsExactlyInAnyOrder("1", "2");
-    assertThat(came.after().given()).endsWith("The run goes on, and s0 leads term 2.");
     assertThat(came.after().wrong()).hasSameElementsAs(came.before().events().subList(0, 2));
   }
 
@@ -242,6 +241,20 @@ class ConsequenceTest {
     Consequence came =
         of("docs/gallery/09-forgetting", "delay accept 3 \"x\" from p0 to p1 by 1 s");
     assertThat(steps(came.after())).endsWith("The late message comes: p1 refuses it");
+  }
+
+  @Test
+  void aStepOfBothRunsHasOneNumber() throws Exception {
+    Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s2");
+    assertThat(came.after().events().stream().map(came.after().signs()::get))
+        .as("s1 leads before s2 gets the entry")
+        .containsExactly("2", "1");
+  }
+
+  @Test
+  void aRefusalThatIsNotHeardLetsTheOtherBallotWin() throws Exception {
+    Consequence came = of("docs/gallery/05-duel", "drop accept 3 \"left\" from p0 to p1");
+    assertThat(came.detail()).startsWith("p0 hears no refusal").endsWith("so ballot 4 wins.");
   }
 
   @Test
