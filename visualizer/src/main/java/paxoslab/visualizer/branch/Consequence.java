@@ -117,12 +117,14 @@ public record Consequence(String heading, String detail, Tale before, Tale after
 
   /** Names the server that breaks the same rule, if the verdict does. */
   private static String again(Timeline run, String verdict, boolean same) {
-    Stream<String> servers = run.peerLanes().stream().map(run::laneName);
-    return servers
-        .filter(name -> verdict.startsWith(name + " "))
-        .findFirst()
-        .map(name -> name + (same ? " still makes its mistake" : " makes the same mistake"))
-        .orElse("the same rule still breaks");
+    String who = verdict.split(" ")[0];
+    if (!run.peerLanes().contains(run.laneNames().indexOf(who))) {
+      return "the same rule still breaks";
+    }
+    String now = verdict.replace(" committed ", " still commits ");
+    now = now.replace(" voted ", " still votes ");
+    String still = now.equals(verdict) ? who + " still makes its mistake" : now;
+    return same ? still : who + " makes the same mistake";
   }
 
   /** The mistake that a lecture points to, if it is made before two runs part. */

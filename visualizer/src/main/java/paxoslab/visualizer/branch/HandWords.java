@@ -92,7 +92,7 @@ public record HandWords(String heading, String detail) {
       return plain(change.words()) + ", but knows the decision, and sends nothing.";
     }
     Captions captions = new Captions(timeline);
-    boolean spare = first < timeline.size() && isSpare(timeline, first);
+    boolean spare = first < timeline.size() && Round.isSpare(timeline, first);
     String fate = change.fate() + (spare ? ", but a majority has answered already" : "");
     return IntStream.range(first, timeline.size())
         .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))
@@ -109,21 +109,11 @@ public record HandWords(String heading, String detail) {
         .replaceFirst(" acknowledges choose (.*) from (\\w+)", " hears from $2 that $1 is chosen");
   }
 
-  /** True for a reply that arrives when a majority has said yes without it. */
-  static boolean isSpare(Timeline run, int index) {
-    long others = yes(run, index).filter(one -> one.end() < index).count();
-    return run.isIdle(index) && 2 * others > run.peerLanes().size();
-  }
-
-  /** The answers that agree, as far as a proposer has heard them at an event. */
-  private static Stream<Arrow> yes(Timeline run, int index) {
-    return Round.heard(index, run, List.of()).stream().flatMap(round -> round.yes().stream());
-  }
-
   /** The promises on which a proposer acts, if it asks to accept at an event. */
   private static String heard(Timeline run, int index) {
-    Stream<String> from = yes(run, run.firstOfStep(index)).map(one -> run.laneName(one.from()));
-    List<String> peers = from.sorted().toList();
+    Optional<Round> round = Round.heard(run.firstOfStep(index), run, List.of());
+    List<Arrow> yes = round.map(Round::yes).orElse(List.of());
+    List<String> peers = yes.stream().map(one -> run.laneName(one.from())).sorted().toList();
     boolean asks = run.carries(index) instanceof AcceptArgs && peers.size() > 1;
     return asks ? "With the promises of " + Names.listed(peers) + ", " : "";
   }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,8 +22,8 @@ import paxoslab.visualizer.playback.Timeline;
  * @param verdict how it ends; empty while it goes on
  * @param broken true if it breaks a rule, which its steps prove
  * @param wrong the indexes of the steps that have a part in a mistake
- * @param above the steps of the run above; none if its numbers stand for themselves
- * @param shared so many of its first steps are told there already
+ * @param shared so many of its first steps are told of the run above already; -1 if its numbers
+ *     stand for themselves
  */
 public record Tale(
     String title,
@@ -33,7 +32,6 @@ public record Tale(
     boolean broken,
     List<ProofPoint> steps,
     Set<Integer> wrong,
-    List<ProofPoint> above,
     int shared) {
   public static final Tale NONE = of("", "");
 
@@ -42,13 +40,13 @@ public record Tale(
 
   /** That of a recorded run, which has no steps. */
   public static Tale of(String title, String given) {
-    return new Tale(title, given, "", false, List.of(), Set.of(), List.of(), 0);
+    return new Tale(title, given, "", false, List.of(), Set.of(), -1);
   }
 
   /** With the words for some events by their indexes. */
   static Tale of(
       String title, String verdict, boolean broken, Map<Integer, String> words, Set<Integer> red) {
-    return new Tale(title, "", verdict, broken, numbered(words), red, List.of(), 0);
+    return new Tale(title, "", verdict, broken, numbered(words), red, -1);
   }
 
   private static List<ProofPoint> numbered(Map<Integer, String> events) {
@@ -74,7 +72,7 @@ public record Tale(
   }
 
   Tale adding(String sentence) {
-    return new Tale(title, sentence, verdict, broken, steps, wrong, above, shared);
+    return new Tale(title, sentence, verdict, broken, steps, wrong, shared);
   }
 
   /** The same below another run; the steps of a mistake that both share come first. */
@@ -92,28 +90,25 @@ public record Tale(
     Stream<ProofPoint> past =
         steps.stream().filter(one -> !before && !all.containsKey(one.index()));
     String said = past.map(one -> one.words() + ".").findFirst().orElse(given);
-    Set<Integer> red = new HashSet<>(broken && !before ? wrong : other.wrong);
-    red.retainAll(broken && !before ? all.keySet() : made);
-    return new Tale(title, said, verdict, broken, numbered(all), red, other.steps, made.size());
+    Set<Integer> red = new HashSet<>(made.stream().filter(other.wrong::contains).toList());
+    wrong.stream().filter(i -> !before && all.containsKey(i)).forEach(red::add);
+    return new Tale(title, said, verdict, broken, numbered(all), red, made.size());
   }
 
-  /** By their events, the signs of its steps: one that the run above lacks has a letter. */
+  /**
+   * By their events, the signs of its steps: below another run, its own steps have letters. A good
+   * outcome has the same sign in both runs.
+   */
   public Map<Integer, String> signs() {
     Map<Integer, String> signs = new HashMap<>();
-    char letter = 'A';
-    List<String> told = above.stream().map(Tale::deed).toList();
-    for (ProofPoint step : steps) {
-      int number = above.isEmpty() ? step.number() : told.indexOf(deed(step)) + 1;
-      boolean own = number == 0 || signs.containsValue("" + number);
-      signs.put(step.index(), own ? "" + letter++ : "" + number);
+    int good = broken ? -1 : outcome();
+    int count = 0;
+    for (int step : events()) {
+      count += step == good ? 0 : 1;
+      int own = shared < 0 ? 0 : count - shared;
+      signs.put(step, step == good ? "✓" : own > 0 ? "" + (char) ('A' + own - 1) : "" + count);
     }
     return signs;
-  }
-
-  private static String deed(ProofPoint step) {
-    return step.words()
-        .replaceAll("^After [^,]*, |, with the answer .*", "")
-        .toLowerCase(Locale.ROOT);
   }
 
   /** The index of the event whose step says how the run ends; -1 if the verdict has to. */
@@ -124,7 +119,7 @@ public record Tale(
     String who = verdict.split(" ")[0] + " ";
     Predicate<ProofPoint> breaks = s -> s.index() == last && (alone || s.words().startsWith(who));
     Predicate<ProofPoint> ends = broken ? breaks : step -> step.words().contains(verdict);
-    Stream<ProofPoint> own = steps.stream().skip(shared).filter(ends);
+    Stream<ProofPoint> own = steps.stream().skip(Math.max(0, shared)).filter(ends);
     return verdict.isEmpty() ? -1 : own.mapToInt(ProofPoint::index).max().orElse(-1);
   }
 

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -22,6 +21,7 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Roles;
+import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.ServerLog;
 import paxoslab.visualizer.playback.ServerTable;
 import paxoslab.visualizer.playback.Timeline;
@@ -84,7 +84,7 @@ final class WayWords {
     }
     if (other.refusal(chosen).isEmpty()) {
       int got = other.chosen() == null ? -1 : other.chosen().end();
-      if (got >= 0 && HandWords.isSpare(other.run(), got)) {
+      if (got >= 0 && Round.isSpare(other.run(), got)) {
         return asker + " has a majority without it.";
       }
       return chosen.rejected()
@@ -135,10 +135,8 @@ final class WayWords {
   Tale tale(String title, List<ProofPoint> cause) {
     Finding broken = run.trace().failure().orElse(null);
     boolean right = other.run().trace().failure().isEmpty();
-    // If only a proof's last step is lost, or elections follow, the way on would distract.
-    Stream<Integer> ahead = Evidence.of(other.run()).steps().values().stream();
-    boolean last = way.choice() == Kind.DROP && ahead.filter(i -> i >= way.parting()).count() == 1;
-    if (broken == null && !right && way.choice() != null && (last || !run.isPaxosAlone())) {
+    // Where elections follow, the way on would distract from the mistake that stays hidden.
+    if (broken == null && !right && way.choice() != null && !run.isPaxosAlone()) {
       return Tale.of(title, Tale.HIDDEN, false, Map.of(), Set.of());
     }
     Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
@@ -251,6 +249,8 @@ final class WayWords {
       String to = run.isClient(retry.from()) ? ", to " + run.laneName(retry.to()) : "";
       String sends = run.laneName(retry.from()) + " sends " + Offers.label(retry, run);
       sends += (way.repeat().filter(retry::equals).isPresent() ? " again" : "") + to;
+      boolean elects = run.table().asksForVote(retry.start()) && way.repeat().isEmpty();
+      sends = elects ? run.laneName(retry.from()) + " times out, and asks for votes" : sends;
       add(steps, retry.start(), after(retry.start()) + sends);
     }
   }

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Round;
 
 /**
  * The messages where somebody chooses how a run goes on. That of their choice is heavy, and has the
@@ -35,6 +37,7 @@ final class ChoiceArrows extends Marks {
   private final Font font;
   private final Font strong;
   private final double radius;
+  private final BitSet proposals = timeline.where(Call.class::isInstance);
   private final Map<Arrow, Wait> waits = new HashMap<>();
 
   /** Messages of one ballot that say the same have one word. */
@@ -90,7 +93,10 @@ final class ChoiceArrows extends Marks {
   private int ink(Arrow arrow) {
     boolean own = isChosen(arrow) || arrow.start() == strip.asked();
     int ink = own ? theme.text() : theme.message(arrow, timeline);
-    return !own && look.repeats(arrow.end()) ? theme.faint(ink, 0.6) : ink;
+    // A yes that comes after a majority would else make a knot with what has left meanwhile.
+    boolean yes = timeline.isPaxosAlone() && !arrow.rejected() && isSeen(arrow.end());
+    boolean spare = yes && Round.isSpare(timeline, arrow.end());
+    return !own && (look.repeats(arrow.end()) || spare) ? theme.faint(ink, 0.6) : ink;
   }
 
   /** Says how many messages have moved out of sight. */
@@ -132,7 +138,7 @@ final class ChoiceArrows extends Marks {
     if (isChosen(arrow) && !arrow.copy()) {
       Point end = new Point(view.area().right(), view.y(arrow.to()));
       Wait wait = waits(arrow, end.x() - sketch.px(3 * TRACK));
-      point(arrow, wait.end(), tip(arrow, wait.end(), end, 0), 2, 4);
+      point(arrow, wait.end(), Sketch.back(end, wait.end().angleTo(end), 1.6 * radius), 2, 4);
       labels.on(List.of(wait.line()), "1 s late", strong, theme.text(), 2 * TELLS);
       if (!plan.isNumbered(arrow.start())) {
         nameChosen(arrow, wait.line());
@@ -141,8 +147,8 @@ final class ChoiceArrows extends Marks {
       point(arrow, from, to, 2, 4); // Another run may go on with it.
     } else if (look.isByHand() && !crowds && view.shows(arrow.start()) && !polite) {
       name(arrow, point(arrow, from, to, 2, 4), "");
-      if (isLate(arrow)) {
-        say(to, Side.AFTER, "late");
+      if (isLate(arrow) || arrow.start() < proposals.length()) {
+        say(to, Side.AFTER, isLate(arrow) ? "late" : "waits");
       }
     }
   }
@@ -285,17 +291,13 @@ final class ChoiceArrows extends Marks {
     int own = look.isByHand() ? strip.asked() : strip.message();
     boolean alike =
         plan.isWith(own, sent) && Objects.equals(timeline.carries(own), timeline.carries(sent));
-    boolean told = plan.says(sent, text);
+    boolean told = plan.says(sent, text) || plan.says(sent, Plan.AGAIN);
     boolean polite = !look.isByHand() && (ArrowWords.isPolite(text) || text.equals("accepted"));
     // Two runs with terms and logs have room for the words of requests alone.
     polite |= look.parts() && !timeline.isPaxos() && arrow.kind() == Kind.REPLY;
     // With a second proposer, a dot says enough of a vote that has arrived.
     boolean plain = arrow.kind() == Kind.REPLY && arrow.isHeard() && !timeline.bringsValue(sent);
-    polite |=
-        plain
-            && look.isByHand()
-            && !look.parts()
-            && timeline.where(Call.class::isInstance).cardinality() > 1;
+    polite |= plain && look.isByHand() && !look.parts() && proposals.cardinality() > 1;
     return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
   }
 

@@ -16,7 +16,7 @@ final class ChoiceMarks extends Marks {
 
   private static final double RING = 12;
 
-  /** Of two runs, the word of a turn chooses its place early, but hides no message. */
+  /** The word of a turn chooses its place early, but hides no message. */
   private static final double TURN = 2 * Labels.PROOF - 1;
 
   private final Strip strip;
@@ -51,12 +51,10 @@ final class ChoiceMarks extends Marks {
         sketch.add(new Mark.Disc(at, sketch.px(4), theme.second()));
         labels.reserve(Box.around(at, sketch.px(8), sketch.px(8)));
       }
-      double below = at.y() - view.area().y() - view.area().height() / 2;
-      // Messages leave a middle lane to both sides, so there the words stand between them.
-      Side side = loud && Math.abs(below) < 1 ? Side.ON : below > 0 ? Side.BELOW : Side.MIDDLE;
+      Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
       Font font = sketch.font(loud ? 16 : 14, loud);
       int ink = loud ? theme.text() : theme.second();
-      labels.at(at, sketch.px(RING), side, words, font, ink, look.parts() ? TURN : 2 * TURN);
+      labels.at(at, sketch.px(RING), side, words, font, ink, TURN);
     }
   }
 

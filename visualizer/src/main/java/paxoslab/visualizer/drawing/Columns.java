@@ -36,7 +36,7 @@ public final class Columns {
   private static final double NUMBERED = 1.5;
 
   /** By hand, the messages of the last ballot that are still under way lie before a proposal. */
-  private static final double NEW_BALLOT = 1.8;
+  private static final double NEW_BALLOT = 2.1;
 
   /** The sign of a pause stands in the middle of so many columns. */
   static final double PAUSE = 1.4;
@@ -120,7 +120,7 @@ public final class Columns {
   private double ahead(int step, @Nullable Arrow ends, int before) {
     boolean calls = run.event(step) instanceof TraceEvent.Call;
     if (before < 0) {
-      return calls ? 1 : NEXT;
+      return calls || !run.isPaxos() ? 1 : NEXT;
     } else if (pauses.stream().anyMatch(pause -> pause.after() == step)) {
       return PAUSE;
     } else if (byHand && calls && numbered.isEmpty()) {
@@ -147,10 +147,8 @@ public final class Columns {
         place += 2 * NEXT; // Else it would run through the same message at the next lane.
       }
       if (number) {
-        place =
-            lastNumber.values().stream()
-                .map(at -> at + NUMBERED + (byHand ? NEXT : 0))
-                .reduce(place, Math::max);
+        double apart = NUMBERED + (byHand ? NEXT : 0);
+        place = lastNumber.values().stream().map(at -> at + apart).reduce(place, Math::max);
         lastNumber.put(lane, place);
       }
       last.put(lane, place);
@@ -191,8 +189,9 @@ public final class Columns {
 
   private double arrival(Arrow message) {
     double sent = at(message.start());
-    double free =
-        past(last, message.to(), message.kind() == Arrow.Kind.REPLY ? SECOND_REPLY : NEXT);
+    double apart = message.kind() == Arrow.Kind.REPLY ? SECOND_REPLY : NEXT;
+    // What a leader sends again after two refusals would cross if it left at two places.
+    double free = past(last, message.to(), message.rejected() && !run.isPaxos() ? 0 : apart);
     boolean late = choice != null && choice.late().contains(message.start()) && message.end() >= 0;
     double soonest = Math.max(sent + (late ? PROMPT + NEXT : 1), Math.max(floor, free));
     return soonest - sent > PROMPT ? Math.max(soonest, end + 1) : soonest;

@@ -136,7 +136,8 @@ final class Headline extends Marks {
     if (slide.kind() != Slide.Kind.TELLS) {
       sketch.centred(sign, point.number() + ".", font, theme.second());
     } else if (point.number() > 0) {
-      FindingMarks.disc(sketch, sign, String.valueOf(point.number()), DISC, plan.markInk());
+      int disc = plan.focus().isPresent() ? theme.violation() : theme.text();
+      FindingMarks.disc(sketch, sign, String.valueOf(point.number()), DISC, disc);
     }
     double left = x + sketch.px(point.number() > 0 ? 2 * (DISC + PAD) : PAD);
     List<String> lines = wrapped(sketch, point.words(), wide);

@@ -11,6 +11,7 @@ import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Holdings;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.ServerLog;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
 final class Legend extends Marks {
@@ -61,7 +62,7 @@ final class Legend extends Marks {
     } else if (decided && !dots) {
       line(look.strip() == null ? "decided" : "decision", theme.decided(), 0);
     }
-    if (drawn.stream().anyMatch(Arrow::rejected)) {
+    if (drawn.stream().anyMatch(Arrow::rejected) && !look.parts()) {
       line("refused", theme.reject(), 0);
     }
     // A loss that somebody has chosen has its word.
@@ -78,13 +79,14 @@ final class Legend extends Marks {
       List<Integer> covered = signs.map(step -> Origins.trigger(timeline, step)).toList();
       IntStream rings = IntStream.range(0, plan.present()).filter(plan::isKept);
       if (rings.anyMatch(i -> timeline.table().beginsElection(i) && !covered.contains(i))) {
-        int ink = theme.text();
-        sign("election timeout", at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, ink)));
+        sign("timeout", at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));
       }
       int last = look.kept() == null ? 0 : look.kept().length();
-      if (view.lanes().stream().anyMatch(i -> timeline.table().log().committed(last, i) > 0)) {
-        int ink = theme.term(1);
-        sign("committed entry", at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, ink));
+      ServerLog log = timeline.table().log();
+      if (timeline.peerLanes().stream().anyMatch(lane -> log.committed(last, lane) > 0)) {
+        String full =
+            look.parts() && plan.focus().isEmpty() ? "committed by a leader" : "committed";
+        sign(full, at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, theme.term(1)));
       }
       List<String> idle = look.strip().idle().stream().map(this::idle).toList();
       if (!idle.isEmpty()) {
@@ -110,7 +112,11 @@ final class Legend extends Marks {
     Stream<Cut> cuts = timeline.cuts().stream().filter(c -> c.start() < sent && sent < c.end());
     Stream<String> told = cuts.map(cut -> cut.words(timeline, timeline.peerLanes()::contains));
     String state = told.anyMatch((name + " is cut off")::equals) ? " (cut off)" : "";
-    return name + (timeline.killedAt(server) < sent ? " (stopped)" : state);
+    // What a mistake puts at risk may be in its log.
+    List<ServerLog.Entry> log = timeline.table().log().at(plan.present(), server);
+    boolean has = plan.focus().isPresent() && !log.isEmpty();
+    String last = has ? " with \"" + log.get(log.size() - 1).text() + '"' : "";
+    return name + (timeline.killedAt(server) < sent ? " (stopped)" : state + last);
   }
 
   /** Adds an entry whose symbol is drawn around a point. */

@@ -46,6 +46,8 @@ record Plan(
     Optional<Finding> focus,
     Evidence proof,
     Map<Integer, String> told) {
+  static final String AGAIN = "second try";
+
   /** Finds at once what takes long to find, and what each event asks for. */
   static Plan of(
       Sketch sketch, Viewport view, Labels labels, int now, Look look, @Nullable BitSet shown) {
@@ -234,7 +236,7 @@ record Plan(
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
         .map(Milestone::words)
         .findFirst()
-        .orElse(again ? "second try" : words);
+        .orElse(again ? AGAIN : words);
   }
 
   /** The events that the picture is about now: they are bright, also while a class guesses. */
@@ -315,10 +317,5 @@ record Plan(
   /** True if the words at the number of an event's step have a text in them. */
   boolean says(int index, String text) {
     return topic().stream().anyMatch(i -> isWith(index, i) && inShort(i).contains(text));
-  }
-
-  /** Red is what breaks a rule, from the event on at which it breaks. */
-  int markInk() {
-    return focus.isPresent() ? sketch.theme().violation() : sketch.theme().text();
   }
 }

@@ -8,8 +8,6 @@ enum Side {
   BELOW(new int[][] {{0, 1}, {1, 1}, {-1, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, -1}, {-1, -1}}),
   /** For a sign on a way, to the right of which nothing has happened yet. */
   AFTER(new int[][] {{1, 0}, {-1, 0}, {1, 1}, {1, -1}, {-1, -1}, {-1, 1}, {0, -1}, {0, 1}}),
-  /** On its lane, to the right; else above or below. */
-  ON(new int[][] {{0, -1}, {0, 1}, {1, 1}, {1, -1}}),
   /** For what ended something on its left. */
   RIGHT(new int[][] {{1, -1}, {1, 1}});
 

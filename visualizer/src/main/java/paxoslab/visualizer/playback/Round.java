@@ -23,6 +23,13 @@ public record Round(TraceEvent.Send asked, List<Arrow> yes) {
     return asked.map(its -> new Round(its, yes(its, index, timeline, marks)));
   }
 
+  /** True where a reply arrives after a majority has said yes without it. */
+  public static boolean isSpare(Timeline run, int index) {
+    List<Arrow> yes = heard(index, run, List.of()).map(Round::yes).orElse(List.of());
+    long others = yes.stream().filter(one -> one.end() < index).count();
+    return run.isIdle(index) && 2 * others > run.peerLanes().size();
+  }
+
   /** The peers of Paxos that have said yes to a request, by the step in which one answers it. */
   public static List<String> agreed(int index, Timeline timeline) {
     Object asked = timeline.matter().asked(index);

@@ -136,7 +136,9 @@ final class Asking {
       String chosen = now.isByHand() && end && !both ? HandWords.chosen(run.timeline()) : "";
       view.headline.recall((plays && turns) || words.heading().contains(chosen) ? "" : chosen);
     }
-    if (both && !now.isByHand() && shown.change() != null) {
+    if (over && end && broken == null && now.two() == null && message == null) {
+      view.headline.stress("", true);
+    } else if (both && !now.isByHand() && shown.change() != null) {
       view.headline.stress(shown.change().condition(), words.lower().outcome() >= 0);
     }
     branches.tools.show(shown, moment, message);
@@ -174,7 +176,9 @@ final class Asking {
       rest().ifPresent(late -> actions.put(arrives(late), () -> branches.play(late)));
       actions.put("Time passes", branches::passToNextTimeout);
     }
-    for (LiveStep step : proposals.subList(0, Math.min(proposals.size(), 4 - actions.size()))) {
+    // Where not all have room, the first peer is the likeliest to have proposed already.
+    int first = Math.max(0, proposals.size() + actions.size() - 4);
+    for (LiveStep step : proposals.subList(first, proposals.size())) {
       actions.put(HandWords.plain(step.text()), () -> branches.play(step));
     }
     if (proposes) {

@@ -45,7 +45,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
 
   /** How its steps are drawn, below those of another run or above them. */
   Strip.Steps steps(boolean below) {
-    Map<Integer, String> turns = HandWords.turns(run);
+    Map<Integer, String> turns = HandWords.turns(run).tailMap(parting);
     run.arrows().stream().filter(this::commits).forEach(ack -> turns.put(ack.end(), "commits"));
     return new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), turns, tale.outcome(), below);
   }
@@ -218,7 +218,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         .forEach(arrow -> sent.set(arrow.start(), theirs.get(arrow.start())));
     long soon =
         run.time(Math.max(0, kept.length() - 1)) + (run.isPaxosAlone() ? Milestone.AT_ONCE : 0);
-    Predicate<Arrow> plain = a -> !a.loopback() && a.refusal(run).isEmpty();
+    Predicate<Arrow> plain = a -> !a.loopback() && (run.isPaxos() || a.refusal(run).isEmpty());
     Predicate<Arrow> ends = plain.and(a -> a.end() < 0 || run.time(a.end()) <= soon);
     kept.or(run.arrows().events(ends.and(a -> sent.get(a.start()))));
   }

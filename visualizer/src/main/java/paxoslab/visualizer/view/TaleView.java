@@ -20,17 +20,18 @@ final class TaleView extends VBox {
     Styles.shown(given, !tale.given().isEmpty());
     getChildren().setAll(Styles.text(tale.title(), "heading"));
     String end = tale.verdict();
-    if (tale.shared() > 0) {
+    int shared = Math.max(0, tale.shared());
+    if (shared > 0) {
       HBox line = Styles.step("", "Same as above");
       line.getChildren().remove(0);
-      for (ProofPoint step : tale.steps().subList(0, tale.shared())) {
+      for (ProofPoint step : tale.steps().subList(0, shared)) {
         Node disc = Styles.disc("" + step.number());
         Styles.toggle(disc, "proves", tale.wrong().contains(step.index()));
         line.getChildren().add(step.number() - 1, disc);
       }
       getChildren().add(line);
     }
-    for (ProofPoint step : tale.steps().subList(tale.shared(), tale.steps().size())) {
+    for (ProofPoint step : tale.steps().subList(shared, tale.steps().size())) {
       boolean outcome = step.index() == tale.outcome();
       String words = outcome && tale.broken() ? end : step.words();
       HBox line = Styles.step(tale.signs().getOrDefault(step.index(), ""), words);

@@ -118,7 +118,8 @@ class ConsequenceTest {
   @Test
   void aMistakeThatStillShowsHasTheSecondTryAmongItsSteps() throws Exception {
     Consequence came = of("labs/raft/gallery/figure-8", "drop entry \"old\" from s1 to s2");
-    assertThat(came.heading()).endsWith("s1 still makes its mistake");
+    assertThat(came.heading())
+        .endsWith("s1 still commits \"old\" without an entry of its own term");
     assertThat(came.detail())
         .startsWith("s1 waits, and tries again.")
         .contains("The code is wrong, at RaftServer.java:");
@@ -244,11 +245,10 @@ class ConsequenceTest {
   }
 
   @Test
-  void aStepOfBothRunsHasOneNumber() throws Exception {
+  void aGoodOutcomeHasTheSameSignInBothRuns() throws Exception {
     Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s2");
-    assertThat(came.after().events().stream().map(came.after().signs()::get))
-        .as("s1 leads before s2 gets the entry")
-        .containsExactly("2", "1");
+    assertThat(came.before().events()).map(came.before().signs()::get).containsExactly("✓", "1");
+    assertThat(came.after().events()).map(came.after().signs()::get).containsExactly("A", "✓");
   }
 
   @Test

@@ -60,11 +60,11 @@ class WhatIfPictureTest {
   @Test
   void theLegendNamesTheSignsOfTheRunsOwnProtocol() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8", true, KeyCode.DIGIT2))
-        .contains("time passes", "committed entry")
+        .contains("time passes", "committed")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
         .contains("promises", "accepts")
-        .doesNotContain("term", "committed entry");
+        .doesNotContain("term", "committed");
   }
 
   @Test
@@ -103,7 +103,8 @@ class WhatIfPictureTest {
     assertThat(drawn(lecture, false, KeyCode.DIGIT2))
         .filteredOn(words -> words.matches("s\\d"))
         .containsExactly("s1", "s3", "s4");
-    assertThat(drawn(lecture, true, KeyCode.DIGIT2)).contains("not drawn: s0 (cut off), s2");
+    assertThat(drawn(lecture, true, KeyCode.DIGIT2))
+        .contains("not drawn: s0 (cut off) with \"new\", s2 with \"old\"");
   }
 
   @Test
