@@ -62,9 +62,10 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
   }
 
   /** Its words where a mistake could have made a peer lose the value that it reports. */
-  String stillReported() {
-    String tells = "'s promise still tells " + run.laneName(proposer()) + " of " + value();
-    return reporter().map(peer -> peer + tells).orElseGet(this::words);
+  String stillReported(int parting) {
+    String early = reports.stream().allMatch(one -> one.start() < parting) ? " earlier" : "";
+    String brings = "'s" + early + " promise brings " + value() + " to " + run.laneName(proposer());
+    return reporter().map(peer -> peer + brings).orElseGet(this::words);
   }
 
   String words() {

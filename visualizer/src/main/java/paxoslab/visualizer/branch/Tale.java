@@ -78,17 +78,15 @@ public record Tale(
   /** The same below another run; the steps of a mistake that both share come first. */
   Tale below(Tale other, int parting) {
     List<Integer> early = other.events().stream().filter(i -> i < parting && other.broken).toList();
-    List<Integer> own = events().stream().filter(i -> i < parting).toList();
     // Two rules may tell one mistake, each in its own steps.
     boolean before = broken && !early.isEmpty() && wrong.stream().allMatch(i -> i < parting);
-    List<Integer> made = broken || own.isEmpty() ? early : List.of();
+    var made = broken || events().stream().allMatch(i -> i >= parting) ? early : List.<Integer>of();
     Map<Integer, String> all = new HashMap<>();
     // A letter before the choice would seem to change the past.
     Predicate<ProofPoint> later = one -> one.index() >= parting || early.isEmpty();
     steps.stream().filter(later).forEach(one -> all.put(one.index(), one.words()));
     other.steps.subList(0, made.size()).forEach(one -> all.put(one.index(), one.words()));
-    Stream<ProofPoint> past =
-        steps.stream().filter(one -> !before && !all.containsKey(one.index()));
+    Stream<ProofPoint> past = steps.stream().filter(s -> !before && !all.containsKey(s.index()));
     String said = past.map(one -> one.words() + ".").findFirst().orElse(given);
     Set<Integer> red = new HashSet<>(made.stream().filter(other.wrong::contains).toList());
     wrong.stream().filter(i -> !before && all.containsKey(i)).forEach(red::add);

@@ -116,8 +116,9 @@ final class WayWords {
     int asker = Way.asker(sibling);
     String instead = run.laneName(sibling.from() + sibling.to() - asker);
     String of = sibling.phase() == Phase.PREPARE ? " of promises" : "";
+    String when = other.needsChosen() ? " instead." : " in both runs.";
     return run.isPaxosAlone() && sibling.phase() != Phase.DECIDE
-        ? "%s gets its majority%s with %s instead.".formatted(run.laneName(asker), of, instead)
+        ? run.laneName(asker) + " gets its majority" + of + " with " + instead + when
         : "The answer of %s is enough for %s.".formatted(instead, run.laneName(asker));
   }
 
@@ -205,7 +206,7 @@ final class WayWords {
     // Where a mistake has lost a value, a promise is how that value lives on.
     way.proposal()
         .filter(p -> other.goal() == null && p.index() >= way.parting() && !p.reports().isEmpty())
-        .ifPresent(one -> add(steps, one.index(), one.stillReported()));
+        .ifPresent(one -> add(steps, one.index(), one.stillReported(way.parting())));
     winner()
         .or(() -> new WayWords(other, way).winner().flatMap(its -> way.proposalOf(its.proposer())))
         .ifPresent(one -> add(steps, one.index(), one.words()));
@@ -315,7 +316,8 @@ final class WayWords {
       IntFunction<Object> held = i -> run.acceptors().at(i, way.instance(), message.to());
       return !held.apply(got - 1).equals(held.apply(run.lastOfStep(got)));
     }
-    return run.selection().all().get(got)
+    // A log shows all that a copy could change.
+    return (run.selection().all().get(got) && (!message.copy() || run.table().log().isEmpty()))
         || IntStream.range(got, run.size())
             .filter(i -> i == got || Origins.trigger(run, i) == got)
             .anyMatch(i -> !run.table().told(i).isEmpty());

@@ -158,8 +158,7 @@ final class ChoiceArrows extends Marks {
     boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
     Stream<Arrow> heard = timeline.arrows().stream().filter(a -> a.isHeard() && !a.loopback());
     boolean fans = heard.anyMatch(a -> plan.isWith(a.start(), arrow.start()));
-    double alone = arrow.kind() == Kind.REPLY ? 0.5 : 0.8;
-    double own = next && (fans || !timeline.isPaxosAlone()) ? 1.6 : alone;
+    double own = next && (fans || !timeline.isPaxosAlone()) ? 1.6 : 0.6;
     double share = look.isByHand() ? 1 : isChosen(arrow) ? own : next ? 1.2 : 0.5;
     double column =
         Math.max(view.x(arrow.end()), view.x(arrow.start()) + share * view.columnWidth());

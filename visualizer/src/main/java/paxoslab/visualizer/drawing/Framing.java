@@ -81,7 +81,7 @@ final class Framing {
         kept == null || kept.stream().map(timeline::lane).anyMatch(timeline::isClient);
     view = IdleClients.fold(view.inPlainOrder(), clients ? null : kept);
     BitSet folded = (BitSet) view.folded().clone();
-    strip.idle().forEach(folded::set);
+    strip.steps().idle().forEach(folded::set);
     return view.folding(folded);
   }
 

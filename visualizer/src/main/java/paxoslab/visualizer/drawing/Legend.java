@@ -88,7 +88,7 @@ final class Legend extends Marks {
             look.parts() && plan.focus().isEmpty() ? "committed by a leader" : "committed";
         sign(full, at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, theme.term(1)));
       }
-      List<String> idle = look.strip().idle().stream().map(this::idle).toList();
+      List<String> idle = look.steps().idle().stream().map(this::idle).toList();
       if (!idle.isEmpty()) {
         entries.add(new Entry("not drawn: " + String.join(", ", idle), 0, at -> {}));
       }

@@ -17,21 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param parting where words beside it tell how it parts from another run, the index of the first
  *     event that differs, or 0 if none does; else -1
  * @param steps there, those that the words tell
- * @param idle the servers that get no lanes
  */
 public record Strip(
-    Axis axis,
-    double middle,
-    int message,
-    @Nullable Choice choice,
-    int parting,
-    Steps steps,
-    List<Integer> idle) {
+    Axis axis, double middle, int message, @Nullable Choice choice, int parting, Steps steps) {
   /**
    * By the indexes of their events: the signs of the steps, those that have a part in a mistake,
    * the words that a run can't find itself, and those for its turns, which need no sign.
    *
    * @param outcome the index of the step that says how the run ends; -1 for none
+   * @param idle the servers that have no part in the steps, and get no lanes
    * @param below true if the run above shows what both share
    */
   public record Steps(
@@ -40,8 +34,10 @@ public record Strip(
       Map<Integer, String> words,
       Map<Integer, String> turns,
       int outcome,
+      List<Integer> idle,
       boolean below) {
-    static final Steps NONE = new Steps(Map.of(), Set.of(), Map.of(), Map.of(), -1, false);
+    static final Steps NONE =
+        new Steps(Map.of(), Set.of(), Map.of(), Map.of(), -1, List.of(), false);
   }
 
   /**
@@ -56,7 +52,7 @@ public record Strip(
 
   /** One without words beside it. */
   public Strip(Axis axis, double middle, int message, @Nullable Choice choice) {
-    this(axis, middle, message, choice, -1, Steps.NONE, List.of());
+    this(axis, middle, message, choice, -1, Steps.NONE);
   }
 
   /** The index of the event at which the message leaves that is asked about; -1 for none. */

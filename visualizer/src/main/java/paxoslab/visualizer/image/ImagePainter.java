@@ -8,7 +8,6 @@ import java.awt.RenderingHints;
 import java.awt.font.FontRenderContext;
 import java.awt.geom.Ellipse2D;
 import java.awt.geom.Path2D;
-import java.awt.geom.Rectangle2D;
 import java.awt.geom.RoundRectangle2D;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -72,11 +71,9 @@ public record ImagePainter(Graphics2D graphics) {
 
   private void paint(Mark mark) {
     graphics.setColor(new Color(mark.ink(), true));
-    if (mark instanceof Mark.Box b && b.arc() > 0) {
+    if (mark instanceof Mark.Box b) {
       double arc = 2 * b.arc();
       graphics.fill(new RoundRectangle2D.Double(b.x(), b.y(), b.width(), b.height(), arc, arc));
-    } else if (mark instanceof Mark.Box b) {
-      graphics.fill(new Rectangle2D.Double(b.x(), b.y(), b.width(), b.height()));
     } else if (mark instanceof Mark.Line l) {
       stroke(List.of(l.from(), l.to()), l.width(), l.dash());
     } else if (mark instanceof Mark.Path p) {

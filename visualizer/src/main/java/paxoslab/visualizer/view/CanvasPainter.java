@@ -44,10 +44,8 @@ record CanvasPainter(GraphicsContext graphics) {
   private void paint(Mark mark) {
     graphics.setFill(color(mark.ink()));
     graphics.setStroke(graphics.getFill());
-    if (mark instanceof Mark.Box b && b.arc() > 0) {
+    if (mark instanceof Mark.Box b) {
       graphics.fillRoundRect(b.x(), b.y(), b.width(), b.height(), 2 * b.arc(), 2 * b.arc());
-    } else if (mark instanceof Mark.Box b) {
-      graphics.fillRect(b.x(), b.y(), b.width(), b.height());
     } else if (mark instanceof Mark.Line l) {
       stroke(List.of(l.from(), l.to()), l.width(), l.dash());
     } else if (mark instanceof Mark.Path p) {

@@ -196,8 +196,10 @@ final class CompareView extends BorderPane {
       // After a long run, the question still needs room for its words.
       double least = byHand ? 0 : Math.min(1.6, place / 6);
       double ahead = timeline.arrows().leaving(message).findFirst().map(columns::ahead).orElse(0.0);
-      place = Math.max(place + ahead, axis.at(message) + (broken ? BALLOT / 2 : least));
-      free += 1.5 + 1.5 * least;
+      // After a mistake, an older message waits until it has passed the mistake's sign.
+      boolean waits = broken && axis.at(message) < place;
+      place = Math.max(place + ahead, axis.at(message) + (waits ? BALLOT / 2 : least));
+      free = Math.max(place + 0.5, free + 1.5 + 1.5 * least);
     }
     double length = Math.max(byHand ? BALLOT : axis.length(), free);
 
@@ -206,8 +208,9 @@ final class CompareView extends BorderPane {
     Look look = (proves ? Look.ALL : Look.ALL.marking(past)).keeping(kept);
     Map<Integer, String> words = own ? Evidence.told(timeline, timeline.size()) : Map.of();
     var told =
-        new Strip.Steps(Map.of(), Set.copyOf(past), words, HandWords.turns(timeline), -1, false);
-    Strip strip = new Strip(axis.until(length), place, message, choice, -1, told, List.of());
+        new Strip.Steps(
+            Map.of(), Set.copyOf(past), words, HandWords.turns(timeline), -1, List.of(), false);
+    Strip strip = new Strip(axis.until(length), place, message, choice, -1, told);
     lower.strip(run, run.index(), look.in(strip));
   }
 
@@ -230,10 +233,10 @@ final class CompareView extends BorderPane {
 
   private void drawCluster(LanesView in, RunScreen of, Tale tale, Axis axis, Strip.Choice choice) {
     Strip.Steps steps =
-        new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), Map.of(), tale.outcome(), false);
+        new Strip.Steps(
+            tale.signs(), tale.wrong(), Map.of(), Map.of(), tale.outcome(), List.of(), false);
     Look look = Look.ALL.marking(tale.events()).keeping(played(of.timeline()));
-    Strip strip = new Strip(axis, 0, -1, choice, fork(), steps, List.of());
-    in.strip(of, of.timeline().size() - 1, look.in(strip));
+    in.strip(of, of.timeline().size() - 1, look.in(new Strip(axis, 0, -1, choice, fork(), steps)));
   }
 
   /**
@@ -258,8 +261,8 @@ final class CompareView extends BorderPane {
   }
 
   private Look look(Excerpt excerpt, BitSet kept, Axis axis, List<Integer> idle) {
-    Strip.Steps steps = excerpt.steps(excerpt.tale() == said.lower());
-    Strip strip = new Strip(axis, 0, excerpt.message(), null, fork(), steps, idle);
+    Strip.Steps steps = excerpt.steps(idle, excerpt.tale() == said.lower());
+    Strip strip = new Strip(axis, 0, excerpt.message(), null, fork(), steps);
     return Look.ALL.marking(excerpt.told()).keeping(kept).in(strip);
   }
 

@@ -44,10 +44,11 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   }
 
   /** How its steps are drawn, below those of another run or above them. */
-  Strip.Steps steps(boolean below) {
+  Strip.Steps steps(List<Integer> idle, boolean below) {
     Map<Integer, String> turns = HandWords.turns(run).tailMap(parting);
     run.arrows().stream().filter(this::commits).forEach(ack -> turns.put(ack.end(), "commits"));
-    return new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), turns, tale.outcome(), below);
+    return new Strip.Steps(
+        tale.signs(), tale.wrong(), Map.of(), turns, tale.outcome(), idle, below);
   }
 
   /** True for the reply that commits what the message and those beside it bring. */
@@ -166,9 +167,11 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
       boolean alive = run.killedAt(a.to()) > a.start() && run.isPaxos();
       boolean tells = a.start() == message || (beside.test(a) && alive && tale.wrong().isEmpty());
       boolean hides = a.loopback() ? !numbered.contains(a.end()) : !a.isHeard() && !tells;
-      // The words of a proof's step need the room of its ack.
-      boolean acks = run.table().isAck(a.start()) && tale.wrong().contains(a.start());
-      if (a.end() >= 0 && (hides || (acks && !tells && !told().contains(a.end())))) {
+      // An ack would crowd a step of a proof, and one that commits nothing would cross others.
+      boolean idle = run.matter().sentAt(a.start()) == message && !commits(a);
+      boolean spare = tale.broken() ? tale.wrong().contains(a.start()) && !tells : idle;
+      hides |= spare && run.table().isAck(a.start()) && !told().contains(a.end());
+      if (a.end() >= 0 && hides) {
         kept.clear(a.end());
       }
     }

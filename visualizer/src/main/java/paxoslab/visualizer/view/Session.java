@@ -67,11 +67,14 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     Timeline run = shown.timeline();
     String next = upcoming();
     int proposed = run.where(TraceEvent.Call.class::isInstance).length();
-    // By hand the oldest since the last proposal comes first, unless it was put off.
+    // By hand the oldest since the last proposal comes first, unless it was put off. If a
+    // neighbour comes before a peer that is farther away, their replies don't cross.
     Comparator<InFlight> order =
         isByHand()
             ? Comparator.comparing(InFlight::isUrgent)
                 .thenComparing(message -> run.indexOf(message.message()) >= proposed)
+                .thenComparing(message -> -run.column(run.indexOf(message.message())))
+                .thenComparing(message -> -Math.abs(message.from() - message.to()))
             : Comparator.<InFlight, Boolean>comparing(message -> matters(run, message))
                 .thenComparing(message -> message.ends().get(0).asItRan())
                 .thenComparing(shown::needs)

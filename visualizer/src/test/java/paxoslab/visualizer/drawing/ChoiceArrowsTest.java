@@ -65,8 +65,13 @@ class ChoiceArrowsTest {
                     choice,
                     -1,
                     new Strip.Steps(
-                        Map.of(), Set.of(), Map.of(), HandWords.turns(timeline), -1, false),
-                    List.of()));
+                        Map.of(),
+                        Set.of(),
+                        Map.of(),
+                        HandWords.turns(timeline),
+                        -1,
+                        List.of(),
+                        false)));
     DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
     return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), look);
   }
