@@ -63,7 +63,6 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     Tale own = told.tale(change.title(), cause);
     Tale lower = first.same() ? own : own.below(upper, parting);
 
-    Optional<String> missed = missed(upper, before);
     String result;
     String detail;
     if (lower.broken()) {
@@ -74,14 +73,14 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       boolean again = same || rule(was).equals(rule(is));
       String still =
           Milestone.choosesTwice(is) ? "two values are still chosen" : again(is, verdict, same);
-      String made = cause.isEmpty() ? "" : upper.signs().get(cause.get(cause.size() - 1).index());
-      String early = "The mistake has already been made, in step " + made + ".";
+      List<String> deeds = cause.stream().map(ProofPoint::words).toList();
+      String made = String.join("; ", deeds.subList(Math.max(0, deeds.size() - 2), deeds.size()));
+      String early = "The mistake comes first: " + made.replaceFirst("; [Bb]ut", ", but") + ".";
       result = again ? still : another + verdict;
       if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
         String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
         result = chosen + ", but " + verdict;
-        String stays = ", but step " + made + " is a mistake all the same.";
-        detail = cause.isEmpty() ? LIGHT : missed.map(step -> step + stays).orElse(early);
+        detail = cause.isEmpty() ? LIGHT : early;
       } else {
         String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : early;
         boolean students = again && Stops.of(noted).notes().isEmpty();
@@ -91,7 +90,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      detail = missed.orElse("Your choice hides it");
+      detail = missed(upper, before).orElse("Your choice hides it");
       detail += ", but the code is still wrong" + where(broke, code) + ".";
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.

@@ -136,9 +136,12 @@ final class WayWords {
   Tale tale(String title, List<ProofPoint> cause) {
     Finding broken = run.trace().failure().orElse(null);
     boolean right = other.run().trace().failure().isEmpty();
-    // Where elections follow, the way on would distract from the mistake that stays hidden.
-    if (broken == null && !right && way.choice() != null && !run.isPaxosAlone()) {
-      return Tale.of(title, Tale.HIDDEN, false, Map.of(), Set.of());
+    // If only a proof's last step is lost, or elections follow, the way on would distract.
+    var ahead = Evidence.of(other.run()).steps().values().stream().filter(i -> i >= way.parting());
+    boolean last = way.choice() == Kind.DROP && ahead.count() == 1;
+    if (broken == null && !right && way.choice() != null && (last || !run.isPaxosAlone())) {
+      Tale hidden = Tale.of(title, Tale.HIDDEN, false, Map.of(), Set.of());
+      return hidden.adding(goal == null ? "" : "After the picture ends, " + goal.words() + ".");
     }
     Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
     String verdict = broken == null ? outcome(right) : Evidence.of(broken, run).verdict();

@@ -156,9 +156,8 @@ final class ChoiceArrows extends Marks {
   private void lost(Arrow arrow) {
     // Unless it is played by hand, its way parts from those of the messages that arrive.
     boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
-    Stream<Arrow> heard = timeline.arrows().stream().filter(a -> a.isHeard() && !a.loopback());
-    boolean fans = heard.anyMatch(a -> plan.isWith(a.start(), arrow.start()));
-    double own = next && (fans || !timeline.isPaxosAlone()) ? 1.6 : 0.6;
+    boolean outer = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
+    double own = next && (outer || !timeline.isPaxosAlone()) ? 1.6 : 0.6;
     double share = look.isByHand() ? 1 : isChosen(arrow) ? own : next ? 1.2 : 0.5;
     double column =
         Math.max(view.x(arrow.end()), view.x(arrow.start()) + share * view.columnWidth());
@@ -248,11 +247,11 @@ final class ChoiceArrows extends Marks {
 
   // ---- words ----
 
-  /** Between low lanes a word would hide most of a request, so it stands where that leaves. */
+  /** At its sender stands what a promise reports, and between low lanes the word of a request. */
   private void write(Word word, List<Line> lines) {
     boolean plain = !look.isByHand() && word.rank() < TELLS && !word.asks();
     int ink = plain ? theme.second() : theme.text();
-    if (look.parts() && !look.isByHand() && word.asks()) {
+    if (look.isByHand() ? word.text().contains(" had ") : look.parts() && word.asks()) {
       Point start = lines.get(0).points().get(0);
       Side side = lines.get(0).end().y() < start.y() ? Side.BELOW : Side.MIDDLE;
       labels.atOrBeside(start, radius, side, lines.get(0), word.text(), font, ink, word.rank());

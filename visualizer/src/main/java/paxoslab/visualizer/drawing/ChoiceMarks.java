@@ -88,8 +88,9 @@ final class ChoiceMarks extends Marks {
       Point at = view.at(index, timeline.lane(index));
       sketch.add(new Mark.Disc(at, sketch.px(7), ink));
       sketch.add(new Mark.Ring(at, sketch.px(RING), sketch.px(2), ink));
-      // Between the lanes, the words would hide the other acceptors' messages.
-      boolean above = view.y(0) + view.laneHeight() >= at.y();
+      // Between the lanes the words would hide messages, so they lean to the proposer's side.
+      int proposer = timeline.lane(timeline.matter().sentAt(index));
+      boolean above = 2 * timeline.lane(index) + proposer <= 1.5 * (view.lanes().size() - 1);
       Point outer = view.at(index, above ? 0 : timeline.peerLanes().size() - 1);
       if (!outer.equals(at)) {
         List<Point> lead = List.of(at.toward(outer, sketch.px(RING) / at.distance(outer)), outer);

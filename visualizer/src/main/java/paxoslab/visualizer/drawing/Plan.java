@@ -232,12 +232,9 @@ record Plan(
     String words =
         sent != null && tells ? timeline.label(sent) : EventWords.inShort(event, timeline);
     boolean again = differs && asks && first != null && words.equals(timeline.label(first));
-    // The deed says more of a mistake than the value that is chosen by it.
-    Set<Integer> wrong = look.steps().wrong();
-    boolean errs = wrong.contains(index) && wrong.stream().anyMatch(later -> later > index);
     return Milestone.decisions(timeline, acceptors().instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
-        .map(one -> errs ? words : one.words())
+        .map(Milestone::words)
         .findFirst()
         .orElse(again ? AGAIN : words);
   }

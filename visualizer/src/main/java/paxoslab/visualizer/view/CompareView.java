@@ -207,9 +207,8 @@ final class CompareView extends BorderPane {
     boolean proves = broken || (timeline.trace().failure().isPresent() && !choice.asks());
     Look look = (proves ? Look.ALL : Look.ALL.marking(past)).keeping(kept);
     Map<Integer, String> words = own ? Evidence.told(timeline, timeline.size()) : Map.of();
-    var told =
-        new Strip.Steps(
-            Map.of(), Set.copyOf(past), words, HandWords.turns(timeline), -1, List.of(), false);
+    Map<Integer, String> turns = HandWords.turns(timeline);
+    var told = new Strip.Steps(Map.of(), Set.copyOf(past), words, turns, -1, List.of(), false);
     Strip strip = new Strip(axis.until(length), place, message, choice, -1, told);
     lower.strip(run, run.index(), look.in(strip));
   }
@@ -233,8 +232,7 @@ final class CompareView extends BorderPane {
 
   private void drawCluster(LanesView in, RunScreen of, Tale tale, Axis axis, Strip.Choice choice) {
     Strip.Steps steps =
-        new Strip.Steps(
-            tale.signs(), tale.wrong(), Map.of(), Map.of(), tale.outcome(), List.of(), false);
+        new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), Map.of(), -1, List.of(), false);
     Look look = Look.ALL.marking(tale.events()).keeping(played(of.timeline()));
     in.strip(of, of.timeline().size() - 1, look.in(new Strip(axis, 0, -1, choice, fork(), steps)));
   }
@@ -300,6 +298,7 @@ final class CompareView extends BorderPane {
       for (int twin : scripted(their, others, said.upper())) {
         long apart = Math.abs(own.time(one) - their.time(twin));
         boolean alike = own.event(one).getClass() == their.event(twin).getClass();
+        alike &= own.matter().ballot(one) == their.matter().ballot(twin);
         Axis moved = axis.from(one, theirs.at(twin));
         Axis twins = theirs.from(twin, axis.at(one));
         // A wide gap would squeeze all that follows it.

@@ -189,7 +189,8 @@ class ConsequenceTest {
     Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
     Consequence came = of(file, "drop accept 6 \"v0\" from p0 to p2", branch -> noted);
     assertThat(came.detail())
-        .isEqualTo("Step 4 doesn't happen now, but step 3 is a mistake all the same.");
+        .startsWith("The mistake comes first: p2 reports")
+        .contains(", but p0 proposes");
     assertThat(steps(came.before()).get(2)).startsWith("But p0 proposes \"v0\"");
     assertThat(came.before().wrong()).hasSameElementsAs(came.before().events().subList(2, 4));
   }
@@ -217,6 +218,7 @@ class ConsequenceTest {
     assertThat(came.after().steps())
         .startsWith(came.before().steps().get(0), came.before().steps().get(1));
     assertThat(came.after().signs().values()).containsExactlyInAnyOrder("1", "2");
+    assertThat(came.after().given()).isEqualTo("After the picture ends, s0 leads term 2.");
     assertThat(came.after().wrong()).hasSameElementsAs(came.before().events().subList(0, 2));
   }
 
