@@ -77,26 +77,23 @@ public record Tale(
 
   /** The same below another run; the steps of a mistake that both share come first. */
   Tale below(Tale other, int parting) {
-    List<Integer> early = other.events().stream().filter(i -> i < parting && other.broken).toList();
+    List<Integer> early = other.events().stream().filter(i -> i < parting).toList();
     // Two rules may tell one mistake, each in its own steps.
     boolean before = broken && !early.isEmpty() && wrong.stream().allMatch(i -> i < parting);
-    var made = broken || events().stream().allMatch(i -> i >= parting) ? early : List.<Integer>of();
+    List<Integer> own = events().stream().filter(i -> i < parting).toList();
+    if (!other.broken || (broken && !before && !own.isEmpty() && !own.equals(early))) {
+      return this; // The runs share no proof, so each has numbers of its own.
+    }
     Map<Integer, String> all = new HashMap<>();
     // A letter before the choice would seem to change the past.
-    Predicate<ProofPoint> later = one -> one.index() >= parting || early.isEmpty();
-    steps.stream().filter(later).forEach(one -> all.put(one.index(), one.words()));
-    other.steps.subList(0, made.size()).forEach(one -> all.put(one.index(), one.words()));
-    Stream<ProofPoint> past = steps.stream().filter(s -> !before && !all.containsKey(s.index()));
-    String said = past.map(one -> one.words() + ".").findFirst().orElse(given);
-    Set<Integer> red = new HashSet<>(made.stream().filter(other.wrong::contains).toList());
+    steps.stream().filter(s -> s.index() >= parting).forEach(s -> all.put(s.index(), s.words()));
+    other.steps.subList(0, early.size()).forEach(one -> all.put(one.index(), one.words()));
+    Set<Integer> red = new HashSet<>(early.stream().filter(other.wrong::contains).toList());
     wrong.stream().filter(i -> !before && all.containsKey(i)).forEach(red::add);
-    return new Tale(title, said, verdict, broken, numbered(all), red, made.size());
+    return new Tale(title, given, verdict, broken, numbered(all), red, early.size());
   }
 
-  /**
-   * By their events, the signs of its steps: below another run, its own steps have letters. A good
-   * outcome has the same sign in both runs.
-   */
+  /** By their events, its signs: a tick for a good outcome, and letters below another's proof. */
   public Map<Integer, String> signs() {
     Map<Integer, String> signs = new HashMap<>();
     int good = broken ? -1 : outcome();

@@ -147,8 +147,8 @@ final class ChoiceArrows extends Marks {
       point(arrow, from, to, 2, 4); // Another run may go on with it.
     } else if (look.isByHand() && !crowds && view.shows(arrow.start()) && !polite) {
       name(arrow, point(arrow, from, to, 2, 4), "");
-      if (isLate(arrow) || arrow.start() < proposals.length()) {
-        say(to, Side.AFTER, isLate(arrow) ? "late" : "waits");
+      if (isLate(arrow)) {
+        say(to, Side.AFTER, "late");
       }
     }
   }
@@ -157,7 +157,7 @@ final class ChoiceArrows extends Marks {
     // Unless it is played by hand, its way parts from those of the messages that arrive.
     boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
     boolean outer = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
-    double own = next && (outer || !timeline.isPaxosAlone()) ? 1.6 : 0.6;
+    double own = next && (outer || !timeline.isPaxosAlone()) ? 1.6 : 0.4;
     double share = look.isByHand() ? 1 : isChosen(arrow) ? own : next ? 1.2 : 0.5;
     double column =
         Math.max(view.x(arrow.end()), view.x(arrow.start()) + share * view.columnWidth());
@@ -249,8 +249,7 @@ final class ChoiceArrows extends Marks {
 
   /** At its sender stands what a promise reports, and between low lanes the word of a request. */
   private void write(Word word, List<Line> lines) {
-    boolean plain = !look.isByHand() && word.rank() < TELLS && !word.asks();
-    int ink = plain ? theme.second() : theme.text();
+    int ink = theme.text();
     if (look.isByHand() ? word.text().contains(" had ") : look.parts() && word.asks()) {
       Point start = lines.get(0).points().get(0);
       Side side = lines.get(0).end().y() < start.y() ? Side.BELOW : Side.MIDDLE;

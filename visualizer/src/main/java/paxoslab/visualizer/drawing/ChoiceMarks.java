@@ -15,6 +15,7 @@ final class ChoiceMarks extends Marks {
   static final double VOTE = 6.5;
 
   private static final double RING = 12;
+  private static final String REFUSES = "refuses";
 
   /** The word of a turn chooses its place early, but hides no message. */
   private static final double TURN = 2 * Labels.PROOF - 1;
@@ -34,7 +35,7 @@ final class ChoiceMarks extends Marks {
     Stream<Arrow> drawn = timeline.arrows().stream().filter(a -> plan.isKept(a.start()));
     drawn
         .filter(a -> !a.loopback() && !a.isOfClient(timeline) && a.refusal(timeline).isPresent())
-        .forEach(a -> turn(a.end(), "refuses"));
+        .forEach(a -> turn(a.end(), REFUSES));
     if (!look.parts()) {
       Milestone.decisions(timeline, plan.lastInstance()).forEach(this::decision);
     }
@@ -47,14 +48,19 @@ final class ChoiceMarks extends Marks {
       Point at = view.at(index, timeline.lane(index));
       // Among terms and logs, only the words of numbered steps stand out.
       boolean loud = timeline.isPaxosAlone();
-      if (!loud) {
+      if (!loud || (look.parts() && words.equals(REFUSES))) {
         sketch.add(new Mark.Disc(at, sketch.px(4), theme.second()));
         labels.reserve(Box.around(at, sketch.px(8), sketch.px(8)));
       }
-      Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
+      double down = at.y() - view.area().y() - view.area().height() / 2;
+      // Messages leave a middle lane to both sides, so there an adoption is told below all lanes.
+      boolean moves = look.isByHand() && Math.abs(down) < 1 && !words.equals(REFUSES);
+      at = moves ? view.at(index, timeline.peerLanes().size() - 1) : at;
+      String text = moves ? timeline.laneName(timeline.lane(index)) + " " + words : words;
+      Side side = moves || down > 0 ? Side.BELOW : Side.MIDDLE;
       Font font = sketch.font(loud ? 16 : 14, loud);
       int ink = loud ? theme.text() : theme.second();
-      labels.at(at, sketch.px(RING), side, words, font, ink, TURN);
+      labels.at(at, sketch.px(RING), side, text, font, ink, TURN);
     }
   }
 
@@ -88,6 +94,7 @@ final class ChoiceMarks extends Marks {
       Point at = view.at(index, timeline.lane(index));
       sketch.add(new Mark.Disc(at, sketch.px(7), ink));
       sketch.add(new Mark.Ring(at, sketch.px(RING), sketch.px(2), ink));
+      labels.reserve(Box.around(at, sketch.px(2 * RING), sketch.px(2 * RING)));
       // Between the lanes the words would hide messages, so they lean to the proposer's side.
       int proposer = timeline.lane(timeline.matter().sentAt(index));
       boolean above = 2 * timeline.lane(index) + proposer <= 1.5 * (view.lanes().size() - 1);

@@ -62,7 +62,7 @@ final class Legend extends Marks {
     } else if (decided && !dots) {
       line(look.strip() == null ? "decided" : "decision", theme.decided(), 0);
     }
-    if (drawn.stream().anyMatch(Arrow::rejected) && !look.parts()) {
+    if (drawn.stream().anyMatch(Arrow::rejected)) {
       line("refused", theme.reject(), 0);
     }
     // A loss that somebody has chosen has its word.

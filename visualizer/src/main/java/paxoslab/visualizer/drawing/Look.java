@@ -96,8 +96,7 @@ public record Look(
 
   /** True for an event that the run above shows as well: here it is faint, and has no words. */
   boolean repeats(int index) {
-    boolean own = steps().signs().getOrDefault(index, "").matches("\\D");
-    return strip != null && steps().below() && index >= 0 && index < strip.parting() && !own;
+    return strip != null && steps().below() && index >= 0 && index < strip.parting();
   }
 
   Strip.Steps steps() {

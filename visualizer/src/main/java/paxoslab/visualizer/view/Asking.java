@@ -131,7 +131,7 @@ final class Asking {
     view.tell(words, wrong, boxes);
     if ((now.isByHand() && shown.number() > 0) || (followed && message != null)) {
       boolean plays = now.isByHand() && now.two() == null;
-      boolean turns = HandWords.turn(shown).isPresent();
+      boolean turns = HandWords.turn(shown).isPresent() && !proposes;
       view.headline.leadWithDetail(!plays ? "turn" : turns ? "good" : "news");
       String chosen = now.isByHand() && end && !both ? HandWords.chosen(run.timeline()) : "";
       view.headline.recall((plays && turns) || words.heading().contains(chosen) ? "" : chosen);

@@ -250,7 +250,7 @@ class ConsequenceTest {
   void aGoodOutcomeHasTheSameSignInBothRuns() throws Exception {
     Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s2");
     assertThat(came.before().events()).map(came.before().signs()::get).containsExactly("✓", "1");
-    assertThat(came.after().events()).map(came.after().signs()::get).containsExactly("A", "✓");
+    assertThat(came.after().events()).map(came.after().signs()::get).containsExactly("1", "✓");
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
@@ -124,8 +125,9 @@ class WhatIfPictureTest {
   void theOutcomeHasItsColourInTheHeadlineAndInThePicture() throws Exception {
     LabPane pane = after("labs/raft/gallery/01-election", KeyCode.DIGIT2);
     HeadlinePane headline = pane.screens.compare.headline;
-    assertThat(((Text) headline.lookup(".condition")).getText()).matches("If .* is lost, ");
-    assertThat(((Text) headline.lookup(".well .sentence")).getText()).startsWith("s1 leads");
+    Function<String, String> text = style -> ((Text) headline.lookup(style)).getText();
+    assertThat(onScreen(() -> text.apply(".condition"))).matches("If .* is lost, ");
+    assertThat(onScreen(() -> text.apply(".well .sentence"))).startsWith("s1 leads");
     int green = pane.screens.compare.lower.frame().theme().decided();
     assertThat(lower(pane).marks(Mark.Disc.class))
         .filteredOn(disc -> disc.ink() == green)
