@@ -92,8 +92,8 @@ final class WayWords {
           : "That doesn't depend on this message.";
     }
     Optional<Proposal> again = other.proposal().filter(last -> last.index() > way.parting());
-    boolean retried = again.filter(last -> last.proposer() == chosen.from()).isPresent();
-    Optional<Proposal> wins = way.proposal().filter(p -> retried && p.proposer() != chosen.from());
+    int tries = again.map(Proposal::proposer).filter(i -> asker.equals(run.laneName(i))).orElse(-1);
+    Optional<Proposal> wins = way.proposal().filter(one -> tries >= 0 && one.proposer() != tries);
     String missed = asker + " hears no refusal and doesn't try again in time, so ballot %d wins.";
     return wins.map(one -> missed.formatted(one.accept().n())).orElse(refused());
   }

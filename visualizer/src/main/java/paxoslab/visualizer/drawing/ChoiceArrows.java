@@ -249,13 +249,13 @@ final class ChoiceArrows extends Marks {
 
   /** At its sender stands what a promise reports, and between low lanes the word of a request. */
   private void write(Word word, List<Line> lines) {
-    int ink = theme.text();
     if (look.isByHand() ? word.text().contains(" had ") : look.parts() && word.asks()) {
-      Point start = lines.get(0).points().get(0);
-      Side side = lines.get(0).end().y() < start.y() ? Side.BELOW : Side.MIDDLE;
-      labels.atOrBeside(start, radius, side, lines.get(0), word.text(), font, ink, word.rank());
+      Line way = lines.get(0);
+      Point start = way.points().get(0);
+      Side side = way.end().y() < start.y() ? Side.BELOW : Side.MIDDLE;
+      labels.atOrBeside(start, radius, side, way, word.text(), font, theme.text(), word.rank());
     } else {
-      labels.on(lines, word.text(), font, ink, word.rank());
+      labels.on(lines, word.text(), font, theme.text(), word.rank());
     }
   }
 
@@ -298,12 +298,13 @@ final class ChoiceArrows extends Marks {
     return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
   }
 
-  /** Its word stands where it leaves, the same in both runs, unless a client's bar has it. */
+  /** Its word stands where it leaves, clear of a cut's, unless a client's bar has it. */
   private void nameChosen(Arrow arrow, Line line) {
     boolean said = plan.says(arrow.start(), name(arrow));
     if (!arrow.copy() && !said && (!plan.isOfBar(arrow) || arrow.kind() == Kind.REPLY)) {
       Point start = view.at(arrow.start(), arrow.from());
-      Side side = view.y(arrow.to()) < start.y() ? Side.BELOW : Side.MIDDLE;
+      boolean healed = view.cuts().stream().anyMatch(cut -> cut.end() < arrow.start());
+      Side side = view.y(arrow.to()) < start.y() ? Side.BELOW : healed ? Side.RIGHT : Side.MIDDLE;
       if (plan.isNumbered(arrow.start())) {
         labels.on(List.of(line), name(arrow), strong, theme.text(), TELLS + 1);
       } else {

@@ -58,12 +58,11 @@ final class IdleClients {
 
   /** How many share a row, in words, and whether they wait for an answer all the while. */
   static String words(Viewport view) {
-    BitSet folded = view.folded();
     Timeline run = view.timeline();
-    long all = folded.stream().filter(run::isClient).count();
+    long all = view.folded().stream().filter(run::isClient).count();
     long waiting =
         run.operations().all().stream()
-            .filter(o -> folded.get(o.client()) && o.call() < view.first())
+            .filter(o -> view.folded().get(o.client()) && o.call() < view.first())
             .filter(o -> o.isPending() || o.result() >= view.end())
             .map(o -> o.client())
             .distinct()

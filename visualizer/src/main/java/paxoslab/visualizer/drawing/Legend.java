@@ -84,8 +84,7 @@ final class Legend extends Marks {
       int last = look.kept() == null ? 0 : look.kept().length();
       ServerLog log = timeline.table().log();
       if (timeline.peerLanes().stream().anyMatch(lane -> log.committed(last, lane) > 0)) {
-        String full =
-            look.parts() && plan.focus().isEmpty() ? "committed by a leader" : "committed";
+        String full = "committed" + (look.parts() && plan.focus().isEmpty() ? " by a leader" : "");
         sign(full, at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, theme.term(1)));
       }
       List<String> idle = look.steps().idle().stream().map(this::idle).toList();
