@@ -100,8 +100,8 @@ final class WayWords {
 
   /** That the other run's receiver refuses the chosen message; else "". */
   private String refused() {
-    boolean no = chosen != null && other.refusal(chosen).isPresent();
-    return no ? run.laneName(chosen.to()) + " would have refused it anyway." : "";
+    Optional<Arrow> no = Optional.ofNullable(chosen).flatMap(other::refusal);
+    return no.map(one -> run.laneName(one.from()) + " would have refused it anyway.").orElse("");
   }
 
   /** Says how the run gets to its mistake without the message; "" if nothing stands in for it. */

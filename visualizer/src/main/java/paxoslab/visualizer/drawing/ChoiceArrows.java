@@ -268,7 +268,11 @@ final class ChoiceArrows extends Marks {
   /** The word of a message that has waited stands at its wait, near its sender. */
   private void name(Arrow arrow, Line way, String fate) {
     Line line = waits.containsKey(arrow) ? waits.get(arrow).line() : way;
-    String text = name(arrow);
+    // In a middle lane, the word of an adoption has no room between the messages that leave.
+    boolean adopts =
+        look.steps().turns().keySet().stream().anyMatch(i -> plan.isWith(i, arrow.start()));
+    boolean inner = look.isByHand() && arrow.from() > 0 && arrow.from() < view.lanes().size() - 1;
+    String text = name(arrow) + (adopts && inner ? ", adopted" : "");
     boolean tells = !fate.isEmpty() || timeline.bringsValue(arrow.start()) || arrow.copy();
     // Between low lanes the words on terms and steps come before those on replies.
     double usual = arrow.kind() == Kind.REQUEST || look.isByHand() ? Labels.PROOF - 2 : 0;

@@ -52,15 +52,10 @@ final class ChoiceMarks extends Marks {
         sketch.add(new Mark.Disc(at, sketch.px(4), theme.second()));
         labels.reserve(Box.around(at, sketch.px(8), sketch.px(8)));
       }
-      double down = at.y() - view.area().y() - view.area().height() / 2;
-      // Messages leave a middle lane to both sides, so there an adoption is told below all lanes.
-      boolean moves = look.isByHand() && Math.abs(down) < 1 && !words.equals(REFUSES);
-      at = moves ? view.at(index, timeline.peerLanes().size() - 1) : at;
-      String text = moves ? timeline.laneName(timeline.lane(index)) + " " + words : words;
-      Side side = moves || down > 0 ? Side.BELOW : Side.MIDDLE;
+      Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
       Font font = sketch.font(loud ? 16 : 14, loud);
       int ink = loud ? theme.text() : theme.second();
-      labels.at(at, sketch.px(RING), side, text, font, ink, TURN);
+      labels.at(at, sketch.px(RING), side, words, font, ink, TURN);
     }
   }
 
