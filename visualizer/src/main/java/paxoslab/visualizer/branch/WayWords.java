@@ -98,7 +98,7 @@ final class WayWords {
     return wins.map(one -> missed.formatted(one.accept().n())).orElse(refused());
   }
 
-  /** That the other run's receiver refuses the chosen message; else "". */
+  /** A sentence on the chosen message's refusal in the other run; "" if there is none. */
   private String refused() {
     Optional<Arrow> no = Optional.ofNullable(chosen).flatMap(other::refusal);
     return no.map(one -> run.laneName(one.from()) + " would have refused it anyway.").orElse("");

@@ -247,7 +247,7 @@ final class ChoiceArrows extends Marks {
 
   // ---- words ----
 
-  /** At its sender stands what a promise reports, and between low lanes the word of a request. */
+  /** A promise's report stands at its sender, and so does a request's word between low lanes. */
   private void write(Word word, List<Line> lines) {
     if (look.isByHand() ? word.text().contains(" had ") : look.parts() && word.asks()) {
       Line way = lines.get(0);

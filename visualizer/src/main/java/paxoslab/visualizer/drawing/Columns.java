@@ -190,7 +190,7 @@ public final class Columns {
   private double arrival(Arrow message) {
     double sent = at(message.start());
     double apart = message.kind() == Arrow.Kind.REPLY ? SECOND_REPLY : NEXT;
-    // What a leader sends again after two refusals would cross if it left at two places.
+    // A leader's new tries after two refusals would cross if they left at two places.
     double free = past(last, message.to(), message.rejected() && !run.isPaxos() ? 0 : apart);
     boolean late = choice != null && choice.late().contains(message.start()) && message.end() >= 0;
     double soonest = Math.max(sent + (late ? PROMPT + NEXT : 1), Math.max(floor, free));

@@ -261,8 +261,8 @@ final class LaneHeads extends Marks {
   }
 
   /**
-   * What stands beside a peer's name where the dashes of an empty acceptor would say that it holds
-   * nothing, and that is wrong or not known.
+   * The words beside a peer's name that replace the dashes of an empty acceptor. Dashes would say
+   * that the peer holds nothing, where that is wrong or not known.
    */
   private record RowWords(String text, int ink) {}
 

@@ -111,7 +111,7 @@ final class Legend extends Marks {
     Stream<Cut> cuts = timeline.cuts().stream().filter(c -> c.start() < sent && sent < c.end());
     Stream<String> told = cuts.map(cut -> cut.words(timeline, timeline.peerLanes()::contains));
     String state = told.anyMatch((name + " is cut off")::equals) ? " (cut off)" : "";
-    // What a mistake puts at risk may be in its log.
+    // Its log may hold the entry that a mistake puts at risk.
     List<ServerLog.Entry> log = timeline.table().log().at(plan.present(), server);
     boolean has = plan.focus().isPresent() && !log.isEmpty();
     String last = has ? " with \"" + log.get(log.size() - 1).text() + '"' : "";

@@ -20,6 +20,7 @@ final class TaleView extends VBox {
     Styles.shown(given, !tale.given().isEmpty());
     getChildren().setAll(Styles.text(tale.title(), "heading"));
     String end = tale.verdict();
+    int last = tale.outcome();
     int shared = Math.max(0, tale.shared());
     if (shared > 0) {
       HBox line = Styles.step("", "Same as above");
@@ -32,14 +33,14 @@ final class TaleView extends VBox {
       getChildren().add(line);
     }
     for (ProofPoint step : tale.steps().subList(shared, tale.steps().size())) {
-      boolean outcome = step.index() == tale.outcome();
+      boolean outcome = step.index() == last;
       String words = outcome && tale.broken() ? end : step.words();
       HBox line = Styles.step(tale.signs().getOrDefault(step.index(), ""), words);
       Styles.toggle(line, "proves", tale.wrong().contains(step.index()));
       Styles.toggle(line, "outcome", outcome);
       getChildren().add(line);
     }
-    if (!end.isEmpty() && tale.outcome() < 0) {
+    if (!end.isEmpty() && last < 0) {
       // Above red steps, that no rule breaks would seem to speak of them.
       boolean hidden = end.equals(Tale.HIDDEN);
       Label verdict = Styles.text(end, "verdict");
