@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -57,6 +58,14 @@ public final class Branch {
 
   private boolean isHeld() {
     return trace().choiceValues().containsKey(Choices.HELD) && !isByHand();
+  }
+
+  /** All ends that the message of its change could have had; the change alone if it has none. */
+  public List<Change> alternatives() {
+    Change own = Objects.requireNonNull(change);
+    Stream<InFlight> asked = parent().orElseThrow().at(own.after()).waiting().stream();
+    Optional<InFlight> same = asked.filter(one -> one.message() == own.message()).findFirst();
+    return same.map(InFlight::ends).orElse(List.of(own));
   }
 
   /** The number of changes that lead to it from the run that was recorded. */

@@ -64,11 +64,15 @@ public record Change(Kind kind, String words, int message, int after, Map<String
     return message == TraceEvent.NONE ? "" : "If " + words + " " + fate() + when + ", ";
   }
 
-  /** The name of the run that it leads to. */
-  String title() {
-    return message == TraceEvent.NONE
-        ? "As you played it"
-        : "What if it " + fate().replace(" 1 s", "") + (kind == Kind.DELIVER ? " at once" : "");
+  /** The answer to the question about a recorded run's message. */
+  public String answer() {
+    String how = asItRan() ? ", as it ran" : kind == Kind.DELIVER ? " at once" : "";
+    return message == TraceEvent.NONE ? "As you played it" : "It " + fate() + how;
+  }
+
+  /** The key that chooses it. */
+  public String key() {
+    return "" + (kind.ordinal() + 1);
   }
 
   /** True if it is no change at all: so the run went. */

@@ -12,7 +12,6 @@ import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
-import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Snippet;
 import paxoslab.visualizer.playback.Stops;
@@ -26,8 +25,11 @@ import paxoslab.visualizer.playback.Timeline;
  * @param detail why, or what it means; may be empty
  * @param before the run without the choice
  * @param after the run with it
+ * @param when such as {@code , 96 ms later}, if it only gets there at another time; else empty
+ * @param fate of the message without the choice, such as {@code is refused}; empty for none
  */
-public record Consequence(String heading, String detail, Tale before, Tale after) {
+public record Consequence(
+    String heading, String detail, Tale before, Tale after, String when, String fate) {
   /** Of so many milestones after a choice one may have needed its message. */
   private static final int NEAR = 8;
 
@@ -59,9 +61,10 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     String title = branch.before().number() == 0 ? "As it ran" : "Before this choice";
     List<ProofPoint> cause = cause(noted, parting);
     WayWords told = new WayWords(after, before);
-    Tale upper = new WayWords(before, after).tale(title, cause);
-    Tale own = told.tale(change.title(), cause);
-    Tale lower = first.same() ? own : own.below(upper, parting);
+    WayWords untouched = new WayWords(before, after);
+    Tale upper = untouched.tale(title, cause);
+    Tale own = told.tale(change.answer(), cause);
+    Tale lower = told.withEnd(own.after(upper, parting));
 
     String result;
     String detail;
@@ -90,8 +93,9 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      detail = missed(upper, before).orElse("Your choice hides it");
-      detail += ", but the code is still wrong" + where(broke, code) + ".";
+      String goes = after.goal() == null ? "" : ", and " + after.goal().words();
+      detail =
+          "The run goes on" + goes + ". But the code is still wrong" + where(broke, code) + ".";
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.
       result = Objects.requireNonNull(after.goal()).words() + " by a second try";
@@ -100,18 +104,31 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       result = first.same() ? "nothing changes" : result(before, after);
       detail = told.reason() + (after.endsLike(before) ? "" : unharmed(before, after, question));
     }
+    String when =
+        broke != null || lower.broken() || after.when(before).isEmpty()
+            ? ""
+            : ", " + after.when(before);
     return new Consequence(
-        Evidence.asHeadline(change.condition() + result), detail.strip(), upper, lower);
+        Evidence.asHeadline(change.condition() + result),
+        detail.strip(),
+        upper,
+        lower,
+        when,
+        untouched.fate());
   }
 
-  /** Says which step of a run the chosen message brings about, and so is missing without it. */
-  private static Optional<String> missed(Tale tale, Way way) {
-    int got = way.chosen() == null ? -1 : way.chosen().end();
-    return tale.events().stream()
-        .filter(i -> got >= 0 && i < way.run().size())
-        .filter(i -> i == got || Origins.trigger(way.run(), i) == got)
-        .findFirst()
-        .map(i -> "Step " + tale.signs().get(i) + " doesn't happen now");
+  /** How one of the two runs ends, in as few words as tell them apart. */
+  public String inShort(boolean without) {
+    boolean same = !without && after.broken() && after.verdict().equals(before.verdict());
+    String end =
+        (without ? before : after).verdict().replaceFirst(", (whose|which|but|al)\\b.*", "");
+    return same ? "The same mistake" : end + (without ? "" : when);
+  }
+
+  /** The headline of the run without the choice. */
+  public String without() {
+    String end = before.verdict();
+    return before.title() + ", " + Character.toLowerCase(end.charAt(0)) + end.substring(1);
   }
 
   /** Names the server that breaks the same rule, if the verdict does. */
@@ -157,9 +174,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       boolean leads = own && !again.equals(is.words());
       return leads ? again : is.words() + (was == null ? "" : " instead");
     }
-    long later = after.delay(before);
-    String when = Times.about(Math.abs(later)) + (later > 0 ? " later" : " sooner");
-    return is.words() + (later == 0 ? " all the same" : " anyway, " + when);
+    String when = after.when(before);
+    return is.words() + (when.isEmpty() ? " all the same" : " anyway, " + when);
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.drawing.Times;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
@@ -60,6 +61,12 @@ record Way(
     }
     long later = took(goal.index()) - other.took(other.goal.index());
     return Math.abs(later) < Milestone.AT_ONCE ? 0 : later;
+  }
+
+  /** Such as {@code 96 ms later}, if it gets to the same milestone at another time; else "". */
+  String when(Way other) {
+    long later = goal != null && goal.isSameAs(other.goal) ? delay(other) : 0;
+    return later == 0 ? "" : Times.about(Math.abs(later)) + (later > 0 ? " later" : " sooner");
   }
 
   /** Both runs count from the last event that they share, and in whole milliseconds. */

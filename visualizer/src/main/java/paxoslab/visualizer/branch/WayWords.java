@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -94,7 +95,7 @@ final class WayWords {
     Optional<Proposal> again = other.proposal().filter(last -> last.index() > way.parting());
     int tries = again.map(Proposal::proposer).filter(i -> asker.equals(run.laneName(i))).orElse(-1);
     Optional<Proposal> wins = way.proposal().filter(one -> tries >= 0 && one.proposer() != tries);
-    String missed = asker + " hears no refusal and doesn't try again in time, so ballot %d wins.";
+    String missed = asker + " waits for the answer instead of trying again, so ballot %d wins.";
     return wins.map(one -> missed.formatted(one.accept().n())).orElse(refused());
   }
 
@@ -136,12 +137,9 @@ final class WayWords {
   Tale tale(String title, List<ProofPoint> cause) {
     Finding broken = run.trace().failure().orElse(null);
     boolean right = other.run().trace().failure().isEmpty();
-    // If only a proof's last step is lost, or elections follow, the way on would distract.
-    var ahead = Evidence.of(other.run()).steps().values().stream().filter(i -> i >= way.parting());
-    boolean last = way.choice() == Kind.DROP && ahead.count() == 1;
-    if (broken == null && !right && way.choice() != null && (last || !run.isPaxosAlone())) {
-      Tale hidden = Tale.of(title, Tale.HIDDEN, false, Map.of(), Set.of());
-      return hidden.adding(goal == null ? "" : "After the picture ends, " + goal.words() + ".");
+    // Outside Paxos, the way on would lead through elections that have nothing to do with it.
+    if (broken == null && !right && way.choice() != null && !run.isPaxosAlone()) {
+      return Tale.of(title, Tale.HIDDEN, false, Map.of(), Set.of());
     }
     Map<Integer, String> steps = broken == null ? toGoal() : new HashMap<>();
     String verdict = broken == null ? outcome(right) : Evidence.of(broken, run).verdict();
@@ -163,25 +161,44 @@ final class WayWords {
       proof = twice ? Set.copyOf(List.of(made, Collections.max(steps.keySet()))) : proof;
     }
     (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
-    for (Arrow one :
-        chosen == null ? List.<Arrow>of() : run.arrows().leaving(chosen.start()).toList()) {
-      boolean own = way.choice() == (one.copy() ? Kind.TWICE : Kind.DELAY);
-      if (own && one.end() >= 0 && !isIdle(one)) {
-        add(steps, one.end(), end(one, "The"));
-      } else if (broken == null && !own && !one.copy() && way.refusal(one).isPresent()) {
+    for (Arrow one : ends().toList()) {
+      if (isOwn(one) && !isIdle(one)) {
+        add(steps, one.end(), end(one));
+      } else if (broken == null && !isOwn(one) && !one.copy() && way.refusal(one).isPresent()) {
         add(steps, one.end(), run.laneName(one.to()) + " refuses it" + since(one));
       }
     }
-    String name = title + (way.choice() == null ? fate() : "");
-    Tale tale = Tale.of(name, verdict, broken != null, steps, proof);
-    Arrow late = chosen != null && way.choice() == Kind.DELAY && isIdle(chosen) ? chosen : null;
-    return late == null ? tale : tale.adding(end(late, "After that, the") + ".");
+    return Tale.of(title, verdict, broken != null, steps, proof);
   }
 
-  /** True for a late message whose end is only told: unless in Paxos, much happens before it. */
+  /** Adds the end of the chosen message, unless a numbered step tells it. */
+  Tale withEnd(Tale tale) {
+    if (chosen != null && way.choice() == Kind.DROP) {
+      String label = Offers.label(chosen, run);
+      return tale.adding(way.parting() - 1, label + Tale.LOST + run.laneName(chosen.to()));
+    }
+    Optional<Arrow> idle = ends().filter(this::isOwn).filter(this::isIdle).findFirst();
+    return idle.map(one -> tale.adding(run.size(), end(one))).orElse(tale);
+  }
+
+  /** The chosen message, and its copy if it has one. */
+  private Stream<Arrow> ends() {
+    return chosen == null ? Stream.empty() : run.arrows().leaving(chosen.start());
+  }
+
+  /** True for a message that ends late, or as a copy, because somebody has chosen that. */
+  private boolean isOwn(Arrow message) {
+    return message.end() >= 0 && way.choice() == (message.copy() ? Kind.TWICE : Kind.DELAY);
+  }
+
+  /** True for one without a number: it comes long after the milestone, or would crowd a proof. */
   private boolean isIdle(Arrow message) {
-    boolean drawn = message.copy() || (message.isHeard() && run.isPaxosAlone());
-    return !drawn && goal != null && goal.index() < message.end();
+    if (message.copy()) {
+      return run.trace().failure().isPresent() && !changes(message);
+    }
+    return !(message.isHeard() && run.isPaxosAlone())
+        && goal != null
+        && goal.index() < message.end();
   }
 
   /** Where the other run is right as well, the milestone tells the two apart. */
@@ -263,11 +280,11 @@ final class WayWords {
     return "After " + Times.about(way.took(index)) + ", ";
   }
 
-  /** The end of a message that was delayed or copied, after the sentence's first words. */
-  private String end(Arrow message, String opening) {
+  /** The end of a message that was delayed or copied. */
+  private String end(Arrow message) {
     String to = run.laneName(message.to());
     boolean stopped = run.killedAt(message.to()) < message.end();
-    String which = opening + (message.copy() ? " copy " : " late message ");
+    String which = message.copy() ? "The copy " : "The late message ";
     if (message.isLost()) {
       return which + "can't reach " + to + " any more";
     } else if (!message.isHeard()) {
@@ -326,15 +343,15 @@ final class WayWords {
             .anyMatch(i -> !run.table().told(i).isEmpty());
   }
 
-  /** The fate of the message in the run without the choice, to follow its title. */
-  private String fate() {
+  /** The fate of the chosen message, such as {@code is refused}; empty if there is none. */
+  String fate() {
     if (chosen == null) {
       return "";
     }
     return switch (chosen.outcome()) {
-      case DELIVERED -> way.refusal(chosen).isPresent() ? ": it is refused" : ": it arrives";
-      case LOST -> ": it is lost";
-      case UNHEARD, IN_FLIGHT -> ": it is too late";
+      case DELIVERED -> way.refusal(chosen).isPresent() ? "is refused" : "arrives";
+      case LOST -> "is lost";
+      case UNHEARD, IN_FLIGHT -> "comes too late";
     };
   }
 }

@@ -96,7 +96,7 @@ final class ChoiceArrows extends Marks {
     // A yes that comes after a majority would else make a knot with what has left meanwhile.
     boolean yes = timeline.isPaxosAlone() && !arrow.rejected() && isSeen(arrow.end());
     boolean spare = yes && Round.isSpare(timeline, arrow.end());
-    return !own && (look.repeats(arrow.end()) || spare) ? theme.faint(ink, 0.6) : ink;
+    return !own && spare ? theme.faint(ink, 0.6) : ink;
   }
 
   /** Says how many messages have moved out of sight. */
@@ -182,8 +182,9 @@ final class ChoiceArrows extends Marks {
     Point from = setsOut(arrow, lane.x());
     Point tip = tip(arrow, from, lane, numbered ? FindingMarks.DISC : ChoiceMarks.VOTE);
     name(arrow, point(arrow, from, tip, width(arrow), 0), isLate(arrow) ? ", late" : "");
-    if (!arrow.isHeard() && !numbered && !timeline.isClient(arrow.to())) {
-      say(lane, Side.MIDDLE, "too late");
+    boolean copy = arrow.copy() && isChosen(arrow);
+    if ((copy || !arrow.isHeard()) && !numbered && !timeline.isClient(arrow.to())) {
+      say(lane, Side.MIDDLE, copy ? "the copy" : "too late");
     }
   }
 
@@ -278,7 +279,7 @@ final class ChoiceArrows extends Marks {
     double usual = arrow.kind() == Kind.REQUEST || look.isByHand() ? Labels.PROOF - 2 : 0;
     if (isChosen(arrow)) {
       nameChosen(arrow, way);
-    } else if (!fate.isEmpty() || !(isSaid(arrow, text) || look.repeats(arrow.end()))) {
+    } else if (!fate.isEmpty() || !isSaid(arrow, text)) {
       int ballot = timeline.matter().ballot(arrow.start());
       Word word =
           new Word(text + fate, ballot, arrow.kind() == Kind.REQUEST, tells ? TELLS : usual);
@@ -294,8 +295,6 @@ final class ChoiceArrows extends Marks {
         plan.isWith(own, sent) && Objects.equals(timeline.carries(own), timeline.carries(sent));
     boolean told = plan.says(sent, text) || plan.says(sent, Plan.AGAIN);
     boolean polite = !look.isByHand() && (ArrowWords.isPolite(text) || text.equals("accepted"));
-    // Two runs with terms and logs have room for the words of requests alone.
-    polite |= look.parts() && !timeline.isPaxos() && arrow.kind() == Kind.REPLY;
     // With a second proposer, a dot says enough of a vote that has arrived.
     boolean plain = arrow.kind() == Kind.REPLY && arrow.isHeard() && !timeline.bringsValue(sent);
     polite |= plain && look.isByHand() && !look.parts() && proposals.cardinality() > 1;

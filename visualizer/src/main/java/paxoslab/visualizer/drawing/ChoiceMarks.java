@@ -44,7 +44,7 @@ final class ChoiceMarks extends Marks {
   /** Names a step that has no number, on the side of its lane that is away from the middle. */
   private void turn(int index, String words) {
     boolean seen = plan.isInKeptStep(index) && !plan.isHidden(index) && view.shows(index);
-    if (seen && !plan.isNumbered(index) && !look.repeats(index)) {
+    if (seen && !plan.isNumbered(index)) {
       Point at = view.at(index, timeline.lane(index));
       // Among terms and logs, only the words of numbered steps stand out.
       boolean loud = timeline.isPaxosAlone();

@@ -151,7 +151,8 @@ public final class Columns {
         place = lastNumber.values().stream().map(at -> at + apart).reduce(place, Math::max);
         lastNumber.put(lane, place);
       }
-      last.put(lane, place);
+      // A copy that changes nothing shall not seem to cause what the original does after it.
+      last.put(lane, ofTwo && ends != null && ends.copy() && !number ? past(last, lane, 0) : place);
     }
     middles[run.column(step)] = place;
     // A cross needs room, and so do the words of a new leader and of a number.

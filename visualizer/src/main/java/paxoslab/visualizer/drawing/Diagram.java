@@ -268,7 +268,7 @@ public final class Diagram {
     if (!lacksTable(sketch, look)) {
       return lanes;
     }
-    double left = LaneHeads.names(sketch, timeline) - (look.parts() ? sketch.px(20) : 0);
+    double left = LaneHeads.names(sketch, timeline);
     double right = lanes.right() - LastColumn.width(sketch, timeline, look);
     return new Box(left, lanes.y(), Math.max(1, right - left), lanes.height());
   }
@@ -276,7 +276,9 @@ public final class Diagram {
   /** True where words or code take the table's place, or logs have no room between its rows. */
   private boolean lacksTable(Sketch sketch, Look look) {
     boolean low = sketch.frame().height() < sketch.px(ROW_WITH_LOG) * timeline.peerLanes().size();
-    return look.parts() || LaneHeads.isNarrow(sketch) || (low && !timeline.table().log().isEmpty());
+    return look.isOfClusters()
+        || LaneHeads.isNarrow(sketch)
+        || (low && !timeline.table().log().isEmpty());
   }
 
   private Box lanes(Sketch sketch, double above, double below) {

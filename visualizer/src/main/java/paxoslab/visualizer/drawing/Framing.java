@@ -47,12 +47,7 @@ final class Framing {
   private Viewport viewOfLanes(DrawingOptions frame, Box lanes, int present, Look look) {
     Strip strip = look.strip();
     if (strip != null) {
-      Viewport view = strip(frame, lanes, strip, look.kept());
-      // Two runs have no room for a row of idle clients that says nothing.
-      boolean empty = !view.folded().isEmpty() && IdleClients.words(view).isEmpty();
-      double high = lanes.height() + Viewport.THIN * frame.scale();
-      Box higher = new Box(lanes.x(), lanes.y(), lanes.width(), high);
-      return empty ? strip(frame, higher, strip, look.kept()) : view;
+      return strip(frame, lanes, strip, look.kept());
     }
     Axis axis =
         look.kept() == null
@@ -73,16 +68,13 @@ final class Framing {
     return IdleClients.fold(view, shown(present, look));
   }
 
-  /** Of two runs, a lane has the same place in both. */
+  /** Where somebody chooses, a lane keeps its place from run to run. */
   private Viewport strip(DrawingOptions frame, Box lanes, Strip strip, @Nullable BitSet kept) {
     Viewport view = Viewport.of(strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
     view = whole(view, frame, strip.parting() < 0 ? NARROWEST : 0);
     boolean clients =
         kept == null || kept.stream().map(timeline::lane).anyMatch(timeline::isClient);
-    view = IdleClients.fold(view.inPlainOrder(), clients ? null : kept);
-    BitSet folded = (BitSet) view.folded().clone();
-    strip.steps().idle().forEach(folded::set);
-    return view.folding(folded);
+    return IdleClients.fold(view.inPlainOrder(), clients ? null : kept);
   }
 
   private Axis axis(boolean byTime) {

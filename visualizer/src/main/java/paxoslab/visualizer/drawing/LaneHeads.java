@@ -204,7 +204,7 @@ final class LaneHeads extends Marks {
     String name = group == null ? timeline.laneName(lane) : group.name();
     sketch.fitted(left, baseline, room, name, new Font(size, true), theme.text());
     boolean stopped = timeline.size() > 0 && timeline.killedAt(lane) <= plan.present();
-    boolean second = view.laneHeight() >= sketch.px(SECOND_LINE) && !(look.parts() && stopped);
+    boolean second = view.laneHeight() >= sketch.px(SECOND_LINE);
     // On a slide, the last lane has room for two lines as well.
     next = baseline + sketch.px(look.isForClass() ? 20 : 22);
     double below = next;

@@ -3,7 +3,6 @@ package paxoslab.visualizer.drawing;
 import java.util.List;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Holdings;
-import paxoslab.visualizer.playback.ServerLog;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Right of lanes that have no room for a table: each server's log, or else its last column. */
@@ -15,14 +14,9 @@ final class LastColumn extends Marks {
     super(plan);
   }
 
-  /** The room that it takes. Beside two runs, votes would tell of messages that aren't drawn. */
+  /** The room that it takes. Two clusters have none: their steps tell the votes. */
   static double width(Sketch sketch, Timeline timeline, Look look) {
-    // Both runs have the column or lack it, so their logs at the parting decide.
-    int parting = look.strip() == null ? 0 : Math.max(0, look.strip().parting() - 1);
-    ServerLog log = timeline.table().log();
-    boolean logs = timeline.peerLanes().stream().anyMatch(lane -> !log.at(parting, lane).isEmpty());
-    boolean votes = !logs && (timeline.isPaxosAlone() || !timeline.roles().time().isEmpty());
-    boolean none = new Holdings(timeline, 0).heads().isEmpty() || (look.parts() && votes);
+    boolean none = new Holdings(timeline, 0).heads().isEmpty() || look.isOfClusters();
     return none ? 0 : sketch.px(WIDE);
   }
 

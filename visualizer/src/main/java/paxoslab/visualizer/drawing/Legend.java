@@ -7,7 +7,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Holdings;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
@@ -84,12 +83,7 @@ final class Legend extends Marks {
       int last = look.kept() == null ? 0 : look.kept().length();
       ServerLog log = timeline.table().log();
       if (timeline.peerLanes().stream().anyMatch(lane -> log.committed(last, lane) > 0)) {
-        String full = "committed" + (look.parts() && plan.focus().isEmpty() ? " by a leader" : "");
-        sign(full, at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, theme.term(1)));
-      }
-      List<String> idle = look.steps().idle().stream().map(this::idle).toList();
-      if (!idle.isEmpty()) {
-        entries.add(new Entry("not drawn: " + String.join(", ", idle), 0, at -> {}));
+        sign("committed", at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, theme.term(1)));
       }
       return;
     }
@@ -103,19 +97,6 @@ final class Legend extends Marks {
     } else if (Holdings.areVotes(timeline) && plan.acceptors().manyInstances()) {
       entries.add(new Entry("#%d: instance %<d".formatted(plan.lastInstance()), 0, at -> {}));
     }
-  }
-
-  private String idle(int server) {
-    String name = timeline.laneName(server);
-    int sent = look.message();
-    Stream<Cut> cuts = timeline.cuts().stream().filter(c -> c.start() < sent && sent < c.end());
-    Stream<String> told = cuts.map(cut -> cut.words(timeline, timeline.peerLanes()::contains));
-    String state = told.anyMatch((name + " is cut off")::equals) ? " (cut off)" : "";
-    // Its log may hold the entry that a mistake puts at risk.
-    List<ServerLog.Entry> log = timeline.table().log().at(plan.present(), server);
-    boolean has = plan.focus().isPresent() && !log.isEmpty();
-    String last = has ? " with \"" + log.get(log.size() - 1).text() + '"' : "";
-    return name + (timeline.killedAt(server) < sent ? " (stopped)" : state + last);
   }
 
   /** Adds an entry whose symbol is drawn around a point. */

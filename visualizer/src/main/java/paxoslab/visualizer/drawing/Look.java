@@ -94,9 +94,9 @@ public record Look(
     return strip != null && strip.choice() != null && strip.choice().byHand();
   }
 
-  /** True for an event that the run above shows as well: here it is faint, and has no words. */
-  boolean repeats(int index) {
-    return strip != null && steps().below() && index >= 0 && index < strip.parting();
+  /** True for one of two clusters that get the same messages. */
+  public boolean isOfClusters() {
+    return parts() && isByHand();
   }
 
   Strip.Steps steps() {

@@ -183,8 +183,6 @@ record Plan(
   /** An event's effect in two words, if its sign says so; empty for all others. */
   String inShort(int index) {
     String own = told.containsKey(index) ? told.get(index) : ownWords(index);
-    // Each of two pictures has room for the point alone.
-    own = look.parts() ? own.replaceFirst("(, forgets) .*", "$1") : own;
     return look.steps().words().getOrDefault(index, own);
   }
 

@@ -25,19 +25,14 @@ public record Strip(
    * the words that a run can't find itself, and those for its turns, which need no sign.
    *
    * @param outcome the index of the step that says how the run ends; -1 for none
-   * @param idle the servers that have no part in the steps, and get no lanes
-   * @param below true if the run above shows what both share
    */
   public record Steps(
       Map<Integer, String> signs,
       Set<Integer> wrong,
       Map<Integer, String> words,
       Map<Integer, String> turns,
-      int outcome,
-      List<Integer> idle,
-      boolean below) {
-    static final Steps NONE =
-        new Steps(Map.of(), Set.of(), Map.of(), Map.of(), -1, List.of(), false);
+      int outcome) {
+    static final Steps NONE = new Steps(Map.of(), Set.of(), Map.of(), Map.of(), -1);
   }
 
   /**

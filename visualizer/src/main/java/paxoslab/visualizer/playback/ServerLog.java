@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.wire.Brief;
@@ -185,13 +184,6 @@ public final class ServerLog {
   /** So many of its first entries a server knows to be committed right after an event. */
   public int committed(int index, int lane) {
     return commits.at(index, lane);
-  }
-
-  /** The same for those that any server knows to be committed. */
-  public int committedAnywhere(int index, int lane) {
-    ToIntFunction<Integer> known =
-        other -> Math.min(committed(index, other), shared(at(index, lane), at(index, other)));
-    return logs.keys().stream().mapToInt(known).max().orElse(0);
   }
 
   /** What a server does to its log at an event: {@code adds "a"}; "" if nothing. */

@@ -21,7 +21,6 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Change.Kind;
-import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.Moment;
@@ -63,7 +62,7 @@ final class Asking {
   /** True if somebody wants to let a peer propose, although a message waits. */
   private boolean proposes;
 
-  /** True once a class has seen how the cluster without a rule ends, and compares it. */
+  /** True while somebody looks at the run with the rule, or at that without their choice. */
   boolean compares;
 
   /** True while the run goes on as it was recorded, because somebody has chosen that. */
@@ -90,6 +89,13 @@ final class Asking {
     proposes &= of == shown;
     compares &= of == shown;
     of = shown;
+    offered.clear();
+    if (end && !now.isByHand() && shown.change() != null) {
+      offered.putAll(new Outcome(branches, shown, shown.change(), compares).show());
+      branches.tools.show(shown, moment, null);
+      branches.tools.legend.paint(view.lower::legend);
+      return;
+    }
 
     Finding broken = end ? shown.trace().failure().orElse(null) : null;
     String next = decides || proposes || broken != null ? "" : now.upcoming();
@@ -100,12 +106,10 @@ final class Asking {
     Words words = words(now, run, message, broken);
     boolean both = !words.lower().equals(Tale.NONE);
     List<Node> boxes = new ArrayList<>();
-    offered.clear();
     if (message != null) {
       for (Change change : message.ends()) {
-        boolean sooner = change.kind() == Kind.DELIVER && !now.isByHand();
-        String fate = change.fate() + (change.asItRan() ? ", as it ran" : sooner ? " at once" : "");
-        boxes.add(offer("" + (change.kind().ordinal() + 1), "It " + fate, () -> choose(change)));
+        String answer = now.isByHand() ? "It " + change.fate() : change.answer();
+        boxes.add(offer(change.key(), answer, () -> choose(change)));
       }
     } else if (!next.isEmpty()) {
       String step =
@@ -138,14 +142,18 @@ final class Asking {
     }
     if (over && end && broken == null && now.two() == null && message == null) {
       view.headline.stress("", true);
-    } else if (both && !now.isByHand() && shown.change() != null) {
-      view.headline.stress(shown.change().condition(), words.lower().outcome() >= 0);
     }
     branches.tools.show(shown, moment, message);
     int decided = shown.change() == null ? TraceEvent.NONE : shown.change().message();
     // A prepared step shows its message like one that is asked about.
     boolean ahead = message != null || asked().filter(one -> one.has(next)).isPresent();
     draw(shown, run.timeline().indexOf(ahead ? asked : decided), ahead, both);
+  }
+
+  /** Shows the run to compare with, or leaves it. */
+  void compare(boolean on) {
+    compares = on;
+    branches.moved();
   }
 
   /** True if the cluster without a rule has broken one for the first time in its last step. */
@@ -157,12 +165,10 @@ final class Asking {
 
   private void draw(Branch shown, int sent, boolean ahead, boolean both) {
     Strip.Choice choice = new Strip.Choice(ahead, shown.isByHand(), shown.delayed());
-    if (!both) {
-      view.draw(sent, choice);
-    } else if (choice.byHand()) {
+    if (both) {
       view.drawClusters(choice);
     } else {
-      view.drawBoth(sent);
+      view.draw(sent, choice);
     }
     branches.tools.legend.paint(view.lower::legend);
   }
@@ -252,11 +258,6 @@ final class Asking {
       String heading = broken != null ? verdict : end ? told.heading() : run.caption();
       return new Words(heading, (told.detail() + " " + detail).strip());
     }
-    if (message == null && end && shown.change() != null) {
-      Consequence came =
-          Consequence.of(shown, view.compared().timeline(), branches.window.recorded.code());
-      return new Words(came.heading(), came.detail(), came.before(), came.after());
-    }
     if (message == null) {
       return new Words(broken == null ? run.caption() : "As it ran: " + verdict, OTHERS);
     }
@@ -280,7 +281,7 @@ final class Asking {
     }
     int digit = Keys.digit(key);
     if (digit > 0) {
-      return () -> press(digit);
+      return () -> offered.getOrDefault("" + digit, () -> {}).run();
     }
     return switch (key.getCode()) {
       case DELETE, BACK_SPACE ->
@@ -295,17 +296,6 @@ final class Asking {
       case S -> branches.isByHand() ? branches.tools::ask : null;
       default -> offered.get(key.getCode().getName());
     };
-  }
-
-  /** On the result of a choice, a digit chooses another end of the same message. */
-  private void press(int digit) {
-    Change last = branches.now().shown().change();
-    if (offered.isEmpty() && last != null && !branches.isByHand()) {
-      branches.undo();
-      asked = last.message();
-      branches.moved();
-    }
-    offered.getOrDefault("" + digit, () -> {}).run();
   }
 
   /** Goes to where an earlier or a later message is under way. */

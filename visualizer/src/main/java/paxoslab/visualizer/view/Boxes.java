@@ -10,6 +10,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
+import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Slide;
@@ -19,7 +20,9 @@ import paxoslab.visualizer.playback.Timeline;
 /** Boxes beside each other, all as wide: the steps of a proof, or what one can choose from. */
 final class Boxes extends VBox {
   /** More in a row are too narrow for words. */
-  private static final int ROW = 4;
+  private static final int ROW = 5;
+
+  private static final int BRIEF = 22;
 
   Boxes() {
     getStyleClass().add("boxes");
@@ -44,7 +47,10 @@ final class Boxes extends VBox {
     sign.setMinWidth(Region.USE_PREF_SIZE);
     words.setAlignment(Pos.CENTER_LEFT);
     HBox box = Styles.styled(new HBox(sign, Styles.growing(words)), "choice");
-    box.setMinWidth(0);
+    // Where boxes are as wide as their words, only those with many words give way.
+    boolean brief =
+        words.getChildren().stream().allMatch(n -> ((Label) n).getText().length() < BRIEF);
+    box.setMinWidth(brief ? USE_PREF_SIZE : 0);
     return Styles.growing(box);
   }
 
@@ -52,6 +58,30 @@ final class Boxes extends VBox {
   static HBox choice(String key, String text, Runnable action, String state) {
     HBox box = box(Styles.label(key, "digit"), new VBox(Styles.text(text)));
     return Styles.clickable(box, text, action, state);
+  }
+
+  /** One whose run has been played: it says how that ends. */
+  static HBox tried(String key, String text, Tale tale, String end, Runnable action) {
+    Label verdict = Styles.text(end, "verdict");
+    // A tick would say that the code is right.
+    boolean hidden = tale.verdict().equals(Tale.HIDDEN);
+    verdict.setGraphic(hidden ? null : (tale.broken() ? Icon.WRONG : Icon.RIGHT).node());
+    HBox box = box(Styles.label(key, "digit"), new VBox(Styles.text(text), verdict));
+    Styles.toggle(box, tale.broken() ? "fails" : "holds", !hidden);
+    return Styles.clickable(box, text + ": " + end, action, "open");
+  }
+
+  /** The steps that are told of a what-if's run. */
+  static List<Node> of(Tale tale) {
+    List<Node> boxes = new ArrayList<>();
+    for (ProofPoint step : tale.steps()) {
+      String sign = tale.sign(step);
+      HBox box = box(Styles.disc(sign), new VBox(Styles.text(Styles.unbroken(step.words()))));
+      box.setStyle("-fx-pref-width: " + (3 + 0.3 * step.words().length()) + "em;");
+      String right = step.number() == 0 ? "aside" : sign.equals(Tale.GOOD) ? "good" : "kept";
+      boxes.add(Styles.styled(box, "mark", tale.wrong().contains(step.index()) ? "wrong" : right));
+    }
+    return boxes;
   }
 
   /**

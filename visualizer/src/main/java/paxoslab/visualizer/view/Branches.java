@@ -246,6 +246,11 @@ final class Branches {
     }
   }
 
+  /** Takes the last choice back, and makes another one. */
+  void instead(Change change) {
+    play(from -> from.shown().parent().map(before -> from.tree().play(before, change)));
+  }
+
   void play(LiveStep step) {
     play(from -> Optional.of(from.tree().play(from.shown(), step)));
   }
@@ -281,8 +286,7 @@ final class Branches {
   private void walk(TwoClusters two, boolean forwards) {
     boolean ends = now().upcoming().isEmpty() || now().shown().trace().failure().isPresent();
     if (forwards ? ends : asking.compares) {
-      asking.compares = forwards;
-      moved();
+      asking.compare(forwards);
     } else if (forwards) {
       play(from -> two.next(from.shown()));
     } else {

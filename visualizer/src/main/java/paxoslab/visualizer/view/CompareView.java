@@ -13,7 +13,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
-import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Axis;
@@ -22,15 +22,13 @@ import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
-import paxoslab.visualizer.playback.Milestone;
-import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * A run in which somebody chooses how it goes on; and once it parts from another run, both above
- * each other.
+ * A run in which somebody chooses how it goes on; or two recorded runs, or two clusters, above each
+ * other.
  */
 final class CompareView extends BorderPane {
   /** Beside the pictures, letters are at least so large; at most larger by a share of the width. */
@@ -44,16 +42,14 @@ final class CompareView extends BorderPane {
   /** By hand, a ballot takes so many columns from its start until all have learned its value. */
   private static final double BALLOT = 6.5;
 
-  /** Two runs may get so much longer if an event that both have stands at one place then. */
-  private static final double SQUEEZE = 1.45;
-
   final HeadlinePane headline = new HeadlinePane();
   private final TaleView above = new TaleView();
   private final TaleView below = new TaleView();
   private final VBox tales = new VBox(above, below);
   final LanesView upper = new LanesView();
   final LanesView lower = new LanesView();
-  private final VBox runs = new VBox(upper, lower);
+  final Boxes steps = Styles.styled(new Boxes(), "steps");
+  private final VBox runs = new VBox(upper, lower, steps);
 
   /** True if the headline tells of a broken rule. */
   private boolean broken;
@@ -84,6 +80,7 @@ final class CompareView extends BorderPane {
     setLeft(tales);
     setCenter(runs);
     setBottom(tools);
+    steps.styleProperty().bind(headline.styleProperty());
     tales.prefWidthProperty().bind(widthProperty().multiply(WORDS));
     for (Region half : List.of(above, below, upper, lower)) {
       half.setMinSize(0, 0);
@@ -145,6 +142,8 @@ final class CompareView extends BorderPane {
     headline.say(
         new Slide(words.heading(), Slide.Kind.TELLS, broken, List.of(), 0), words.detail());
     headline.boxes.show(boxes);
+    steps.show(List.of());
+    Styles.toggle(this, "result", false);
     above.tell(words.upper());
     below.tell(words.lower());
     Styles.shown(tales, !words.lower().equals(Tale.NONE));
@@ -161,7 +160,9 @@ final class CompareView extends BorderPane {
     }
     BitSet kept = run.timeline().selection().all();
     BitSet others = compared().timeline().selection().all();
-    share(kept, others);
+    // Until they part, both runs get the same events.
+    kept.or(others.get(0, parting.index()));
+    others.or(kept.get(0, parting.index()));
     Axis own = new Axis(run.timeline(), kept, Set.of());
     Axes axes = Axes.asLong(own, new Axis(compared().timeline(), others, Set.of()));
     double place = run.timeline().size() == 0 ? 0 : axes.own.at(run.index());
@@ -208,7 +209,7 @@ final class CompareView extends BorderPane {
     Look look = (proves ? Look.ALL : Look.ALL.marking(past)).keeping(kept);
     Map<Integer, String> words = own ? Evidence.told(timeline, timeline.size()) : Map.of();
     Map<Integer, String> turns = HandWords.turns(timeline);
-    var told = new Strip.Steps(Map.of(), Set.copyOf(past), words, turns, -1, List.of(), false);
+    var told = new Strip.Steps(Map.of(), Set.copyOf(past), words, turns, -1);
     Strip strip = new Strip(axis.until(length), place, message, choice, -1, told);
     lower.strip(run, run.index(), look.in(strip));
   }
@@ -222,55 +223,41 @@ final class CompareView extends BorderPane {
 
   /** Draws two clusters that get the same messages, with the steps that are told of each. */
   void drawClusters(Strip.Choice choice) {
-    Timeline own = run.timeline();
-    Timeline their = compared().timeline();
-    Axis axis = axis(own, played(own), said.lower(), said.upper(), choice);
-    Axes axes = Axes.asLong(axis, axis(their, played(their), said.upper(), said.lower(), choice));
+    Axis own = axis(run.timeline(), said.lower(), said.upper(), choice);
+    Axes axes = Axes.asLong(own, axis(compared().timeline(), said.upper(), said.lower(), choice));
     drawCluster(lower, run, said.lower(), axes.own, choice);
     drawCluster(upper, compared(), said.upper(), axes.theirs, choice);
   }
 
   private void drawCluster(LanesView in, RunScreen of, Tale tale, Axis axis, Strip.Choice choice) {
-    Strip.Steps steps =
-        new Strip.Steps(tale.signs(), tale.wrong(), Map.of(), Map.of(), -1, List.of(), false);
+    Strip.Steps steps = new Strip.Steps(Map.of(), tale.wrong(), Map.of(), Map.of(), -1);
     Look look = Look.ALL.marking(tale.events()).keeping(played(of.timeline()));
     in.strip(of, of.timeline().size() - 1, look.in(new Strip(axis, 0, -1, choice, fork(), steps)));
   }
 
   /**
-   * Draws both runs with the steps that are told of each.
+   * Draws the run that a choice leads to, or the one before it, with its steps.
    *
-   * @param message the index of the event at which the message leaves that made them part; else -1
+   * @param message the index of the event at which the message of the choice leaves; else -1
    */
-  void drawBoth(int message) {
+  void drawOutcome(int message, Consequence came, boolean before) {
     int first = parting.index();
-    Excerpt own = new Excerpt(run.timeline(), message, first, said.lower());
+    Excerpt own = new Excerpt(run.timeline(), message, first, came.after());
     Excerpt their =
-        new Excerpt(compared().timeline(), message < first ? message : -1, first, said.upper());
-    boolean clients = own.needsClients() || their.needsClients();
-    BitSet kept = own.around(clients);
-    BitSet others = their.around(clients);
-    own.follow(kept, their.run(), others);
-    their.follow(others, own.run(), kept);
-    Axes axes = axes(kept, others);
-    List<Integer> idle = own.idle(kept, clients, their.active(others));
-    lower.strip(run, own.last(kept), look(own, kept, axes.own, idle));
-    upper.strip(compared(), their.last(others), look(their, others, axes.theirs, idle));
+        new Excerpt(compared().timeline(), message < first ? message : -1, first, came.before());
+    Excerpt shown = before ? their : own;
+    BitSet events = shown.around(own.needsClients() || their.needsClients());
+    Axis axis = new Columns(shown.run(), events, Set.copyOf(shown.told()), null).axis();
+    Strip strip = new Strip(axis, 0, shown.message(), null, fork(), shown.steps(their.run()));
+    Look look = Look.ALL.marking(shown.told()).keeping(events).in(strip);
+    lower.strip(before ? compared() : run, shown.last(events), look);
+    steps.show(Boxes.of(shown.tale()));
+    Styles.toggle(this, "result", true);
   }
 
-  private Look look(Excerpt excerpt, BitSet kept, Axis axis, List<Integer> idle) {
-    Strip.Steps steps = excerpt.steps(idle, excerpt.tale() == said.lower());
-    Strip strip = new Strip(axis, 0, excerpt.message(), null, fork(), steps);
-    return Look.ALL.marking(excerpt.told()).keeping(kept).in(strip);
-  }
-
+  /** The index of the first event of the step in which the open run parts from the other. */
   private int fork() {
-    return other == null ? 0 : Math.min(shared(run), shared(other));
-  }
-
-  /** The index of the first event of the step in which a run parts from the other. */
-  private int shared(RunScreen screen) {
-    return screen.timeline().firstOfStep(Math.min(parting.index(), screen.timeline().size() - 1));
+    return run.timeline().firstOfStep(Math.min(parting.index(), run.timeline().size() - 1));
   }
 
   /** The places of the events of the open run and of the other one. */
@@ -281,54 +268,13 @@ final class CompareView extends BorderPane {
     }
   }
 
-  /** Until they part, both runs get the same events. */
-  private void share(BitSet kept, BitSet others) {
-    kept.or(others.get(0, parting.index()));
-    others.or(kept.get(0, parting.index()));
-  }
-
-  /** A step, crash, timeout or proposal that both runs have stands at the same place in both. */
-  private Axes axes(BitSet kept, BitSet others) {
-    Timeline own = run.timeline();
-    Timeline their = compared().timeline();
-    share(kept, others);
-    Axis axis = axis(own, kept, said.lower(), said.upper(), null);
-    Axis theirs = axis(their, others, said.upper(), said.lower(), null);
-    for (int one : scripted(own, kept, said.lower())) {
-      for (int twin : scripted(their, others, said.upper())) {
-        long apart = Math.abs(own.time(one) - their.time(twin));
-        boolean alike = own.event(one).getClass() == their.event(twin).getClass();
-        alike &= own.matter().ballot(one) == their.matter().ballot(twin);
-        Axis moved = axis.from(one, theirs.at(twin));
-        Axis twins = theirs.from(twin, axis.at(one));
-        // A wide gap would squeeze all that follows it.
-        double longest = SQUEEZE * Math.max(axis.length(), theirs.length());
-        alike &= Math.max(moved.length(), twins.length()) < longest;
-        if (alike && own.lane(one) == their.lane(twin) && apart < Milestone.AT_ONCE) {
-          axis = moved;
-          theirs = twins;
-          break;
-        }
-      }
-    }
-    return Axes.asLong(axis, theirs);
-  }
-
-  /** The steps, crashes, timeouts, proposals and healings after the runs have parted. */
-  private int[] scripted(Timeline timeline, BitSet kept, Tale tale) {
-    BitSet done = timeline.where(e -> e instanceof TraceEvent.Kill || Origins.endsWait(e));
-    done.or(timeline.where(e -> e instanceof TraceEvent.Call && timeline.isPaxosAlone()));
-    done.or(timeline.where(TraceEvent.Heal.class::isInstance));
-    tale.events().forEach(done::set);
-    return kept.stream().filter(i -> i >= parting.index() && done.get(i)).toArray();
-  }
-
-  /** The places of one run, with room for its numbers; before the runs part, for those of both. */
-  private Axis axis(
-      Timeline of, BitSet kept, Tale tale, Tale other, Strip.@Nullable Choice choice) {
+  /**
+   * The places of one cluster, with room for its numbers; before the two part, for those of both.
+   */
+  private Axis axis(Timeline of, Tale tale, Tale other, Strip.Choice choice) {
     Set<Integer> marked = new HashSet<>(tale.events());
     other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);
-    return new Columns(of, kept, marked, choice).axis();
+    return new Columns(of, played(of), marked, choice).axis();
   }
 
   /** Both have the same columns. */

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.view;
 
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
@@ -13,8 +14,8 @@ import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.ClientOperation;
+import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
-import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -32,9 +33,6 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** Before a question, so many are. */
   private static final int ASKED = 7;
 
-  /** So many lanes each of two runs has room for. */
-  private static final int FEW = 3;
-
   /** So many steps, times the lanes, can be told apart. */
   private static final int ROOM = 120;
 
@@ -43,12 +41,16 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return tale.events().stream().filter(index -> index < run.size()).toList();
   }
 
-  /** How its steps are drawn, below those of another run or above them. */
-  Strip.Steps steps(List<Integer> idle, boolean below) {
+  /** How its steps are drawn; those of a hidden mistake have the original run's words. */
+  Strip.Steps steps(Timeline original) {
+    Map<Integer, String> words = new HashMap<>();
+    boolean hidden = run.trace().failure().isEmpty() && original.trace().failure().isPresent();
+    Stream<Integer> shared = told().stream().filter(step -> hidden && step < parting);
+    shared.forEach(step -> words.put(step, EventWords.inShort(original.event(step), original)));
+    words.values().removeIf(String::isEmpty);
     Map<Integer, String> turns = HandWords.turns(run).tailMap(parting);
     run.arrows().stream().filter(this::commits).forEach(ack -> turns.put(ack.end(), "commits"));
-    return new Strip.Steps(
-        tale.signs(), tale.wrong(), Map.of(), turns, tale.outcome(), idle, below);
+    return new Strip.Steps(tale.signs(), tale.wrong(), words, turns, tale.outcome());
   }
 
   /** True for the reply that commits what the message and those beside it bring. */
@@ -71,27 +73,6 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         || message < 0
         || told().stream().anyMatch(index -> run.isClient(run.lane(index)))
         || run.arrows().stream().filter(a -> a.isOfClient(run)).anyMatch(tells);
-  }
-
-  /** The lanes that have a part in some events. */
-  BitSet active(BitSet kept) {
-    BitSet lanes = new BitSet();
-    told().stream().map(run::lane).filter(lane -> lane >= 0).forEach(lanes::set);
-    for (Arrow a : run.arrows()) {
-      boolean drawn = a.isHeard() && !a.loopback() && kept.get(a.start()) && kept.get(a.end());
-      Stream.of(a.from(), a.to()).filter(any -> drawn || a.start() == message).forEach(lanes::set);
-    }
-    return lanes;
-  }
-
-  /** The servers that get no lanes: they have stopped, or do nothing in either run among many. */
-  List<Integer> idle(BitSet kept, boolean clients, BitSet others) {
-    BitSet busy = active(kept);
-    busy.or(others);
-    List<Integer> idle = run.peerLanes().stream().filter(lane -> !busy.get(lane)).toList();
-    int spare = (clients ? run.laneNames() : run.peerLanes()).size() - FEW;
-    Predicate<Integer> stopped = lane -> run.killedAt(lane) < kept.nextSetBit(0);
-    return idle.stream().filter(stopped.or(lane -> idle.indexOf(lane) < spare)).toList();
   }
 
   /** All that matters up to an event. */
@@ -149,8 +130,14 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     IntStream inSight = all.stream().filter(i -> i >= first && i < end);
     inSight.filter(i -> i < parting || whole || explains(i)).forEach(kept::set);
     told().forEach(step -> addRequest(kept, step));
-    addReplies(kept, withClients ? first : run.size());
+    // A reply is seen to be needless by the others to its request.
+    boolean replies = message >= 0 && run.event(message) instanceof TraceEvent.Reply;
+    Object asked =
+        replies && run.isPaxosAlone() && !tale.broken() ? run.matter().asked(message) : null;
+    Predicate<Arrow> fellow = a -> asked != null && asked.equals(run.matter().asked(a.start()));
     Predicate<Arrow> heard = a -> a.isHeard() && a.end() < end;
+    kept.or(run.arrows().events(heard.and(fellow)));
+    addReplies(kept, withClients ? first : run.size());
     Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && told().contains(a.start());
     Predicate<Arrow> beside = a -> isBeside(a.start());
     kept.or(run.arrows().events(heard.and(asks.or(beside.and(a -> kept.get(a.end()))))));
@@ -211,19 +198,6 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
       kept.set(got);
       kept.set(run.sent(got) < 0 ? got : run.sent(got));
     }
-  }
-
-  /** A message that is under way at the parting, and is drawn of another run, is drawn here too. */
-  void follow(BitSet kept, Timeline other, BitSet theirs) {
-    BitSet sent = new BitSet();
-    other.arrows().stream()
-        .filter(a -> a.start() < parting && a.end() >= parting && theirs.get(a.end()))
-        .forEach(arrow -> sent.set(arrow.start(), theirs.get(arrow.start())));
-    long soon =
-        run.time(Math.max(0, kept.length() - 1)) + (run.isPaxosAlone() ? Milestone.AT_ONCE : 0);
-    Predicate<Arrow> plain = a -> !a.loopback() && (run.isPaxos() || a.refusal(run).isEmpty());
-    Predicate<Arrow> ends = plain.and(a -> a.end() < 0 || run.time(a.end()) <= soon);
-    kept.or(run.arrows().events(ends.and(a -> sent.get(a.start()))));
   }
 
   /** The index of the event with which a picture of some events ends. */

@@ -152,9 +152,14 @@ final class Styles {
 
   /** A line of a numbered list. */
   static HBox step(String sign, String words) {
-    // A number or a value stays with its word. A label would cut its last line off by rounding.
-    Text text = new Text(words.replaceAll(" (?=\\d|\"\\w{1,6}\")", "\u00a0"));
+    // A label would cut its last line off by rounding.
+    Text text = new Text(unbroken(words));
     return styled(new HBox(disc(sign), new TextFlow(styled(text, "words"))), "step");
+  }
+
+  /** The same words, in which a number, a value or a unit stays with the word before it. */
+  static String unbroken(String words) {
+    return words.replaceAll(" (?=[ps]?\\d|\"\\w{1,6}\"|m?s\\b)", "\u00a0");
   }
 
   /** Pushes what follows in a row to its end. */

@@ -51,11 +51,17 @@ class ConsequenceTest {
         .isEqualTo("If prepare 5 from p2 to p1 is lost, p2 learns \"first\" anyway, 530 ms later");
     assertThat(came.detail())
         .isEqualTo("p2 waits, and tries again. In both runs, \"first\" is chosen.");
-    assertThat(came.before().title()).isEqualTo("As it ran: it arrives");
+    assertThat(came.without()).isEqualTo("As it ran, p2 learns \"first\"");
+    assertThat(came.fate()).isEqualTo("arrives");
     assertThat(steps(came.before())).containsExactly("After 4 ms, p2 learns \"first\"");
-    assertThat(came.after().title()).isEqualTo("What if it is lost");
+    assertThat(came.inShort(false)).isEqualTo("p2 learns \"first\", 530 ms later");
+    assertThat(came.after().steps().stream().map(came.after()::sign))
+        .containsExactly("×", "1", "✓");
     assertThat(steps(came.after()))
-        .containsExactly("After 530 ms, p2 sends prepare 8", "p2 learns \"first\"");
+        .containsExactly(
+            "Prepare 5 never reaches p1",
+            "After 530 ms, p2 sends prepare 8",
+            "p2 learns \"first\"");
   }
 
   @Test
@@ -87,8 +93,8 @@ class ConsequenceTest {
         .endsWith("The late message comes: p1 refuses it, as it has promised 5");
     Consequence raft = of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
     assertThat(raft.heading()).endsWith("is 1 s late, s2 gets \"b\" into its log by a second try");
-    assertThat(raft.after().given())
-        .isEqualTo("After that, the late message comes: s2 refuses it, as it is in term 2 by now.");
+    assertThat(steps(raft.after()))
+        .endsWith("The late message comes: s2 refuses it, as it is in term 2 by now");
   }
 
   @Test
@@ -123,7 +129,8 @@ class ConsequenceTest {
     assertThat(came.detail())
         .startsWith("s1 waits, and tries again.")
         .contains("The code is wrong, at RaftServer.java:");
-    assertThat(steps(came.after()).get(0)).matches("After \\d+ ms, s1 sends entry \"old\" again");
+    assertThat(steps(came.after()).get(1)).matches("After \\d+ ms, s1 sends entry \"old\" again");
+    assertThat(came.inShort(false)).isEqualTo("The same mistake");
   }
 
   @Test
@@ -138,8 +145,8 @@ class ConsequenceTest {
   @Test
   void aLateRequestThatStillGetsItsVoteIsNotSaidToChangeNothing() throws Exception {
     String late = "delay \"vote in term 1?\" from s1 to s0 by 1 s";
-    assertThat(of("labs/raft/gallery/01-election", late).after().given())
-        .isEqualTo("After that, the late message reaches s0.");
+    assertThat(steps(of("labs/raft/gallery/01-election", late).after()))
+        .endsWith("The late message reaches s0");
   }
 
   @Test
@@ -218,8 +225,7 @@ class ConsequenceTest {
     assertThat(came.after().steps())
         .startsWith(came.before().steps().get(0), came.before().steps().get(1));
     assertThat(came.after().signs().values()).containsExactlyInAnyOrder("1", "2");
-    assertThat(came.after().given()).isEqualTo("After the picture ends, s0 leads term 2.");
-    assertThat(came.after().wrong()).hasSameElementsAs(came.before().events().subList(0, 2));
+    assertThat(came.after().wrong()).containsExactly(came.before().events().get(1));
   }
 
   @Test
@@ -234,9 +240,10 @@ class ConsequenceTest {
         of(
             "labs/raft/gallery/01-election",
             "delay the reply \"yes in term 1\" from s0 to s1 by 1 s");
-    assertThat(steps(came.after())).containsExactly("s1 leads term 1, with the answer of s2");
-    assertThat(came.after().given())
-        .isEqualTo("After that, the late message comes when s1 no longer waits for it.");
+    assertThat(steps(came.after()))
+        .containsExactly(
+            "s1 leads term 1, with the answer of s2",
+            "The late message comes when s1 no longer waits for it");
   }
 
   @Test
@@ -256,7 +263,7 @@ class ConsequenceTest {
   @Test
   void aRefusalThatIsNotHeardLetsTheOtherBallotWin() throws Exception {
     Consequence came = of("docs/gallery/05-duel", "drop accept 3 \"left\" from p0 to p1");
-    assertThat(came.detail()).startsWith("p0 hears no refusal").endsWith("so ballot 4 wins.");
+    assertThat(came.detail()).startsWith("p0 waits for the answer").endsWith("so ballot 4 wins.");
   }
 
   @Test
@@ -269,7 +276,7 @@ class ConsequenceTest {
   void aServerThatMissesAnEntryIsToldToLoseTheElectionByIt() throws Exception {
     Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s1");
     assertThat(steps(came.after()))
-        .startsWith("s2 refuses \"vote in term 2?\", as s1's log lacks \"a\"");
+        .contains("s2 refuses \"vote in term 2?\", as s1's log lacks \"a\"");
   }
 
   @Test

@@ -284,7 +284,7 @@ class WhatIfTest {
     assertThat(Consequence.of(both, one.timeline(), Code.NONE).heading())
         .startsWith("If prepare 3 from p0 to p2 is lost, a rule breaks: p0 ");
     assertThat(Consequence.of(both, one.timeline(), Code.NONE).before().title())
-        .isEqualTo("Before this choice: it arrives");
+        .isEqualTo("Before this choice");
     Branch back = whatIf.play(both, findAfter(both, 0, "deliver prepare 3 from p0 to p2"));
     assertThat(Consequence.of(back, both.timeline(), Code.NONE).detail())
         .containsPattern("the code is still wrong, at \\w+\\.java:\\d+\\.$");

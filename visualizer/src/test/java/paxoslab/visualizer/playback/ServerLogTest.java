@@ -63,15 +63,6 @@ class ServerLogTest {
   }
 
   @Test
-  void anEntryIsCommittedEverywhereOnceOneServerKnowsIt() {
-    log.put(1, 0, 0, 0, entries("a", "b"));
-    log.put(1, 1, 1, 0, entries("a", "x"));
-    log.commit(2, 0, 2, true);
-    assertThat(log.committedAnywhere(1, 1)).isZero();
-    assertThat(log.committedAnywhere(2, 1)).as("x is another entry than b").isEqualTo(1);
-  }
-
-  @Test
   void aLateMessageTakesNoCommitBack() {
     log.commit(3, 1, 2, false);
     log.commit(4, 1, 0, false);

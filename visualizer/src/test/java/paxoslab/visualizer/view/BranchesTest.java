@@ -107,7 +107,7 @@ class BranchesTest {
   }
 
   @Test
-  void asSoonAsOneChoosesOtherwiseBothRunsAreCompared() throws Exception {
+  void asSoonAsOneChoosesOtherwiseTheOutcomeIsTold() throws Exception {
     LabPane pane = opened(17);
     press(pane, KeyCode.TAB);
     press(pane, KeyCode.DIGIT2);
@@ -117,8 +117,6 @@ class BranchesTest {
     assertThat(said(pane).heading())
         .isEqualTo("If promise 3 from p1 to p0 is lost, \"hello\" is chosen all the same");
     assertThat(said(pane).detail()).isEqualTo("p0 gets its majority of promises with p2 instead.");
-    assertThat(said(pane).upper().title()).isEqualTo("As it ran: it arrives");
-    assertThat(said(pane).lower().title()).isEqualTo("What if it is lost");
     Toolkit.onScreen(() -> pane.branches.undo());
     assertThat(pane.run().timeline().trace().events()).isEqualTo(RUN.events());
     assertThat(said(pane).heading()).startsWith("What becomes of ");
@@ -151,11 +149,11 @@ class BranchesTest {
       pane.branches.work().get(60, TimeUnit.SECONDS);
       Toolkit.onScreen(() -> {});
     }
-    assertThat(said(pane).lower().title()).isEqualTo("What if it is lost");
+    assertThat(said(pane).heading()).matches("If .* is lost, .*");
   }
 
   @Test
-  void afterALookAtTheStartPageABranchStillStandsBelowTheRecordedRun() throws Exception {
+  void afterALookAtTheStartPageABranchIsStillComparedWithTheRecordedRun() throws Exception {
     LabPane pane = opened(17);
     press(pane, KeyCode.DIGIT2);
     press(pane, KeyCode.G);

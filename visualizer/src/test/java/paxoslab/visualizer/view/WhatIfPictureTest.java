@@ -18,7 +18,7 @@ import paxoslab.visualizer.drawing.Drawing;
 import paxoslab.visualizer.drawing.Mark;
 import paxoslab.visualizer.gallery.GalleryRuns;
 
-/** The pictures of a question and of two runs, at the end of a lecture. */
+/** The pictures of a question and of its outcome, at the end of a lecture. */
 class WhatIfPictureTest {
   @TempDir Path directory;
 
@@ -49,7 +49,7 @@ class WhatIfPictureTest {
         () -> pane.run().diagram().drawLanes(lanes.frame(), pane.index(), lanes.look()));
   }
 
-  /** The words of the legend, or of the lower picture. */
+  /** The words of the legend, or of the picture. */
   private List<String> drawn(String lecture, boolean legend, KeyCode... keys) throws Exception {
     LabPane pane = after(lecture, keys);
     LanesView lanes = pane.screens.compare.lower;
@@ -77,11 +77,23 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void theLowerRunHasNoWordsForWhatTheUpperOneShows() throws Exception {
-    assertThat(drawn("docs/gallery/03-why-promises", false)).contains("prepare 4");
-    assertThat(drawn("docs/gallery/03-why-promises", false, KeyCode.DIGIT2))
-        .contains("lost")
-        .doesNotContain("prepare 4");
+  void theAnswersStayAndLeadToTheRunAsItWasRecordedAndBack() throws Exception {
+    String lecture = "labs/raft/gallery/01-election";
+    LabPane pane = after(lecture, KeyCode.DIGIT2, KeyCode.DIGIT1);
+    assertThat(pane.screens.compare.said.heading()).isEqualTo("As it ran, s1 leads term 1");
+    assertThat(onScreen(() -> pane.lookup(".shown").getAccessibleText()))
+        .isEqualTo("It arrives, as it ran: s1 leads term 1");
+    assertThat(drawn(lecture, false, KeyCode.DIGIT2, KeyCode.DIGIT1)).doesNotContain("lost");
+    assertThat(drawn(lecture, false, KeyCode.DIGIT2, KeyCode.DIGIT1, KeyCode.DIGIT2))
+        .contains("lost");
+  }
+
+  @Test
+  void anotherAnswerReplacesTheChoiceInsteadOfAddingToIt() throws Exception {
+    LabPane pane = after("labs/raft/gallery/01-election", KeyCode.DIGIT2, KeyCode.DIGIT3);
+    assertThat(pane.branches.now().shown().depth()).isOne();
+    assertThat(onScreen(() -> pane.lookup(".shown").getAccessibleText()))
+        .startsWith("It is 1 s late: ");
   }
 
   @Test
@@ -92,20 +104,10 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void aServerThatHasStoppedLeavesItsRoomToTheOthers() throws Exception {
-    String lecture = "labs/raft/gallery/05-who-may-lead";
-    assertThat(drawn(lecture, false, KeyCode.DIGIT2)).contains("s1", "s2").doesNotContain("s0");
-    assertThat(drawn(lecture, true, KeyCode.DIGIT2)).contains("not drawn: s0 (stopped)");
-  }
-
-  @Test
-  void ofFiveServersThreeKeepTheirLanes() throws Exception {
-    String lecture = "labs/raft/gallery/figure-8";
-    assertThat(drawn(lecture, false, KeyCode.DIGIT2))
+  void eachOfFiveServersHasItsLane() throws Exception {
+    assertThat(drawn("labs/raft/gallery/figure-8", false, KeyCode.DIGIT2))
         .filteredOn(words -> words.matches("s\\d"))
-        .containsExactly("s1", "s3", "s4");
-    assertThat(drawn(lecture, true, KeyCode.DIGIT2))
-        .contains("not drawn: s0 (cut off) with \"new\", s2 with \"old\"");
+        .containsExactly("s0", "s1", "s2", "s3", "s4");
   }
 
   @Test
