@@ -120,8 +120,7 @@ public record Consequence(
   /** How one of the two runs ends, in as few words as tell them apart. */
   public String inShort(boolean without) {
     boolean same = !without && after.broken() && after.verdict().equals(before.verdict());
-    String end =
-        (without ? before : after).verdict().replaceFirst(", (whose|which|but|al)\\b.*", "");
+    String end = (without ? before : after).verdict().replaceFirst("(, whose| without) .*", "");
     return same ? "The same mistake" : end + (without ? "" : when);
   }
 

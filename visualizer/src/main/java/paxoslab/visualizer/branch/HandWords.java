@@ -34,7 +34,11 @@ public record HandWords(String heading, String detail) {
     Optional<String> chosen = Milestone.chosen(run.timeline());
     String idle =
         chosen.map(one -> learned(run.timeline(), one)).orElse("No message is due. What next?");
-    return new HandWords(question.isEmpty() ? idle : question, news(run));
+    // At the end, an adoption says why another proposal has lost.
+    boolean ends = isOver(run.timeline()) && !isOver(run.parent().orElseThrow().timeline());
+    Integer adopted = ends ? turns(run.timeline()).floorKey(run.lastStep()) : null;
+    String detail = adopted == null ? news(run) : adopts(run.timeline(), adopted);
+    return new HandWords(question.isEmpty() ? idle : question, detail);
   }
 
   /** The news of the last step, if a value is chosen or adopted there. */

@@ -37,7 +37,7 @@ public record Tale(
 
   public static final String GOOD = "✓";
 
-  static final String LOST = " never reaches ";
+  static final String LOST = " is lost";
 
   /** That of a recorded run, which has no steps. */
   public static Tale of(String title, String given) {
@@ -99,7 +99,7 @@ public record Tale(
   /** A step's number; a tick for a good outcome, and a cross or an arrow for a message's end. */
   public String sign(ProofPoint step) {
     if (step.number() == 0) {
-      return step.words().contains(LOST) ? "×" : "→";
+      return step.words().endsWith(LOST) ? "×" : "→";
     }
     int good = outcome() < 0 ? Integer.MAX_VALUE : outcome();
     return step.index() == good ? GOOD : "" + (step.number() - (step.index() > good ? 1 : 0));

@@ -99,7 +99,7 @@ record Way(
   boolean isOvertaken(Way other) {
     boolean sooner = goal != null && chosen != null && goal.index() < chosen.end();
     boolean same = goal != null && goal.isSameAs(other.goal);
-    return choice == Kind.DELAY && same && sooner && retry(other).isPresent();
+    return choice == Kind.DELAY && same && sooner && !askerStops() && retry(other).isPresent();
   }
 
   /** Where the chosen message is lost or late: its request, as the asker sends it once more. */

@@ -175,7 +175,7 @@ final class WayWords {
   Tale withEnd(Tale tale) {
     if (chosen != null && way.choice() == Kind.DROP) {
       String label = Offers.label(chosen, run);
-      return tale.adding(way.parting() - 1, label + Tale.LOST + run.laneName(chosen.to()));
+      return tale.adding(way.parting() - 1, label + " to " + run.laneName(chosen.to()) + Tale.LOST);
     }
     Optional<Arrow> idle = ends().filter(this::isOwn).filter(this::isIdle).findFirst();
     return idle.map(one -> tale.adding(run.size(), end(one))).orElse(tale);

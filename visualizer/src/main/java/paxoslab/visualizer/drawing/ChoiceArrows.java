@@ -269,11 +269,7 @@ final class ChoiceArrows extends Marks {
   /** The word of a message that has waited stands at its wait, near its sender. */
   private void name(Arrow arrow, Line way, String fate) {
     Line line = waits.containsKey(arrow) ? waits.get(arrow).line() : way;
-    // In a middle lane, the word of an adoption has no room between the messages that leave.
-    boolean adopts =
-        look.steps().turns().keySet().stream().anyMatch(i -> plan.isWith(i, arrow.start()));
-    boolean inner = look.isByHand() && arrow.from() > 0 && arrow.from() < view.lanes().size() - 1;
-    String text = name(arrow) + (adopts && inner ? ", adopted" : "");
+    String text = name(arrow);
     boolean tells = !fate.isEmpty() || timeline.bringsValue(arrow.start()) || arrow.copy();
     // Between low lanes the words on terms and steps come before those on replies.
     double usual = arrow.kind() == Kind.REQUEST || look.isByHand() ? Labels.PROOF - 2 : 0;
@@ -323,6 +319,11 @@ final class ChoiceArrows extends Marks {
     String had = timeline.laneName(arrow.from()) + " had $2 at $1";
     label = label.replaceFirst("promise \\d+, had (\\d+) (.*)", had);
     label = timeline.table().isAck(arrow.start()) ? "ack" : label;
+    // In a middle lane, the word of an adoption has no room between the messages that leave.
+    boolean adopts =
+        look.steps().turns().keySet().stream().anyMatch(i -> plan.isWith(i, arrow.start()));
+    boolean inner = look.isByHand() && arrow.from() > 0 && arrow.from() < view.lanes().size() - 1;
+    label += adopts && inner ? ", adopted" : "";
     return arrow.copy() ? "a copy" : label.replaceFirst("^refused,.*", "refused");
   }
 }

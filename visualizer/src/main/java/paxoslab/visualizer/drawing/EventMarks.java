@@ -53,9 +53,7 @@ final class EventMarks extends Marks {
         }
         double cross = timeline.event(i) instanceof TraceEvent.Kill ? 2 * CROSS : 0;
         double sign = sketch.px(Math.max(cross, beginsStep(i) ? SIGN : 0));
-        if (cross > 0 || timeline.isPaxos() || !isBare(i)) {
-          labels.reserve(Box.around(view.at(i, lane), sign, sign));
-        }
+        labels.reserve(Box.around(view.at(i, lane), sign, sign));
       }
     }
     if (look.kept() == null || look.marks() == null || look.isForClass()) {
@@ -85,8 +83,6 @@ final class EventMarks extends Marks {
         || e instanceof TraceEvent.Restart
         || (look.strip() != null && timeline.table().beginsElection(i))) {
       sketch.add(new Mark.Ring(at, sketch.px(6), sketch.px(2), text));
-    } else if (isBare(i)) {
-      return;
     } else if ((e instanceof TraceEvent.Reply reply && reply.from() != reply.to())
         || beginsStep(i)
             && (e instanceof TraceEvent.Send
@@ -101,11 +97,6 @@ final class EventMarks extends Marks {
     if (i == playhead && plan.hasPresent() && done) {
       sketch.add(new Mark.Ring(at, sketch.px(11), sketch.px(2.5), theme.text()));
     }
-  }
-
-  /** Of two runs so much is left out that a dot would raise questions. */
-  private boolean isBare(int i) {
-    return look.parts() && !look.isByHand() && !timeline.table().beginsElection(i);
   }
 
   /** True for the first event of a step that is drawn. */

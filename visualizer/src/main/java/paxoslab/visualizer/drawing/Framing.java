@@ -47,7 +47,12 @@ final class Framing {
   private Viewport viewOfLanes(DrawingOptions frame, Box lanes, int present, Look look) {
     Strip strip = look.strip();
     if (strip != null) {
-      return strip(frame, lanes, strip, look.kept());
+      Viewport view = strip(frame, lanes, strip, look.kept());
+      // A row of idle clients that says nothing leaves its room to the lanes.
+      boolean empty = !view.folded().isEmpty() && IdleClients.words(view).isEmpty();
+      double high = lanes.height() + Viewport.THIN * frame.scale();
+      Box higher = new Box(lanes.x(), lanes.y(), lanes.width(), high);
+      return empty ? strip(frame, higher, strip, look.kept()) : view;
     }
     Axis axis =
         look.kept() == null

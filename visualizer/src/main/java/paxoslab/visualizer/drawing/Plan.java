@@ -213,7 +213,7 @@ record Plan(
     boolean refused =
         timeline.arrows().ending(index).anyMatch(a -> a.refusal(timeline).isPresent());
     if (own != null && (own.copy() || own.isDelayed(timeline))) {
-      return (own.copy() ? "the copy" : "late") + (refused ? ", refused" : "");
+      return (own.copy() ? "the copy" : "1 s late") + (refused ? ", refused" : "");
     } else if (refused && (own != null || !timeline.isPaxos())) {
       return "refuses";
     } else if (event instanceof TraceEvent.Result learned && learned.isChosen()) {

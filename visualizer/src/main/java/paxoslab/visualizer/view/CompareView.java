@@ -246,7 +246,9 @@ final class CompareView extends BorderPane {
     Excerpt their =
         new Excerpt(compared().timeline(), message < first ? message : -1, first, came.before());
     Excerpt shown = before ? their : own;
-    BitSet events = shown.around(own.needsClients() || their.needsClients());
+    boolean clients = own.needsClients() || their.needsClients();
+    BitSet events = shown.around(clients);
+    events.or((before ? own : their).around(clients).get(0, first)); // Both begin alike.
     Axis axis = new Columns(shown.run(), events, Set.copyOf(shown.told()), null).axis();
     Strip strip = new Strip(axis, 0, shown.message(), null, fork(), shown.steps(their.run()));
     Look look = Look.ALL.marking(shown.told()).keeping(events).in(strip);

@@ -59,9 +59,7 @@ class ConsequenceTest {
         .containsExactly("×", "1", "✓");
     assertThat(steps(came.after()))
         .containsExactly(
-            "Prepare 5 never reaches p1",
-            "After 530 ms, p2 sends prepare 8",
-            "p2 learns \"first\"");
+            "Prepare 5 to p1 is lost", "After 530 ms, p2 sends prepare 8", "p2 learns \"first\"");
   }
 
   @Test
@@ -131,6 +129,14 @@ class ConsequenceTest {
         .contains("The code is wrong, at RaftServer.java:");
     assertThat(steps(came.after()).get(1)).matches("After \\d+ ms, s1 sends entry \"old\" again");
     assertThat(came.inShort(false)).isEqualTo("The same mistake");
+  }
+
+  @Test
+  void noSecondTryIsClaimedOfALeaderThatStops() throws Exception {
+    String late = "delay entry \"a\" from s0 to s2 by 1 s";
+    Consequence came = of("labs/raft/gallery/03-next-leader", late);
+    assertThat(came.heading()).endsWith("s2 gets \"a\" into its log anyway, 370 ms later");
+    assertThat(came.detail()).startsWith("s0 stops before it can try again; s1 takes over.");
   }
 
   @Test

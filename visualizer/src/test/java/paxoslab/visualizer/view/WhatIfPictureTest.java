@@ -104,6 +104,12 @@ class WhatIfPictureTest {
   }
 
   @Test
+  void theTableOfTheQuestionStaysBesideItsOutcome() throws Exception {
+    assertThat(drawn("docs/gallery/02-adoption", false, KeyCode.DIGIT2))
+        .contains("promised", "accepted");
+  }
+
+  @Test
   void eachOfFiveServersHasItsLane() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8", false, KeyCode.DIGIT2))
         .filteredOn(words -> words.matches("s\\d"))
