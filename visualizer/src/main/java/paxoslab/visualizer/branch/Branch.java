@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -60,12 +59,19 @@ public final class Branch {
     return trace().choiceValues().containsKey(Choices.HELD) && !isByHand();
   }
 
-  /** All ends that the message of its change could have had; the change alone if it has none. */
-  public List<Change> alternatives() {
-    Change own = Objects.requireNonNull(change);
-    Stream<InFlight> asked = parent().orElseThrow().at(own.after()).waiting().stream();
-    Optional<InFlight> same = asked.filter(one -> one.message() == own.message()).findFirst();
-    return same.map(InFlight::ends).orElse(List.of(own));
+  /** All ends of the message that a change of this run is about; the change alone without one. */
+  public List<Change> ends(Change one) {
+    Stream<InFlight> waiting = at(one.after()).waiting().stream();
+    Optional<InFlight> same = waiting.filter(its -> its.message() == one.message()).findFirst();
+    return same.map(InFlight::ends).orElse(List.of(one));
+  }
+
+  /** One of these ends as an answer to the question about its message. */
+  public String answer(Change end) {
+    String same = number == 0 ? ", as it ran" : ", as before";
+    boolean sooner = end.kind() == Change.Kind.DELIVER && !isByHand();
+    String how = end.asItRan() ? same : sooner ? " at once" : "";
+    return end.fate().isEmpty() ? "As you played it" : "It " + end.fate() + how;
   }
 
   /** The number of changes that lead to it from the run that was recorded. */

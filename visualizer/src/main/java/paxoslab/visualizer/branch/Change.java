@@ -64,12 +64,6 @@ public record Change(Kind kind, String words, int message, int after, Map<String
     return message == TraceEvent.NONE ? "" : "If " + words + " " + fate() + when + ", ";
   }
 
-  /** The answer to the question about a recorded run's message. */
-  public String answer() {
-    String how = asItRan() ? ", as it ran" : kind == Kind.DELIVER ? " at once" : "";
-    return message == TraceEvent.NONE ? "As you played it" : "It " + fate() + how;
-  }
-
   /** The key that chooses it. */
   public String key() {
     return "" + (kind.ordinal() + 1);

@@ -25,7 +25,7 @@ import paxoslab.visualizer.playback.Timeline;
  * @param detail why, or what it means; may be empty
  * @param before the run without the choice
  * @param after the run with it
- * @param when such as {@code , 96 ms later}, if it only gets there at another time; else empty
+ * @param when such as {@code 96 ms later}, if it only gets there at another time; else empty
  * @param fate of the message without the choice, such as {@code is refused}; empty for none
  */
 public record Consequence(
@@ -63,7 +63,7 @@ public record Consequence(
     WayWords told = new WayWords(after, before);
     WayWords untouched = new WayWords(before, after);
     Tale upper = untouched.tale(title, cause);
-    Tale own = told.tale(change.answer(), cause);
+    Tale own = told.tale(change.text(), cause);
     Tale lower = told.withEnd(own.after(upper, parting));
 
     String result;
@@ -93,9 +93,8 @@ public record Consequence(
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      String goes = after.goal() == null ? "" : ", and " + after.goal().words();
-      detail =
-          "The run goes on" + goes + ". But the code is still wrong" + where(broke, code) + ".";
+      detail = "The run goes on" + (after.goal() == null ? "" : ", and " + after.goal().words());
+      detail += ". But the code is still wrong" + where(broke, code) + ".";
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.
       result = Objects.requireNonNull(after.goal()).words() + " by a second try";
@@ -104,24 +103,16 @@ public record Consequence(
       result = first.same() ? "nothing changes" : result(before, after);
       detail = told.reason() + (after.endsLike(before) ? "" : unharmed(before, after, question));
     }
-    String when =
-        broke != null || lower.broken() || after.when(before).isEmpty()
-            ? ""
-            : ", " + after.when(before);
-    return new Consequence(
-        Evidence.asHeadline(change.condition() + result),
-        detail.strip(),
-        upper,
-        lower,
-        when,
-        untouched.fate());
+    String heading = Evidence.asHeadline(change.condition() + result);
+    String when = broke != null || lower.broken() ? "" : after.when(before);
+    return new Consequence(heading, detail.strip(), upper, lower, when, untouched.fate());
   }
 
   /** How one of the two runs ends, in as few words as tell them apart. */
   public String inShort(boolean without) {
     boolean same = !without && after.broken() && after.verdict().equals(before.verdict());
     String end = (without ? before : after).verdict().replaceFirst("(, whose| without) .*", "");
-    return same ? "The same mistake" : end + (without ? "" : when);
+    return same ? "The same mistake" : end + (without || when.isEmpty() ? "" : ", " + when);
   }
 
   /** The headline of the run without the choice. */

@@ -173,9 +173,10 @@ final class WayWords {
 
   /** Adds the end of the chosen message, unless a numbered step tells it. */
   Tale withEnd(Tale tale) {
-    if (chosen != null && way.choice() == Kind.DROP) {
-      String label = Offers.label(chosen, run);
-      return tale.adding(way.parting() - 1, label + " to " + run.laneName(chosen.to()) + Tale.LOST);
+    if (chosen != null && (way.choice() == Kind.DROP || chosen.end() < 0)) {
+      String which = Offers.label(chosen, run) + " to " + run.laneName(chosen.to());
+      String fate = way.choice() == Kind.DROP ? Tale.LOST : " is held up";
+      return tale.adding(way.parting() - 1, which + fate);
     }
     Optional<Arrow> idle = ends().filter(this::isOwn).filter(this::isIdle).findFirst();
     return idle.map(one -> tale.adding(run.size(), end(one))).orElse(tale);

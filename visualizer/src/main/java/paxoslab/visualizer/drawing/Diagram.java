@@ -228,7 +228,7 @@ public final class Diagram {
     return page.finish();
   }
 
-  /** Finds the event, lane or clients under a pointer, on lanes that were drawn alone. */
+  /** Finds the event under a pointer, on lanes that were drawn alone. */
   public Touch touch(DrawingOptions frame, int present, Look look) {
     return new Touch(alone(frame, present, look));
   }
@@ -328,8 +328,8 @@ public final class Diagram {
       events.drawPlayhead();
     }
     LaneMarks lanes = new LaneMarks(plan);
-    lanes.drawCuts();
     lanes.drawLanes();
+    lanes.drawCuts();
     if (!whole) {
       new PauseMarks(plan).draw();
     }

@@ -162,11 +162,8 @@ final class EventMarks extends Marks {
     String text = text(i, e, fully);
     int lane = timeline.lane(i);
     boolean starts = e instanceof TraceEvent.Call;
-    boolean turns = starts || e instanceof TraceEvent.Kill || chosen(e);
     if (text.isEmpty() || !plan.inShort(i).isEmpty() || view.isFolded(lane) || !plan.isKept(i)) {
       return;
-    } else if (look.parts() && !turns) {
-      return; // Two runs have room only for words on how they go on.
     }
     boolean now = i == plan.present() && !look.isForClass();
     Set<Integer> stops = look.stops();

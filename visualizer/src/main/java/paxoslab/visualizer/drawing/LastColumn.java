@@ -45,9 +45,7 @@ final class LastColumn extends Marks {
       if (logs) {
         new LogBoxes(plan).draw(now, lane, left, right - sketch.px(APART / 2), baseline);
       } else {
-        // Of a lab's server that has stopped, a dash would say that it had no vote.
-        boolean gone = timeline.killedAt(lane) <= now && !timeline.isPaxos();
-        String held = holdings.at(now, lane, column).replaceFirst("^–$", gone ? "" : "–");
+        String held = holdings.at(now, lane, column);
         sketch.fitted(left, baseline, right - left, held, font, theme.text());
       }
     }

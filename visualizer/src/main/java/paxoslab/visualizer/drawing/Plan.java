@@ -229,7 +229,9 @@ record Plan(
     Record first = look.message() < 0 ? null : timeline.carries(look.message());
     String words =
         sent != null && tells ? timeline.label(sent) : EventWords.inShort(event, timeline);
-    boolean again = differs && asks && first != null && words.equals(timeline.label(first));
+    boolean same = first != null && words.equals(timeline.label(first));
+    boolean again =
+        same && differs && asks && timeline.lane(look.message()) == timeline.lane(index);
     return Milestone.decisions(timeline, acceptors().instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
         .map(Milestone::words)

@@ -1,7 +1,5 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -34,16 +32,5 @@ public record Touch(Viewport view) {
       }
     }
     return nearest;
-  }
-
-  /** The clients in the thin row, if it is at a height. */
-  public Optional<String> idleAt(double y) {
-    Box row = view.thinRow();
-    if (view.folded().isEmpty() || y < row.y() || y > row.bottom()) {
-      return Optional.empty();
-    }
-    String words = IdleClients.words(view);
-    List<String> names = view.folded().stream().mapToObj(view.timeline()::laneName).toList();
-    return Optional.of((words.isEmpty() ? "idle here" : words) + ": " + String.join(", ", names));
   }
 }

@@ -337,11 +337,12 @@ public final class ServerTable {
       String value = timeline.stores().at(index, lane).getOrDefault(heads.get(place), "");
       return timeline.stores().quoted(value, END);
     }
-    int now = timeline.roles().at(index, lane).number();
+    int alive = Math.min(index, timeline.killedAt(lane) - 1); // A server's end wipes nothing.
+    int now = timeline.roles().at(alive, lane).number();
     if (!isDeclared(place)) {
       return now < 0 ? "–" : String.valueOf(now);
     }
-    Cell cell = cells.at(index, List.of(lane, place));
+    Cell cell = cells.at(alive, List.of(lane, place));
     return now > cell.until() ? Cell.EMPTY.text() : cell.text();
   }
 }

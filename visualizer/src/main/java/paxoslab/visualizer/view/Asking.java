@@ -43,11 +43,11 @@ final class Asking {
       "That message went as it ran, so nothing changes. Here is the next one:";
   private static final String LATER = "As it ran, other things happened before it arrived. ";
 
-  private final Branches branches;
+  final Branches branches;
   private final CompareView view;
 
   /** The actions of the boxes, by their keys. */
-  private final Map<String, Runnable> offered = new HashMap<>();
+  final Map<String, Runnable> offered = new HashMap<>();
 
   private Moment moment = Moment.NOTHING;
 
@@ -55,6 +55,9 @@ final class Asking {
   private int asked = TraceEvent.NONE;
 
   private @Nullable Branch of;
+
+  /** The choice whose outcome is shown; null on other screens. */
+  private @Nullable Change outcomeOf;
 
   /** True if somebody wants to choose, although a next step is prepared. */
   private boolean decides;
@@ -90,8 +93,9 @@ final class Asking {
     compares &= of == shown;
     of = shown;
     offered.clear();
-    if (end && !now.isByHand() && shown.change() != null) {
-      offered.putAll(new Outcome(branches, shown, shown.change(), compares).show());
+    outcomeOf = end && !now.isByHand() ? shown.change() : null;
+    if (outcomeOf != null) {
+      new Outcome(this, shown, outcomeOf, compares).show();
       branches.tools.show(shown, moment, null);
       branches.tools.legend.paint(view.lower::legend);
       return;
@@ -108,9 +112,14 @@ final class Asking {
     List<Node> boxes = new ArrayList<>();
     if (message != null) {
       for (Change change : message.ends()) {
-        String answer = now.isByHand() ? "It " + change.fate() : change.answer();
-        boxes.add(offer(change.key(), answer, () -> choose(change)));
+        boxes.add(offer(change.key(), shown.answer(change), () -> choose(change)));
       }
+      // Two proposers duel only if somebody turns to the first one's messages.
+      Stream<InFlight> older = moment.waiting().stream().filter(now::isOlder);
+      older
+          .filter(one -> now.isByHand() && !one.isPolite() && !now.isOlder(message))
+          .findFirst()
+          .ifPresent(one -> boxes.add(offer("O", "An older message", () -> about(one))));
     } else if (!next.isEmpty()) {
       String step =
           Objects.requireNonNull(now.two()).progress(shown) + ": " + HandWords.plain(next);
@@ -215,7 +224,7 @@ final class Asking {
     followed = false;
   }
 
-  private Node offer(String key, String words, Runnable action) {
+  Node offer(String key, String words, Runnable action) {
     offered.put(key, action);
     return Boxes.choice(key, words, action, "open");
   }
@@ -264,7 +273,9 @@ final class Asking {
     boolean heard =
         run.timeline().arrows().leaving(run.timeline().indexOf(asked)).anyMatch(Arrow::isHeard);
     boolean plain = !heard || message.ends().stream().anyMatch(Change::asItRan);
-    return new Words(question, followed ? NEXT : plain ? CHOOSE : LATER + OTHERS);
+    String how = followed ? NEXT : plain ? CHOOSE : LATER + OTHERS;
+    String stays = "Your choice to " + shown.title() + " stays; Ctrl+Z takes it back.";
+    return new Words(question, shown.number() > 0 ? stays : how);
   }
 
   // ---- keys ----
@@ -288,7 +299,7 @@ final class Asking {
           () -> asked().flatMap(message -> message.end(Kind.DROP)).ifPresent(branches::play);
       case LEFT -> branches.isByHand() ? null : () -> move(-1);
       case RIGHT -> branches.isByHand() ? null : () -> move(1);
-      case TAB -> () -> next(key.isShiftDown() ? -1 : 1);
+      case TAB -> outcomeOf == null ? () -> next(key.isShiftDown() ? -1 : 1) : this::further;
       case ENTER, A -> key.getTarget() instanceof ButtonBase ? null : branches::deliverAll;
       case ESCAPE -> proposes ? this::toggleProposals : null;
       case N -> branches.isByHand() ? this::toggleProposals : null;
@@ -298,13 +309,24 @@ final class Asking {
     };
   }
 
-  /** Goes to where an earlier or a later message is under way. */
+  /** Goes to where an earlier or a later message is under way; from an outcome, without it. */
   private void move(int by) {
+    if (outcomeOf != null) {
+      branches.undo();
+    }
     Optional<Integer> next = branches.now().other(branches.window.index(), by, asked);
     String none = by < 0 ? "There is no earlier message." : "There is no later message.";
     branches.window.say(next.isPresent() ? "" : none);
     asked = next.isPresent() ? TraceEvent.NONE : asked;
     next.ifPresent(branches.window.player::goTo);
+  }
+
+  /** Asks about the next message of the run that a choice has led to. */
+  void further() {
+    branches.window.player.goTo(branches.now().back() + 1);
+    if (moment.waiting().isEmpty()) {
+      move(1);
+    }
   }
 
   void about(InFlight message) {

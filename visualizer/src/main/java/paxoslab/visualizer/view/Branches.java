@@ -322,6 +322,8 @@ final class Branches {
       items.addAll(tools.network(now.shown(), asking.asked()));
     } else if (hold != null) {
       items.add(Styles.item(hold.text(), () -> play(hold)));
+    } else if (now.shown().number() > 0) {
+      items.add(Styles.item("Keep this choice, and make another (Tab)", asking::further));
     }
     if (next().isPresent()) {
       items.add(Styles.item("Redo (Ctrl+Y)", this::redo));

@@ -270,9 +270,7 @@ final class CompareView extends BorderPane {
     }
   }
 
-  /**
-   * The places of one cluster, with room for its numbers; before the two part, for those of both.
-   */
+  /** The places of a cluster, with room for its numbers; before the two part, for all. */
   private Axis axis(Timeline of, Tale tale, Tale other, Strip.Choice choice) {
     Set<Integer> marked = new HashSet<>(tale.events());
     other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);

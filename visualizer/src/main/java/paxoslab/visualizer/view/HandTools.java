@@ -142,7 +142,7 @@ final class HandTools extends VBox {
     boolean own = !recorded.code().staffs() && !recorded.code().files().isEmpty();
     Styles.shown(code, wrong && own && undo.isVisible());
     long more = moment.waiting().stream().filter(m -> !m.equals(asked) && !m.isPolite()).count();
-    another.setText(prepared ? "Choose yourself…" : more + " more under way…");
+    another.setText(prepared ? "Choose yourself…" : "Other messages (" + more + ")…");
     Styles.shown(another, more > 0);
 
     Styles.shown(row, row.isVisible() && goesOn && run == opened);

@@ -1,9 +1,7 @@
 package paxoslab.visualizer.view;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import javafx.scene.Node;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
@@ -18,25 +16,23 @@ import paxoslab.visualizer.view.CompareView.Words;
  * @param shown the run that the choice leads to
  * @param before true while somebody looks at the run without the choice
  */
-record Outcome(Branches branches, Branch shown, Change change, boolean before) {
-  /** Returns the actions of the answers, by their keys. */
-  Map<String, Runnable> show() {
+record Outcome(Asking asking, Branch shown, Change change, boolean before) {
+  void show() {
+    Branches branches = asking.branches;
     CompareView view = branches.view;
     Consequence came =
         Consequence.of(shown, view.compared().timeline(), branches.window.recorded.code());
-    Map<String, Runnable> actions = new LinkedHashMap<>();
     List<Node> boxes = new ArrayList<>();
-    List<Change> ends = shown.alternatives();
+    Branch asked = shown.parent().orElseThrow();
+    List<Change> ends = asked.ends(change);
     if (ends.stream().noneMatch(Change::asItRan)) {
-      boxes.add(tried("R", came.before().title(), came, true, actions));
+      boxes.add(tried("R", came.before().title(), came, true));
     }
     for (Change end : ends) {
       if (end.asItRan() || end.kind() == change.kind()) {
-        boxes.add(tried(end.key(), end.answer(), came, end.asItRan(), actions));
+        boxes.add(tried(end.key(), asked.answer(end), came, end.asItRan()));
       } else {
-        Runnable plays = () -> branches.instead(end);
-        actions.put(end.key(), plays);
-        boxes.add(Boxes.choice(end.key(), end.answer(), plays, "open"));
+        boxes.add(asking.offer(end.key(), asked.answer(end), () -> branches.instead(end)));
       }
     }
     String usual =
@@ -48,14 +44,12 @@ record Outcome(Branches branches, Branch shown, Change change, boolean before) {
     view.tell(new Words(heading, detail), run.timeline().trace().failure().orElse(null), boxes);
     view.headline.stress(before ? "" : change.condition(), tale.outcome() >= 0);
     view.drawOutcome(shown.timeline().indexOf(change.message()), came, before);
-    return actions;
   }
 
   /** The answer that leads to one of the two runs, with how that ends. */
-  private Node tried(
-      String key, String words, Consequence came, boolean old, Map<String, Runnable> actions) {
-    Runnable shows = () -> branches.asking.compare(old);
-    actions.put(key, shows);
+  private Node tried(String key, String words, Consequence came, boolean old) {
+    Runnable shows = () -> asking.compare(old);
+    asking.offered.put(key, shows);
     Node box =
         Boxes.tried(key, words, old ? came.before() : came.after(), came.inShort(old), shows);
     Styles.toggle(box, "shown", old == before);

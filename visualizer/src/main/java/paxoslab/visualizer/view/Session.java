@@ -66,13 +66,12 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   InFlight first(List<InFlight> waiting) {
     Timeline run = shown.timeline();
     String next = upcoming();
-    int proposed = run.where(TraceEvent.Call.class::isInstance).length();
     // By hand the oldest since the last proposal comes first, unless it was put off. If a
     // neighbour comes before a peer that is farther away, their replies don't cross.
     Comparator<InFlight> order =
         isByHand()
             ? Comparator.comparing(InFlight::isUrgent)
-                .thenComparing(message -> run.indexOf(message.message()) >= proposed)
+                .thenComparing(message -> !isOlder(message))
                 .thenComparing(message -> -run.column(run.indexOf(message.message())))
                 .thenComparing(message -> -Math.abs(message.from() - message.to()))
             : Comparator.<InFlight, Boolean>comparing(message -> matters(run, message))
@@ -81,6 +80,12 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
                 .thenComparingInt(one -> run.column(run.indexOf(one.message())));
     Optional<InFlight> prepared = waiting.stream().filter(message -> message.has(next)).findFirst();
     return prepared.orElseGet(() -> Collections.max(waiting, order));
+  }
+
+  /** True for a message that has left before the last proposal. */
+  boolean isOlder(InFlight message) {
+    Timeline run = shown.timeline();
+    return run.indexOf(message.message()) < run.where(TraceEvent.Call.class::isInstance).length();
   }
 
   /** True for what was heard, and was more than a polite answer; of a lab, what has an effect. */

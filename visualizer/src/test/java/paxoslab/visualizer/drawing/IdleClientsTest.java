@@ -16,9 +16,6 @@ class IdleClientsTest {
   private static final int SERVERS = 3;
   private static final int CLIENTS = 20;
 
-  /** In the middle of the row that clients share. */
-  private static final double SHARED_ROW = 548;
-
   /** The client that asks once more in the end. */
   private static final int LATE = SERVERS + 4;
 
@@ -112,14 +109,6 @@ class IdleClientsTest {
               .orElseThrow();
       assertThat(run.lane(found)).as("at %d", i).isEqualTo(run.lane(i));
     }
-  }
-
-  @Test
-  void theSharedLaneTellsWhoSharesIt() {
-    Diagram diagram = new Diagram(run, MEASURE);
-    assertThat(diagram.touch(FRAME, run.size() - 1, Look.ALL).idleAt(SHARED_ROW).orElseThrow())
-        .startsWith("19 more clients, idle here: c0, c1, c2, c3, c5,");
-    assertThat(diagram.touch(FRAME, run.size() - 1, Look.ALL).idleAt(300)).isEmpty();
   }
 
   @Test

@@ -104,6 +104,25 @@ class WhatIfPictureTest {
   }
 
   @Test
+  void fromAnOutcomeAnArrowKeyDropsTheChoiceAndTabKeepsIt() throws Exception {
+    String lecture = "docs/gallery/01-one-proposer";
+    LabPane earlier = after(lecture, KeyCode.DIGIT2, KeyCode.LEFT);
+    assertThat(earlier.branches.now().shown().number()).isZero();
+    assertThat(earlier.screens.compare.said.heading()).startsWith("What becomes of ");
+
+    LabPane further = after(lecture, KeyCode.DIGIT2, KeyCode.TAB);
+    assertThat(further.screens.compare.said.heading()).startsWith("What becomes of ");
+    assertThat(further.screens.compare.said.detail()).startsWith("Your choice to drop ");
+  }
+
+  @Test
+  void aServerThatHasStoppedKeepsItsTermAndVote() throws Exception {
+    assertThat(drawn("labs/raft/gallery/03-next-leader", false, KeyCode.DIGIT2))
+        .contains("stopped")
+        .doesNotContain("–");
+  }
+
+  @Test
   void theTableOfTheQuestionStaysBesideItsOutcome() throws Exception {
     assertThat(drawn("docs/gallery/02-adoption", false, KeyCode.DIGIT2))
         .contains("promised", "accepted");
