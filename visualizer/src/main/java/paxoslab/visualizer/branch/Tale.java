@@ -87,19 +87,18 @@ public record Tale(
     }
     Map<Integer, String> all = new HashMap<>();
     steps.stream().filter(s -> s.index() >= parting).forEach(s -> all.put(s.index(), s.words()));
-    other.steps.stream()
-        .filter(s -> s.index() < parting)
-        .forEach(s -> all.put(s.index(), s.words()));
+    Stream<ProofPoint> shared = other.steps.stream().filter(step -> step.index() < parting);
+    shared.forEach(step -> all.put(step.index(), step.words()));
     // A proof's first step does no harm yet.
     Stream<Integer> made = other.wrong.stream().sorted().skip(1).filter(i -> i < parting);
     Set<Integer> red = made.collect(Collectors.toSet());
     return new Tale(title, given, verdict, broken, numbered(all), red);
   }
 
-  /** A step's number; a tick for a good outcome, and a cross or an arrow for a message's end. */
+  /** A step's number; a tick for a good outcome, and a cross for a loss; else none. */
   public String sign(ProofPoint step) {
     if (step.number() == 0) {
-      return step.words().endsWith(LOST) ? "×" : "→";
+      return step.words().endsWith(LOST) ? "×" : "";
     }
     int good = outcome() < 0 ? Integer.MAX_VALUE : outcome();
     return step.index() == good ? GOOD : "" + (step.number() - (step.index() > good ? 1 : 0));

@@ -173,10 +173,9 @@ final class WayWords {
 
   /** Adds the end of the chosen message, unless a numbered step tells it. */
   Tale withEnd(Tale tale) {
-    if (chosen != null && (way.choice() == Kind.DROP || chosen.end() < 0)) {
+    if (chosen != null && way.choice() == Kind.DROP) {
       String which = Offers.label(chosen, run) + " to " + run.laneName(chosen.to());
-      String fate = way.choice() == Kind.DROP ? Tale.LOST : " is held up";
-      return tale.adding(way.parting() - 1, which + fate);
+      return tale.adding(way.parting() - 1, which + Tale.LOST);
     }
     Optional<Arrow> idle = ends().filter(this::isOwn).filter(this::isIdle).findFirst();
     return idle.map(one -> tale.adding(run.size(), end(one))).orElse(tale);

@@ -223,7 +223,7 @@ final class ChoiceArrows extends Marks {
   /** The point from which a message goes straight to a column: after its wait, if it has one. */
   private Point setsOut(Arrow arrow, double column) {
     Point start = view.at(arrow.start(), arrow.from());
-    // Between the low lanes of a what-if there is room for the wait of a late message alone.
+    // In the outcome of a what-if, a wait would be taken for the delay that somebody has chosen.
     boolean straight = look.parts() && !look.isByHand() && !arrow.isDelayed(timeline);
     straight |= column - start.x() <= Columns.PROMPT * view.columnWidth();
     return straight ? start : waits(arrow, view.clamp(column - view.columnWidth() / 2)).end();
@@ -248,7 +248,7 @@ final class ChoiceArrows extends Marks {
 
   // ---- words ----
 
-  /** A promise's report stands at its sender, and so does a request's word between low lanes. */
+  /** A promise's report stands at its sender, and so does a request's word in a comparison. */
   private void write(Word word, List<Line> lines) {
     if (look.isByHand() ? word.text().contains(" had ") : look.parts() && word.asks()) {
       Line way = lines.get(0);
@@ -271,7 +271,7 @@ final class ChoiceArrows extends Marks {
     Line line = waits.containsKey(arrow) ? waits.get(arrow).line() : way;
     String text = name(arrow);
     boolean tells = !fate.isEmpty() || timeline.bringsValue(arrow.start()) || arrow.copy();
-    // Between low lanes the words on terms and steps come before those on replies.
+    // The words on terms and steps come before those on replies.
     double usual = arrow.kind() == Kind.REQUEST || look.isByHand() ? Labels.PROOF - 2 : 0;
     if (isChosen(arrow)) {
       nameChosen(arrow, way);

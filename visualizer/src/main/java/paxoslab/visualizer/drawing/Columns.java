@@ -41,13 +41,13 @@ public final class Columns {
   /** The sign of a pause stands in the middle of so many columns. */
   static final double PAUSE = 1.4;
 
-  /** In virtual microseconds: of two runs, a shorter wait gets no sign. */
+  /** In virtual microseconds: in an outcome, a shorter wait gets no sign. */
   private static final long WAIT = 50_000;
 
   private final Timeline run;
   private final Strip.@Nullable Choice choice;
   private final boolean byHand;
-  private final boolean ofTwo;
+  private final boolean outcome;
   private final Set<Integer> numbered;
   private final Set<Integer> origins = new HashSet<>();
   private final List<Pause> pauses;
@@ -70,17 +70,17 @@ public final class Columns {
    * Places the steps of some events.
    *
    * @param marked the indexes of those that have a number
-   * @param choice how the run may go on; null if it stands above or below another one
+   * @param choice how the run may go on; null for the outcome of a what-if
    */
   public Columns(Timeline run, BitSet kept, Set<Integer> marked, Strip.@Nullable Choice choice) {
     this.run = run;
     this.choice = choice;
     this.byHand = choice != null && choice.byHand();
-    this.ofTwo = choice == null;
+    this.outcome = choice == null;
     List<Integer> signs = marked.stream().filter(i -> i < run.size()).toList();
     this.numbered = signs.stream().map(run::column).collect(Collectors.toSet());
     signs.forEach(i -> origins.add(run.column(origin(run.firstOfStep(i)))));
-    Predicate<Pause> tells = one -> !ofTwo || one.micros(run) >= WAIT;
+    Predicate<Pause> tells = one -> !outcome || one.micros(run) >= WAIT;
     this.pauses = Pause.among(kept, run, true).stream().filter(tells).toList();
     this.middles = new double[run.columnCount()];
     int before = -1;
@@ -92,8 +92,8 @@ public final class Columns {
       // Events that aren't drawn may still begin a term, or heal a cut.
       double between = before < 0 ? 0 : ahead > 0 && !byHand ? end + ahead / 2 : at(before);
       Arrays.fill(middles, before < 0 ? 0 : run.column(before) + 1, run.column(step), between);
-      // Two runs are in sight as a whole, so there a step may stand left of an earlier one.
-      floor = ahead > 0 || !ofTwo ? end + ahead : floor;
+      // An outcome is in sight as a whole, so there a step may stand left of an earlier one.
+      floor = ahead > 0 || !outcome ? end + ahead : floor;
       place(step, ends);
       before = step;
     }
@@ -139,11 +139,11 @@ public final class Columns {
       // Unless it is played by hand, a loss gets no place: it is drawn where the message leaves.
       int lane = ends == null ? run.lane(step) : ends.to();
       // The word of a refusal needs as much room as that of a number.
-      boolean refused = ofTwo && ends != null && ends.refusal(run).isPresent();
+      boolean refused = outcome && ends != null && ends.refusal(run).isPresent();
       boolean number = refused || isNumbered(step) || origins.contains(run.column(step));
       place = Math.max(place, ends == null ? past(last, lane, NEXT) : arrival(ends));
       place = Math.max(place, number ? past(last, lane, 1) : past(lastNumber, lane, 0.8));
-      if (ofTwo && ends != null && ends.copy()) {
+      if (outcome && ends != null && ends.copy()) {
         place += 2 * NEXT; // Else it would run through the same message at the next lane.
       }
       if (number) {
@@ -152,13 +152,14 @@ public final class Columns {
         lastNumber.put(lane, place);
       }
       // A copy that changes nothing shall not seem to cause what the original does after it.
-      last.put(lane, ofTwo && ends != null && ends.copy() && !number ? past(last, lane, 0) : place);
+      last.put(
+          lane, outcome && ends != null && ends.copy() && !number ? past(last, lane, 0) : place);
     }
     middles[run.column(step)] = place;
     // A cross needs room, and so do the words of a new leader and of a number.
-    double cross = ofTwo && ends != null && ends.isLost() ? at(ends.start()) + 1 : 0;
+    double cross = outcome && ends != null && ends.isLost() ? at(ends.start()) + 1 : 0;
     boolean leads = run.roles().begins(run).anyMatch(i -> run.column(i) == run.column(step));
-    boolean told = ofTwo && isNumbered(step) && !run.isPaxosAlone();
+    boolean told = outcome && isNumbered(step) && !run.isPaxosAlone();
     length = Math.max(length, leads || told ? place + NUMBERED : 0);
     end = Math.max(end, Math.max(cross, place));
   }
@@ -181,7 +182,7 @@ public final class Columns {
         isNumbered(step)
             && IntStream.range(origin, run.firstOfStep(step))
                 .anyMatch(i -> isNumbered(i) && run.lane(i) == run.lane(step));
-    return next && !hides && (!ofTwo || at(origin) >= floor);
+    return next && !hides && (!outcome || at(origin) >= floor);
   }
 
   private boolean isNumbered(int index) {

@@ -235,7 +235,7 @@ final class LaneHeads extends Marks {
       String gone = state.fate() == Fate.FORGOTTEN && words == null ? "forgotten" : "";
       String fate =
           state.chosen() == null ? gone : "learned " + timeline.words(state.chosen(), VALUE);
-      if (second && !fate.isEmpty()) {
+      if (second && !fate.isEmpty() && !look.parts()) {
         // Below a column it would read as a part of that, and beside "stopped" as one phrase.
         next += stopped && next + sketch.px(LINE) <= bottom ? sketch.px(LINE) : 0;
         double x = stopped && next == below ? promised() : left;

@@ -119,7 +119,7 @@ final class Asking {
       older
           .filter(one -> now.isByHand() && !one.isPolite() && !now.isOlder(message))
           .findFirst()
-          .ifPresent(one -> boxes.add(offer("O", "An older message", () -> about(one))));
+          .ifPresent(one -> boxes.add(offer("E", "An earlier message", () -> about(one))));
     } else if (!next.isEmpty()) {
       String step =
           Objects.requireNonNull(now.two()).progress(shown) + ": " + HandWords.plain(next);
@@ -224,7 +224,7 @@ final class Asking {
     followed = false;
   }
 
-  Node offer(String key, String words, Runnable action) {
+  private Node offer(String key, String words, Runnable action) {
     offered.put(key, action);
     return Boxes.choice(key, words, action, "open");
   }

@@ -17,12 +17,10 @@ import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Snippet;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Boxes beside each other, all as wide: the steps of a proof, or what one can choose from. */
+/** Boxes beside each other: the steps of a proof or of an outcome, or what one can choose from. */
 final class Boxes extends VBox {
   /** More in a row are too narrow for words. */
   private static final int ROW = 5;
-
-  private static final int BRIEF = 22;
 
   Boxes() {
     getStyleClass().add("boxes");
@@ -47,26 +45,24 @@ final class Boxes extends VBox {
     sign.setMinWidth(Region.USE_PREF_SIZE);
     words.setAlignment(Pos.CENTER_LEFT);
     HBox box = Styles.styled(new HBox(sign, Styles.growing(words)), "choice");
-    // Where boxes are as wide as their words, only those with many words give way.
-    boolean brief =
-        words.getChildren().stream().allMatch(n -> ((Label) n).getText().length() < BRIEF);
-    box.setMinWidth(brief ? USE_PREF_SIZE : 0);
+    box.setMinWidth(0);
     return Styles.growing(box);
   }
 
-  /** One that can be chosen, also by a key. */
+  /** One that can be chosen; it shows the key that does the same, unless that is empty. */
   static HBox choice(String key, String text, Runnable action, String state) {
-    HBox box = box(Styles.label(key, "digit"), new VBox(Styles.text(text)));
+    VBox words = new VBox(Styles.text(text));
+    HBox box = box(key.isEmpty() ? new Region() : Styles.label(key, "digit"), words);
     return Styles.clickable(box, text, action, state);
   }
 
   /** One whose run has been played: it says how that ends. */
-  static HBox tried(String key, String text, Tale tale, String end, Runnable action) {
+  static HBox tried(String text, Tale tale, String end, Runnable action) {
     Label verdict = Styles.text(end, "verdict");
     // A tick would say that the code is right.
     boolean hidden = tale.verdict().equals(Tale.HIDDEN);
     verdict.setGraphic(hidden ? null : (tale.broken() ? Icon.WRONG : Icon.RIGHT).node());
-    HBox box = box(Styles.label(key, "digit"), new VBox(Styles.text(text), verdict));
+    HBox box = box(new Region(), new VBox(Styles.text(text), verdict));
     Styles.toggle(box, tale.broken() ? "fails" : "holds", !hidden);
     return Styles.clickable(box, text + ": " + end, action, "open");
   }

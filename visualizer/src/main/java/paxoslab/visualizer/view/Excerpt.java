@@ -4,10 +4,12 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import paxoslab.api.AcceptArgs;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.Tale;
@@ -24,7 +26,7 @@ import paxoslab.visualizer.playback.Timeline;
  *
  * @param message the index of the event at which the message leaves whose end is chosen, or was
  * @param parting the index of the first event that another run doesn't share
- * @param tale the words beside the picture
+ * @param tale the steps below the picture
  */
 record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** Of the steps that two runs share, so many are drawn. */
@@ -130,13 +132,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     IntStream inSight = all.stream().filter(i -> i >= first && i < end);
     inSight.filter(i -> i < parting || whole || explains(i)).forEach(kept::set);
     told().forEach(step -> addRequest(kept, step));
-    // A reply is seen to be needless by the others to its request.
-    boolean replies = message >= 0 && run.event(message) instanceof TraceEvent.Reply;
-    Object asked =
-        replies && run.isPaxosAlone() && !tale.broken() ? run.matter().asked(message) : null;
-    Predicate<Arrow> fellow = a -> asked != null && asked.equals(run.matter().asked(a.start()));
     Predicate<Arrow> heard = a -> a.isHeard() && a.end() < end;
-    kept.or(run.arrows().events(heard.and(fellow)));
+    kept.or(run.arrows().events(heard.and(a -> isVote(a, kept))));
     addReplies(kept, withClients ? first : run.size());
     Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && told().contains(a.start());
     Predicate<Arrow> beside = a -> isBeside(a.start());
@@ -149,7 +146,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Stream<Arrow> late = run.arrows().leaving(message).filter(a -> a.isDelayed(run));
     late.map(Arrow::end).filter(i -> i >= end).forEach(kept::clear);
     List<Integer> numbered = told().stream().map(run::firstOfStep).toList();
-    // Between low lanes, what a server sends itself or loses elsewhere would hide what matters.
+    // A server's messages to itself, and its losses elsewhere, would hide what matters.
     for (Arrow a : run.arrows()) {
       boolean alive = run.killedAt(a.to()) > a.start() && run.isPaxos();
       boolean tells = a.start() == message || (beside.test(a) && alive && tale.wrong().isEmpty());
@@ -172,6 +169,16 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     kept.andNot(run.arrows().events(after.and(fails)));
     told().forEach(kept::set);
     return withClients ? kept : run.selection().withoutClients(kept, told());
+  }
+
+  /** True in Paxos for the other votes of a round that is drawn: the table shows each of them. */
+  private boolean isVote(Arrow one, BitSet kept) {
+    int at = one.start();
+    boolean sent = at >= parting && kept.stream().anyMatch(i -> run.column(i) == run.column(at));
+    boolean asks = sent && run.carries(at) instanceof AcceptArgs && one.refusal(run).isEmpty();
+    boolean replies = message >= 0 && run.event(message) instanceof TraceEvent.Reply;
+    boolean fellow = replies && Objects.equals(run.matter().asked(message), run.matter().asked(at));
+    return run.isPaxosAlone() && !tale.broken() && (asks || fellow);
   }
 
   /** The index of the event with which the message's step begins; for a reply, its request's. */

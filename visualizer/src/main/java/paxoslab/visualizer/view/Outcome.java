@@ -32,11 +32,11 @@ record Outcome(Asking asking, Branch shown, Change change, boolean before) {
       if (end.asItRan() || end.kind() == change.kind()) {
         boxes.add(tried(end.key(), asked.answer(end), came, end.asItRan()));
       } else {
-        boxes.add(asking.offer(end.key(), asked.answer(end), () -> branches.instead(end)));
+        asking.offered.put(end.key(), () -> branches.instead(end));
+        boxes.add(Boxes.choice("", asked.answer(end), () -> branches.instead(end), "open"));
       }
     }
-    String usual =
-        came.fate().isEmpty() ? "the run goes on by itself" : change.words() + " " + came.fate();
+    String usual = came.fate().isEmpty() ? "the run goes on" : change.words() + " " + came.fate();
     Tale tale = before ? came.before() : came.after();
     String heading = before ? came.without() : came.heading();
     String detail = before ? "Without your choice, " + usual + "." : came.detail();
@@ -50,8 +50,7 @@ record Outcome(Asking asking, Branch shown, Change change, boolean before) {
   private Node tried(String key, String words, Consequence came, boolean old) {
     Runnable shows = () -> asking.compare(old);
     asking.offered.put(key, shows);
-    Node box =
-        Boxes.tried(key, words, old ? came.before() : came.after(), came.inShort(old), shows);
+    Node box = Boxes.tried(words, old ? came.before() : came.after(), came.inShort(old), shows);
     Styles.toggle(box, "shown", old == before);
     return box;
   }
