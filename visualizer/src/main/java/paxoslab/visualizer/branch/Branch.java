@@ -71,9 +71,7 @@ public final class Branch {
     String same = number == 0 ? ", as it ran" : ", as before";
     boolean sooner = end.kind() == Change.Kind.DELIVER && !isByHand();
     String how = end.asItRan() ? same : sooner ? " at once" : "";
-    // By hand no clock runs, so a second is nothing that anybody could see.
-    String fate = isByHand() && end.kind() == Change.Kind.DELAY ? "is held back" : end.fate();
-    return fate.isEmpty() ? "As you played it" : "It " + fate + how;
+    return end.fate().isEmpty() ? "As you played it" : "It " + end.fate() + how;
   }
 
   /** The number of changes that lead to it from the run that was recorded. */

@@ -178,7 +178,13 @@ final class WayWords {
       return tale.adding(way.parting() - 1, which + Tale.LOST);
     }
     Optional<Arrow> idle = ends().filter(this::isOwn).filter(this::isIdle).findFirst();
-    return idle.map(one -> tale.adding(run.size(), end(one))).orElse(tale);
+    return idle.map(one -> tale.adding(settled(one.end()), end(one))).orElse(tale);
+  }
+
+  /** The index of the last event that happens at once with another, as after a wait for a disk. */
+  private int settled(int index) {
+    long soon = run.time(index) + Milestone.AT_ONCE;
+    return (int) IntStream.range(0, run.size()).filter(i -> run.time(i) < soon).count() - 1;
   }
 
   /** The chosen message, and its copy if it has one. */
@@ -194,7 +200,7 @@ final class WayWords {
   /** True for one without a number: it comes long after the milestone, or would crowd a proof. */
   private boolean isIdle(Arrow message) {
     if (message.copy()) {
-      return run.trace().failure().isPresent() && !changes(message);
+      return run.trace().failure().isPresent() && !run.isPaxosAlone() && !changes(message);
     }
     return !(message.isHeard() && run.isPaxosAlone())
         && goal != null

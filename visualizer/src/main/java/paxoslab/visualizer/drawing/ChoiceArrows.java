@@ -143,8 +143,8 @@ final class ChoiceArrows extends Marks {
       if (!plan.isNumbered(arrow.start())) {
         nameChosen(arrow, wait.line());
       }
-    } else if (!look.isByHand() && timeline.bringsValue(arrow.start())) {
-      point(arrow, from, to, 2, 4); // Another run may go on with it.
+    } else if (!look.isByHand() && !look.parts() && timeline.bringsValue(arrow.start())) {
+      point(arrow, from, to, 2, 4); // The run may go on with it.
     } else if (look.isByHand() && !crowds && view.shows(arrow.start()) && !polite) {
       name(arrow, point(arrow, from, to, 2, 4), "");
       if (isLate(arrow)) {

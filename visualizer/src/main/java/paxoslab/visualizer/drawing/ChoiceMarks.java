@@ -48,7 +48,7 @@ final class ChoiceMarks extends Marks {
       Point at = view.at(index, timeline.lane(index));
       // Among terms and logs, only the words of numbered steps stand out.
       boolean loud = timeline.isPaxosAlone();
-      if (!loud || (look.parts() && words.equals(REFUSES))) {
+      if (!loud) {
         sketch.add(new Mark.Disc(at, sketch.px(4), theme.second()));
         labels.reserve(Box.around(at, sketch.px(8), sketch.px(8)));
       }

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Holdings;
-import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ServerLog;
 
@@ -73,11 +72,8 @@ final class Legend extends Marks {
       sign("time passes", at -> PauseMarks.sign(sketch, at));
     }
     if (look.strip() != null) {
-      // A step's sign covers that of the timeout with which it begins.
-      Stream<Integer> signs = look.steps().signs().keySet().stream().filter(plan::isKept);
-      List<Integer> covered = signs.map(step -> Origins.trigger(timeline, step)).toList();
       IntStream rings = IntStream.range(0, plan.present()).filter(plan::isKept);
-      if (rings.anyMatch(i -> timeline.table().beginsElection(i) && !covered.contains(i))) {
+      if (rings.anyMatch(timeline.table()::beginsElection)) {
         sign("timeout", at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));
       }
       int last = look.kept() == null ? 0 : look.kept().length();

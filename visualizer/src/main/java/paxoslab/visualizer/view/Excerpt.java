@@ -9,7 +9,6 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import paxoslab.api.AcceptArgs;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.Tale;
@@ -19,6 +18,7 @@ import paxoslab.visualizer.playback.ClientOperation;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -175,10 +175,10 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   private boolean isVote(Arrow one, BitSet kept) {
     int at = one.start();
     boolean sent = at >= parting && kept.stream().anyMatch(i -> run.column(i) == run.column(at));
-    boolean asks = sent && run.carries(at) instanceof AcceptArgs && one.refusal(run).isEmpty();
+    boolean asks = sent && one.kind() == Arrow.Kind.REQUEST && one.refusal(run).isEmpty();
     boolean replies = message >= 0 && run.event(message) instanceof TraceEvent.Reply;
     boolean fellow = replies && Objects.equals(run.matter().asked(message), run.matter().asked(at));
-    return run.isPaxosAlone() && !tale.broken() && (asks || fellow);
+    return run.isPaxosAlone() && !tale.broken() && one.phase() != Phase.DECIDE && (asks || fellow);
   }
 
   /** The index of the event with which the message's step begins; for a reply, its request's. */

@@ -140,6 +140,14 @@ class ConsequenceTest {
   }
 
   @Test
+  void aCopyThatChangesNothingIsToldBeforeAMistakeThatComesLongAfterIt() throws Exception {
+    Consequence came =
+        of("labs/raft/gallery/figure-8", "deliver entry \"old\" from s1 to s2 twice");
+    assertThat(steps(came.after()).get(0)).startsWith("The copy ");
+    assertThat(came.after().wrong()).hasSize(1);
+  }
+
+  @Test
   void aRefusedVoteHasItsReason() throws Exception {
     String request = "drop \"vote in term 2?\" from s1 to s2";
     assertThat(steps(of("labs/raft/gallery/05-who-may-lead", request).before()))
