@@ -98,7 +98,7 @@ public record HandWords(String heading, String detail) {
     Captions captions = new Captions(timeline);
     boolean spare = first < timeline.size() && Round.isSpare(timeline, first);
     String fate = change.fate() + (spare ? ", but a majority has answered already" : "");
-    fate += change.kind() == Change.Kind.DELAY ? ": it waits for you, or for time to pass" : "";
+    fate += change.kind() == Change.Kind.DELAY ? ", and waits. Tab asks about it again" : "";
     return IntStream.range(first, timeline.size())
         .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))
         .mapToObj(i -> heard(timeline, i) + told(captions.at(i)) + count(timeline, i))

@@ -119,7 +119,7 @@ final class Asking {
       older
           .filter(one -> now.isByHand() && !one.isPolite() && !now.isOlder(message))
           .findFirst()
-          .ifPresent(one -> boxes.add(offer("E", "Skip to earlier ones", () -> about(one))));
+          .ifPresent(one -> boxes.add(offer("E", "Back to the older ballot", () -> about(one))));
     } else if (!next.isEmpty()) {
       String step =
           Objects.requireNonNull(now.two()).progress(shown) + ": " + HandWords.plain(next);

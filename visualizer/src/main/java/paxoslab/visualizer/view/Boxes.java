@@ -73,7 +73,7 @@ final class Boxes extends VBox {
     for (ProofPoint step : tale.steps()) {
       String sign = tale.sign(step);
       HBox box = box(Styles.disc(sign), new VBox(Styles.text(Styles.unbroken(step.words()))));
-      box.setStyle("-fx-pref-width: " + (3 + 0.3 * step.words().length()) + "em;");
+      box.setStyle("-fx-pref-width: " + (4 + 0.25 * step.words().length()) + "em;");
       String right = step.number() == 0 ? "aside" : sign.equals(Tale.GOOD) ? "good" : "kept";
       boxes.add(Styles.styled(box, "mark", tale.wrong().contains(step.index()) ? "wrong" : right));
     }
