@@ -70,8 +70,14 @@ public final class Branch {
   public String answer(Change end) {
     String same = number == 0 ? ", as it ran" : ", as before";
     boolean sooner = end.kind() == Change.Kind.DELIVER && !isByHand();
-    String how = end.asItRan() ? same : sooner ? " at once" : "";
+    sooner = sooner && ends(end).stream().noneMatch(Change::asItRan);
+    String how = end.asItRan() ? same : sooner ? " sooner" : "";
     return end.fate().isEmpty() ? "As you played it" : "It " + end.fate() + how;
+  }
+
+  /** The answer that leaves it as it is, where none of a message's ends does. */
+  public String unchanged() {
+    return number == 0 ? "As it ran" : "Before this choice";
   }
 
   /** The number of changes that lead to it from the run that was recorded. */

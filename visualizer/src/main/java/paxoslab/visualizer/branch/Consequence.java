@@ -58,12 +58,11 @@ public record Consequence(
     Way before = old.to(question);
     Way after = fresh.to(question);
     Finding broke = was.trace().failure().orElse(null);
-    String title = branch.before().number() == 0 ? "As it ran" : "Before this choice";
     List<ProofPoint> cause = cause(noted, parting);
     WayWords told = new WayWords(after, before);
     WayWords untouched = new WayWords(before, after);
-    Tale upper = untouched.tale(title, cause);
-    Tale own = told.tale(change.text(), cause);
+    Tale upper = untouched.tale(branch.before().unchanged(), cause);
+    Tale own = told.tale("", cause);
     Tale lower = told.withEnd(own.after(upper, parting));
 
     String result;
@@ -93,8 +92,8 @@ public record Consequence(
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      detail = "The run goes on" + (after.goal() == null ? "" : ", and " + after.goal().words());
-      detail += ". But the code is still wrong" + where(broke, code) + ".";
+      List<Integer> proof = upper.events().stream().filter(i -> i >= parting).toList();
+      detail = untouched.part(proof) + " The code is still wrong" + where(broke, code) + ".";
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.
       result = Objects.requireNonNull(after.goal()).words() + " by a second try";
@@ -108,11 +107,22 @@ public record Consequence(
     return new Consequence(heading, detail.strip(), upper, lower, when, untouched.fate());
   }
 
+  /** The run without the choice, or that with it. */
+  public Tale tale(boolean without) {
+    return without ? before : after;
+  }
+
   /** How one of the two runs ends, in as few words as tell them apart. */
   public String inShort(boolean without) {
-    boolean same = !without && after.broken() && after.verdict().equals(before.verdict());
-    String end = (without ? before : after).verdict().replaceFirst("(, whose| without) .*", "");
-    return same ? "The same mistake" : end + (without || when.isEmpty() ? "" : ", " + when);
+    String end = tale(without).verdict();
+    if (!without && end.equals(before.verdict())) {
+      return after.broken() ? "Same mistake" : when.isEmpty() ? "Same outcome" : "Same, " + when;
+    } else if (tale(without).broken()) {
+      String who =
+          end.matches("[ps]\\d+ .*") ? end.split(" ")[0] + " breaks a rule" : "A rule breaks";
+      return end.startsWith("Two values") ? "Two values chosen" : who;
+    }
+    return end.equals(Tale.HIDDEN) ? "Mistake hidden" : end.replaceFirst(", whose .*", "");
   }
 
   /** The headline of the run without the choice. */

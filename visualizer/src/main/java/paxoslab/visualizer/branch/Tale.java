@@ -98,7 +98,7 @@ public record Tale(
   /** A step's number; a tick for a good outcome, and a cross for a loss; else none. */
   public String sign(ProofPoint step) {
     if (step.number() == 0) {
-      return step.words().endsWith(LOST) ? "×" : "";
+      return step.words().endsWith(LOST) ? "×" : "--";
     }
     int good = outcome() < 0 ? Integer.MAX_VALUE : outcome();
     return step.index() == good ? GOOD : "" + (step.number() - (step.index() > good ? 1 : 0));

@@ -101,8 +101,23 @@ final class WayWords {
 
   /** A sentence on the chosen message's refusal in the other run; "" if there is none. */
   private String refused() {
-    Optional<Arrow> no = Optional.ofNullable(chosen).flatMap(other::refusal);
-    return no.map(one -> run.laneName(one.from()) + " would have refused it anyway.").orElse("");
+    Optional<Arrow> asks = Optional.ofNullable(other.chosen());
+    return asks.filter(one -> other.refusal(one).isPresent())
+        .map(one -> " would have refused it anyway" + new WayWords(other, way).since(one) + ".")
+        .map(why -> run.laneName(asks.orElseThrow().to()) + why)
+        .orElse("");
+  }
+
+  /** The part that the chosen message has in a mistake, of whose proof some steps are to come. */
+  String part(List<Integer> proof) {
+    List<Integer> steps = proof.stream().map(i -> run.column(i)).toList();
+    int step = chosen == null || !chosen.isHeard() ? -1 : steps.indexOf(run.column(chosen.end()));
+    if (step < 0) {
+      return "The mistake shows only in some orders of messages.";
+    }
+    return step == steps.size() - 1
+        ? "The mistake showed when %s handled this message.".formatted(run.laneName(chosen.to()))
+        : "This message set the mistake up.";
   }
 
   /** Says how the run gets to its mistake without the message; "" if nothing stands in for it. */

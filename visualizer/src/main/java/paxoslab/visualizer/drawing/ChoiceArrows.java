@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +47,7 @@ final class ChoiceArrows extends Marks {
   /** The dotted line of what leaves a place, and where that sets out to its receiver. */
   private record Wait(Point start, Point end, Line line) {}
 
-  private record Word(String text, int ballot, boolean asks, double rank) {}
+  private record Word(String text, int ballot, boolean asks, int ink, double rank) {}
 
   ChoiceArrows(Plan plan, Strip strip) {
     super(plan);
@@ -96,7 +97,11 @@ final class ChoiceArrows extends Marks {
     // A yes that comes after a majority would else make a knot with what has left meanwhile.
     boolean yes = timeline.isPaxosAlone() && !arrow.rejected() && isSeen(arrow.end());
     boolean spare = yes && Round.isSpare(timeline, arrow.end());
-    return !own && spare ? theme.faint(ink, 0.6) : ink;
+    // Of two proposers, the one who isn't asked about steps back, unless a proof needs both.
+    boolean asks = look.isByHand() && strip.asked() >= 0 && plan.findings().isEmpty();
+    int ballot = asks ? timeline.matter().ballot(strip.asked()) : -1;
+    boolean other = ballot > 0 && timeline.matter().ballot(arrow.start()) != ballot;
+    return !own && (spare || other) ? theme.faint(ink, 0.55) : ink;
   }
 
   /** Says how many messages have moved out of sight. */
@@ -126,7 +131,8 @@ final class ChoiceArrows extends Marks {
     FindingMarks.disc(sketch, sign, "?", FindingMarks.DISC, theme.text());
     labels.reserve(Box.around(sign, 2 * disc, 2 * disc));
     Font large = sketch.font(18, true);
-    labels.atOrBeside(sign, disc, Side.AFTER, line, name(arrow), large, theme.text(), 2 * TELLS);
+    List<Line> way = List.of(line);
+    labels.atOrBeside(sign, disc, Side.AFTER, way, name(arrow), large, theme.text(), 2 * TELLS);
   }
 
   /** By hand it points to its receiver, unless it only confirms a decision, or crowds a proof. */
@@ -139,10 +145,13 @@ final class ChoiceArrows extends Marks {
       Point end = new Point(view.area().right(), view.y(arrow.to()));
       Wait wait = waits(arrow, end.x() - sketch.px(3 * TRACK));
       point(arrow, wait.end(), Sketch.back(end, wait.end().angleTo(end), 1.6 * radius), 2, 4);
-      labels.on(List.of(wait.line()), "1 s late", strong, theme.text(), 2 * TELLS);
+      String fate = arrow.refusal(timeline).isPresent() ? "1 s late, then refused" : "1 s late";
+      labels.on(List.of(wait.line()), fate, strong, theme.text(), 2 * TELLS);
       if (!plan.isNumbered(arrow.start())) {
         nameChosen(arrow, wait.line());
       }
+    } else if (!look.isByHand() && !look.parts() && timeline.table().asksForVote(arrow.start())) {
+      name(arrow, point(arrow, from, to, 2, 4), "");
     } else if (!look.isByHand() && !look.parts() && timeline.bringsValue(arrow.start())) {
       point(arrow, from, to, 2, 4); // The run may go on with it.
     } else if (look.isByHand() && !crowds && view.shows(arrow.start()) && !polite) {
@@ -248,15 +257,24 @@ final class ChoiceArrows extends Marks {
 
   // ---- words ----
 
-  /** A promise's report stands at its sender, and so does a request's word in a comparison. */
+  /** Outside the lanes a word crosses nothing, so requests and reports have theirs there. */
   private void write(Word word, List<Line> lines) {
-    if (look.isByHand() ? word.text().contains(" had ") : look.parts() && word.asks()) {
-      Line way = lines.get(0);
-      Point start = way.points().get(0);
-      Side side = way.end().y() < start.y() ? Side.BELOW : Side.MIDDLE;
-      labels.atOrBeside(start, radius, side, way, word.text(), font, theme.text(), word.rank());
+    Line way = lines.stream().max(Comparator.comparing(line -> line.end().y())).orElseThrow();
+    Point at = way.points().get(0);
+    boolean report = look.isByHand() && word.text().contains(" had ");
+    boolean fan = word.asks() && (look.isByHand() ? !look.parts() : look.parts());
+    double bottom = view.y(timeline.peerLanes().size() - 1);
+    if (fan && look.isByHand() && at.y() > view.y(0) && at.y() < bottom) {
+      fan = bottom - way.end().y() < 2 * radius;
+      at = new Point(way.end().x(), bottom);
+    } else if (fan && word.text().startsWith("prepare") && look.isByHand()) {
+      at = at.plus(sketch.px(2 * TRACK), 0); // The word of the call stands on its left.
+    }
+    if (report || fan) {
+      Side side = way.end().y() < at.y() ? Side.BELOW : Side.MIDDLE;
+      labels.atOrBeside(at, radius, side, lines, word.text(), font, word.ink(), word.rank());
     } else {
-      labels.on(lines, word.text(), font, theme.text(), word.rank());
+      labels.on(lines, word.text(), font, word.ink(), word.rank());
     }
   }
 
@@ -274,11 +292,14 @@ final class ChoiceArrows extends Marks {
     // The words on terms and steps come before those on replies.
     double usual = arrow.kind() == Kind.REQUEST || look.isByHand() ? Labels.PROOF - 2 : 0;
     if (isChosen(arrow)) {
-      nameChosen(arrow, way);
+      nameChosen(arrow, line);
     } else if (!fate.isEmpty() || !isSaid(arrow, text)) {
       int ballot = timeline.matter().ballot(arrow.start());
-      Word word =
-          new Word(text + fate, ballot, arrow.kind() == Kind.REQUEST, tells ? TELLS : usual);
+      // In its message's colour, a word isn't taken for that of a neighbour.
+      int ink = theme.words(theme.message(arrow, timeline));
+      boolean asks =
+          arrow.kind() == Kind.REQUEST && fate.isEmpty() && arrow.phase() != Phase.DECIDE;
+      Word word = new Word(text + fate, ballot, asks, ink, tells ? TELLS : usual);
       words.computeIfAbsent(word, any -> new ArrayList<>()).add(line);
     }
   }
@@ -293,7 +314,8 @@ final class ChoiceArrows extends Marks {
     boolean polite = !look.isByHand() && (ArrowWords.isPolite(text) || text.equals("accepted"));
     // With a second proposer, a dot says enough of a vote that has arrived.
     boolean plain = arrow.kind() == Kind.REPLY && arrow.isHeard() && !timeline.bringsValue(sent);
-    polite |= plain && look.isByHand() && !look.parts() && proposals.cardinality() > 1;
+    boolean crowded = look.isByHand() ? !look.parts() && proposals.cardinality() > 1 : look.parts();
+    polite |= plain && crowded && timeline.isPaxosAlone();
     return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
   }
 
@@ -304,10 +326,11 @@ final class ChoiceArrows extends Marks {
       Point start = view.at(arrow.start(), arrow.from());
       boolean healed = view.cuts().stream().anyMatch(cut -> cut.end() < arrow.start());
       Side side = view.y(arrow.to()) < start.y() ? Side.BELOW : healed ? Side.RIGHT : Side.MIDDLE;
+      List<Line> way = List.of(line);
       if (plan.isNumbered(arrow.start())) {
-        labels.on(List.of(line), name(arrow), strong, theme.text(), TELLS + 1);
+        labels.on(way, name(arrow), strong, theme.text(), TELLS + 1);
       } else {
-        labels.atOrBeside(start, radius, side, line, name(arrow), strong, theme.text(), 2 * TELLS);
+        labels.atOrBeside(start, radius, side, way, name(arrow), strong, theme.text(), 2 * TELLS);
       }
     }
   }

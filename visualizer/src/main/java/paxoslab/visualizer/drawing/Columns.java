@@ -143,7 +143,8 @@ public final class Columns {
       boolean number = refused || isNumbered(step) || origins.contains(run.column(step));
       place = Math.max(place, ends == null ? past(last, lane, NEXT) : arrival(ends));
       place = Math.max(place, number ? past(last, lane, 1) : past(lastNumber, lane, 0.8));
-      if (outcome && ends != null && ends.copy()) {
+      boolean copy = outcome && ends != null && ends.copy();
+      if (copy) {
         place += 2 * NEXT; // Else it would run through the same message at the next lane.
       }
       if (number) {
@@ -152,8 +153,7 @@ public final class Columns {
         lastNumber.put(lane, place);
       }
       // A copy that changes nothing shall not seem to cause what the original does after it.
-      last.put(
-          lane, outcome && ends != null && ends.copy() && !number ? past(last, lane, 0) : place);
+      last.put(lane, copy ? past(last, lane, 0) : place);
     }
     middles[run.column(step)] = place;
     // A cross needs room, and so do the words of a new leader and of a number.
@@ -177,7 +177,8 @@ public final class Columns {
 
   /** True if a step can stand at its origin: no other one lies between, nor two numbers there. */
   private boolean joins(int step, int origin) {
-    boolean next = origin < step && at(origin) == last.getOrDefault(run.lane(step), -1.0);
+    boolean copy = run.arrows().ending(origin).anyMatch(Arrow::copy);
+    boolean next = origin < step && (copy || at(origin) == last.getOrDefault(run.lane(step), -1.0));
     boolean hides =
         isNumbered(step)
             && IntStream.range(origin, run.firstOfStep(step))

@@ -27,7 +27,6 @@ import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.drawing.Strip;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.view.CompareView.Words;
@@ -41,13 +40,13 @@ final class Asking {
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
   private static final String NEXT =
       "That message went as it ran, so nothing changes. Here is the next one:";
-  private static final String LATER = "As it ran, other things happened before it arrived. ";
 
-  final Branches branches;
+  private final Branches branches;
+  private final Outcome outcome;
   private final CompareView view;
 
   /** The actions of the boxes, by their keys. */
-  final Map<String, Runnable> offered = new HashMap<>();
+  private final Map<String, Runnable> offered = new HashMap<>();
 
   private Moment moment = Moment.NOTHING;
 
@@ -74,6 +73,7 @@ final class Asking {
   Asking(Branches branches, CompareView view) {
     this.branches = branches;
     this.view = view;
+    this.outcome = new Outcome(this, branches);
   }
 
   Moment moment() {
@@ -95,7 +95,7 @@ final class Asking {
     offered.clear();
     outcomeOf = end && !now.isByHand() ? shown.change() : null;
     if (outcomeOf != null) {
-      new Outcome(this, shown, outcomeOf, compares).show();
+      outcome.show(shown, outcomeOf, compares);
       branches.tools.show(shown, moment, null);
       branches.tools.legend.paint(view.lower::legend);
       return;
@@ -111,15 +111,15 @@ final class Asking {
     boolean both = !words.lower().equals(Tale.NONE);
     List<Node> boxes = new ArrayList<>();
     if (message != null) {
+      if (!now.isByHand() && message.ends().stream().noneMatch(Change::asItRan)) {
+        boxes.add(offer("R", shown.unchanged(), () -> move(1)));
+      }
       for (Change change : message.ends()) {
         boxes.add(offer(change.key(), shown.answer(change), () -> choose(change)));
       }
-      // Two proposers duel only if somebody turns to the first one's messages.
-      Stream<InFlight> older = moment.waiting().stream().filter(now::isOlder);
-      older
-          .filter(one -> now.isByHand() && !one.isPolite() && !now.isOlder(message))
-          .findFirst()
-          .ifPresent(one -> boxes.add(offer("E", "Back to the older ballot", () -> about(one))));
+      if (now.isByHand() && message.end(Kind.TWICE).isEmpty()) {
+        boxes.add(Styles.styled(Styles.space(), "gap")); // The other answers keep their places.
+      }
     } else if (!next.isEmpty()) {
       String step =
           Objects.requireNonNull(now.two()).progress(shown) + ": " + HandWords.plain(next);
@@ -209,7 +209,7 @@ final class Asking {
   }
 
   private static String arrives(Change delivery) {
-    return Evidence.asHeadline(HandWords.plain(delivery.text()));
+    return Evidence.asHeadline(HandWords.plain(delivery.text()).replaceFirst(" from \\w+", ""));
   }
 
   /** Offers proposals in the place of a message's ends, or those ends again. */
@@ -224,7 +224,8 @@ final class Asking {
     followed = false;
   }
 
-  private Node offer(String key, String words, Runnable action) {
+  /** A box that does something, as its key does. */
+  Node offer(String key, String words, Runnable action) {
     offered.put(key, action);
     return Boxes.choice(key, words, action, "open");
   }
@@ -232,6 +233,17 @@ final class Asking {
   /** The message that is asked about. */
   Optional<InFlight> asked() {
     return moment.waiting().stream().filter(message -> message.message() == asked).findFirst();
+  }
+
+  /** A message of an earlier proposal: two proposers duel only if somebody turns to those. */
+  Optional<InFlight> older() {
+    Predicate<InFlight> older = branches.now()::isOlder;
+    Stream<InFlight> waiting = moment.waiting().stream().filter(one -> !one.isPolite());
+    return asked().filter(older.negate()).flatMap(any -> waiting.filter(older).findFirst());
+  }
+
+  void turnToOlder() {
+    older().ifPresent(this::about);
   }
 
   // ---- words ----
@@ -270,10 +282,7 @@ final class Asking {
     if (message == null) {
       return new Words(broken == null ? run.caption() : "As it ran: " + verdict, OTHERS);
     }
-    boolean heard =
-        run.timeline().arrows().leaving(run.timeline().indexOf(asked)).anyMatch(Arrow::isHeard);
-    boolean plain = !heard || message.ends().stream().anyMatch(Change::asItRan);
-    String how = followed ? NEXT : plain ? CHOOSE : LATER + OTHERS;
+    String how = followed ? NEXT : CHOOSE;
     String stays = "Your choice to " + shown.title() + " stays; Ctrl+Z takes it back.";
     return new Words(question, shown.number() > 0 ? stays : how);
   }
@@ -304,6 +313,7 @@ final class Asking {
       case ESCAPE -> proposes ? this::toggleProposals : null;
       case N -> branches.isByHand() ? this::toggleProposals : null;
       case J -> branches.isByHand() ? branches::passToNextTimeout : null;
+      case E -> branches.isByHand() ? this::turnToOlder : null;
       case S -> branches.isByHand() ? branches.tools::ask : null;
       default -> offered.get(key.getCode().getName());
     };

@@ -10,6 +10,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
+import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.ProofPoint;
@@ -49,22 +50,21 @@ final class Boxes extends VBox {
     return Styles.growing(box);
   }
 
-  /** One that can be chosen; it shows the key that does the same, unless that is empty. */
+  /** One that can be chosen; it shows the key that does the same. */
   static HBox choice(String key, String text, Runnable action, String state) {
-    VBox words = new VBox(Styles.text(text));
-    HBox box = box(key.isEmpty() ? new Region() : Styles.label(key, "digit"), words);
+    HBox box = box(Styles.label(key, "digit"), new VBox(Styles.text(text)));
     return Styles.clickable(box, text, action, state);
   }
 
-  /** One whose run has been played: it says how that ends. */
-  static HBox tried(String text, Tale tale, String end, Runnable action) {
-    Label verdict = Styles.text(end, "verdict");
-    // A tick would say that the code is right.
-    boolean hidden = tale.verdict().equals(Tale.HIDDEN);
-    verdict.setGraphic(hidden ? null : (tale.broken() ? Icon.WRONG : Icon.RIGHT).node());
-    HBox box = box(new Region(), new VBox(Styles.text(text), verdict));
-    Styles.toggle(box, tale.broken() ? "fails" : "holds", !hidden);
-    return Styles.clickable(box, text + ": " + end, action, "open");
+  /** Lets an answer say how the run ends with a choice, or without it. */
+  static Node tried(Node answer, Consequence came, boolean without, boolean shown) {
+    Tale tale = came.tale(without);
+    Label verdict = TaleView.verdict(tale, came.inShort(without));
+    ((VBox) answer.lookup("VBox")).getChildren().add(verdict);
+    answer.setAccessibleText(answer.getAccessibleText() + ": " + verdict.getText());
+    Styles.toggle(answer, tale.broken() ? "fails" : "holds", verdict.getGraphic() != null);
+    Styles.toggle(answer, "shown", shown);
+    return answer;
   }
 
   /** The steps that are told of a what-if's run. */

@@ -13,6 +13,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Strip;
+import paxoslab.visualizer.playback.AcceptorState;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.ClientOperation;
 import paxoslab.visualizer.playback.EventWords;
@@ -85,6 +86,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
       boolean underway = arrow.isUnderWay(now);
       if (arrow.start() == message || (isBeside(arrow.start()) && !underway && !arrow.loopback())) {
         arrow.addTo(kept);
+      } else if (underway && timeout(arrow) >= 0 && !isBeside(arrow.start())) {
+        kept.set(arrow.start(), run.killedAt(arrow.to()) > now); // A rival belongs to the question.
       } else if (underway) {
         kept.clear(arrow.start()); // No other loose end competes with the choice.
       }
@@ -133,6 +136,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     inSight.filter(i -> i < parting || whole || explains(i)).forEach(kept::set);
     told().forEach(step -> addRequest(kept, step));
     Predicate<Arrow> heard = a -> a.isHeard() && a.end() < end;
+    addBallots(kept, end - 1);
+    kept.or(run.arrows().events(heard.and(a -> timeout(a) >= 0 && kept.get(timeout(a)))));
     kept.or(run.arrows().events(heard.and(a -> isVote(a, kept))));
     addReplies(kept, withClients ? first : run.size());
     Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && told().contains(a.start());
@@ -168,7 +173,36 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Predicate<Arrow> after = a -> a.start() >= leads && a.start() < end;
     kept.andNot(run.arrows().events(after.and(fails)));
     told().forEach(kept::set);
+    addTimeouts(kept);
     return withClients ? kept : run.selection().withoutClients(kept, told());
+  }
+
+  /** In Paxos, neither the table after an event nor a refusal names a ballot that isn't drawn. */
+  private void addBallots(BitSet kept, int now) {
+    Stream<Arrow> since = run.arrows().stream().filter(a -> a.start() >= parting && a.end() <= now);
+    List<Integer> held = since.filter(a -> isHeld(a, a.to(), now)).map(Arrow::end).toList();
+    Origins.of(run, held).stream().filter(i -> i >= parting).forEach(kept::set);
+    Arrow no = run.arrows().leaving(message).findFirst().flatMap(a -> a.refusal(run)).orElse(null);
+    if (no != null) {
+      Predicate<Arrow> promised = a -> a.phase() == Phase.PREPARE && a.to() != no.to();
+      kept.or(run.arrows().events(promised.and(a -> isHeld(a, no.from(), no.start()))));
+    }
+  }
+
+  /** True for a request that has arrived, and whose ballot a peer holds after an event. */
+  private boolean isHeld(Arrow one, int peer, int now) {
+    int instance = run.acceptors().instance(Math.max(0, message));
+    AcceptorState held = run.acceptors().at(now, instance, peer);
+    int ballot = one.phase() == Phase.PREPARE ? held.np() : held.na();
+    boolean asks = one.kind() == Arrow.Kind.REQUEST && one.isHeard() && !one.loopback();
+    boolean same = run.isPaxosAlone() && run.acceptors().instance(one.start()) == instance;
+    return asks && same && ballot >= 0 && run.matter().ballot(one.start()) == ballot;
+  }
+
+  /** The index of the timeout after which a server asks for a vote; -1 for other messages. */
+  private int timeout(Arrow one) {
+    int cause = Origins.trigger(run, one.start());
+    return cause >= 0 && run.table().beginsElection(cause) ? cause : -1;
   }
 
   /** True in Paxos for the other votes of a round that is drawn: the table shows each of them. */
@@ -195,6 +229,12 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return event instanceof TraceEvent.Kill
         || event instanceof TraceEvent.Heal
         || run.table().beginsElection(index);
+  }
+
+  /** No election shall begin without its timeout. */
+  private void addTimeouts(BitSet kept) {
+    Stream<Arrow> drawn = run.arrows().stream().filter(a -> kept.get(a.start()));
+    drawn.map(this::timeout).filter(i -> i >= 0).toList().forEach(kept::set);
   }
 
   /** No reply shall come from nowhere. */
@@ -231,6 +271,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Stream<Arrow> lost = run.arrows().stream().filter(a -> a.isLost() && !stays.test(a));
     lost.map(Arrow::end).filter(i -> i >= 0).forEach(kept::clear);
     addRequest(kept, message);
+    addTimeouts(kept);
     // A client's answer needs the majority that came before it.
     IntStream causes =
         message < 0 ? IntStream.empty() : Origins.withReplies(run, List.of(message)).stream();

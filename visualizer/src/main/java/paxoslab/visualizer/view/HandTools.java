@@ -35,6 +35,8 @@ import paxoslab.visualizer.playback.Timeline;
  */
 final class HandTools extends VBox {
   private static final String VALUES = "xyzuvwabc";
+  private static final String PROPOSE = "Another proposal (N; S for any value)";
+  private static final String OLDER = "Turn to the messages of the older ballot (E)";
 
   /** So many peers have a box with which they propose a value. */
   private static final int PROPOSERS = 3;
@@ -45,6 +47,7 @@ final class HandTools extends VBox {
   private final Button code;
   private final MenuButton another = Styles.styled(new MenuButton(), "framed");
   private final Button propose;
+  private final Button older;
   private final MenuButton rules = Styles.styled(new MenuButton("Another rule…"), "framed");
 
   final CanvasView legend = Styles.growing(new CanvasView("Legend"));
@@ -60,13 +63,12 @@ final class HandTools extends VBox {
 
   HandTools(Branches branches) {
     this.branches = branches;
-    back = button("Back to the run", "Esc", branches::toggle);
-    undo = button("Undo", "Ctrl+Z", branches::undo);
+    back = button("Back to the run", "Back to the run (Esc)", branches::toggle);
+    undo = button("Undo", "Undo (Ctrl+Z)", branches::undo);
     code = Styles.button(null, "Show my code", "The code that is wrong", this::showCode, "framed");
     fillWhenOpened(another, this::underWay);
-    propose =
-        button("Another proposal", "N; S for any value", () -> branches.asking.toggleProposals());
-    propose.setText("Another proposal (N)");
+    propose = button("Propose (N)", PROPOSE, () -> branches.asking.toggleProposals());
+    older = button("Older ballot (E)", OLDER, () -> branches.asking.turnToOlder());
     fillWhenOpened(rules, this::otherRules);
     MenuButton more = Styles.styled(new MenuButton("More"), "framed");
     more.setId("more-by-hand");
@@ -86,10 +88,11 @@ final class HandTools extends VBox {
     value.setPrefColumnCount(8);
     value.setOnAction(e -> step());
     row = new HBox(peer, call, new Label("instance"), instance, new Label("value"), value);
-    row.getChildren().add(button("Do it", "Enter", this::step));
+    row.getChildren().add(button("Do it", "Do it (Enter)", this::step));
     Keys.on(row, KeyCode.ESCAPE, this::close);
     Styles.shown(row, false);
-    getChildren().addAll(row, new HBox(back, undo, code, propose, another, rules, more, legend));
+    HBox tools = new HBox(back, undo, code, propose, another, older, rules, more, legend);
+    getChildren().addAll(row, tools);
     getStyleClass().addAll("tools", "above");
   }
 
@@ -119,8 +122,8 @@ final class HandTools extends VBox {
         .toList();
   }
 
-  private static Button button(String text, String key, Runnable action) {
-    Button button = Styles.button(null, text, text + " (" + key + ")", action, "framed");
+  private static Button button(String text, String tip, Runnable action) {
+    Button button = Styles.button(null, text, tip, action, "framed");
     button.setFocusTraversable(false);
     return button;
   }
@@ -147,6 +150,7 @@ final class HandTools extends VBox {
 
     Styles.shown(row, row.isVisible() && goesOn && run == opened);
     Styles.shown(propose, goesOn && run.number() > 0);
+    Styles.shown(older, goesOn && asked != null && branches.asking.older().isPresent());
   }
 
   /** The messages that wait: each leads to the question about it. */

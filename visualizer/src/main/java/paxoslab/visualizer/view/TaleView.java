@@ -13,15 +13,21 @@ final class TaleView extends VBox {
     return computePrefHeight(width);
   }
 
+  /** How a run ends, with a sign; a tick at a hidden mistake would say that the code is right. */
+  static Label verdict(Tale tale, String words) {
+    Label verdict = Styles.text(Styles.unbroken(words), "verdict");
+    Icon sign = tale.broken() ? Icon.WRONG : Icon.RIGHT;
+    verdict.setGraphic(tale.verdict().equals(Tale.HIDDEN) ? null : sign.node());
+    return verdict;
+  }
+
   void tell(Tale tale) {
     getStyleClass().setAll("tale", "above", tale.broken() ? "wrong" : "kept");
     Label given = Styles.text(tale.given(), "second");
     Styles.shown(given, !tale.given().isEmpty());
     getChildren().setAll(Styles.text(tale.title(), "heading"));
     if (!tale.verdict().isEmpty()) {
-      Label verdict = Styles.text(tale.verdict(), "verdict");
-      verdict.setGraphic((tale.broken() ? Icon.WRONG : Icon.RIGHT).node());
-      getChildren().add(verdict);
+      getChildren().add(verdict(tale, tale.verdict()));
     }
     for (ProofPoint step : tale.steps()) {
       HBox line = Styles.step("" + step.number(), step.words());

@@ -54,7 +54,7 @@ class ConsequenceTest {
     assertThat(came.without()).isEqualTo("As it ran, p2 learns \"first\"");
     assertThat(came.fate()).isEqualTo("arrives");
     assertThat(steps(came.before())).containsExactly("After 4 ms, p2 learns \"first\"");
-    assertThat(came.inShort(false)).isEqualTo("p2 learns \"first\", 530 ms later");
+    assertThat(came.inShort(false)).isEqualTo("Same, 530 ms later");
     assertThat(came.after().steps().stream().map(came.after()::sign))
         .containsExactly("×", "1", "✓");
     assertThat(steps(came.after()))
@@ -128,7 +128,7 @@ class ConsequenceTest {
         .startsWith("s1 waits, and tries again.")
         .contains("The code is wrong, at RaftServer.java:");
     assertThat(steps(came.after()).get(1)).matches("After \\d+ ms, s1 sends entry \"old\" again");
-    assertThat(came.inShort(false)).isEqualTo("The same mistake");
+    assertThat(came.inShort(false)).isEqualTo("Same mistake");
   }
 
   @Test
@@ -154,6 +154,29 @@ class ConsequenceTest {
         .startsWith("s2 refuses it, as s1's log lacks \"a\"");
     assertThat(steps(of("labs/raft/gallery/04-split-vote", request).before()))
         .startsWith("s2 refuses it, as it has voted for itself");
+  }
+
+  @Test
+  void aLostRequestThatWouldBeRefusedHasTheRefusalsReason() throws Exception {
+    String request = "drop \"vote in term 2?\" from s1 to s2";
+    assertThat(of("labs/raft/gallery/04-split-vote", request).detail())
+        .isEqualTo("s2 would have refused it anyway, as it has voted for itself.");
+  }
+
+  @Test
+  void aHiddenMistakeSaysWhichPartTheMessageHadInIt() throws Exception {
+    String run = "labs/raft/gallery/forgotten-vote";
+    Consequence came = of(run, "drop \"vote in term 1?\" from s0 to s1");
+    assertThat(came.detail()).startsWith("The mistake showed when s1 handled this message.");
+    assertThat(came.inShort(false)).isEqualTo("Mistake hidden");
+    assertThat(came.inShort(true)).isEqualTo("s1 breaks a rule");
+
+    Path file = ROOT.resolve("docs/gallery/03-why-promises.jsonl");
+    Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
+    assertThat(of(file, "drop prepare 4 from p1 to p0", branch -> noted).detail())
+        .startsWith("This message set the mistake up.");
+    assertThat(of(file, "drop promise 3 from p2 to p0", branch -> noted).detail())
+        .startsWith("The mistake shows only in some orders of messages.");
   }
 
   @Test
@@ -198,7 +221,7 @@ class ConsequenceTest {
   void aMistakeThatNoLongerShowsKeepsItsProof() throws Exception {
     Consequence came = of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0");
     assertThat(came.heading()).endsWith("is lost, the mistake stays hidden");
-    assertThat(came.detail()).as("no line is to blame").endsWith("the code is still wrong.");
+    assertThat(came.detail()).as("no line is to blame").endsWith("The code is still wrong.");
     assertThat(came.before().verdict()).isEqualTo("Two values were chosen");
     assertThat(came.before().steps()).hasSize(2);
     assertThat(came.after().verdict()).isEqualTo("No rule breaks this time");

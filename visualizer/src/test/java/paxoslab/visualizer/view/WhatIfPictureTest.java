@@ -1,5 +1,8 @@
 package paxoslab.visualizer.view;
 
+import javafx.scene.Node;
+import java.util.Comparator;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.visualizer.view.BranchesTest.press;
 
@@ -20,6 +23,8 @@ import paxoslab.visualizer.gallery.GalleryRuns;
 
 /** The pictures of a question and of its outcome, at the end of a lecture. */
 class WhatIfPictureTest {
+  private static final List<KeyCode> SECOND_STOP = List.of(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
+
   @TempDir Path directory;
 
   private static <T> T onScreen(Supplier<T> value) throws Exception {
@@ -28,13 +33,19 @@ class WhatIfPictureTest {
     return made.join();
   }
 
-  /** A lecture's run after W and some more keys. */
+  /** A lecture's run after End, W and some more keys. */
   private LabPane after(String lecture, KeyCode... keys) throws Exception {
+    return after(lecture, List.of(KeyCode.END), keys);
+  }
+
+  private LabPane after(String lecture, List<KeyCode> way, KeyCode... keys) throws Exception {
     Branches.Opener opener = trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess());
     LabPane pane = onScreen(() -> Toolkit.window(directory, directory, opener));
     Toolkit.onScreen(
         () -> pane.opener.open(ProjectRoot.ofProcess().resolve(lecture + ".jsonl"), 0));
-    press(pane, KeyCode.END);
+    for (KeyCode key : way) {
+      press(pane, key);
+    }
     press(pane, KeyCode.W);
     for (KeyCode key : keys) {
       press(pane, key);
@@ -82,7 +93,7 @@ class WhatIfPictureTest {
     LabPane pane = after(lecture, KeyCode.DIGIT2, KeyCode.DIGIT1);
     assertThat(pane.screens.compare.said.heading()).isEqualTo("As it ran, s1 leads term 1");
     assertThat(onScreen(() -> pane.lookup(".shown").getAccessibleText()))
-        .isEqualTo("It arrives, as it ran: s1 leads term 1");
+        .isEqualTo("It arrives, as it ran: " + Styles.unbroken("s1 leads term 1"));
     assertThat(drawn(lecture, false, KeyCode.DIGIT2, KeyCode.DIGIT1)).doesNotContain("lost");
     assertThat(drawn(lecture, false, KeyCode.DIGIT2, KeyCode.DIGIT1, KeyCode.DIGIT2))
         .contains("lost");
@@ -94,6 +105,46 @@ class WhatIfPictureTest {
     assertThat(pane.branches.now().shown().depth()).isOne();
     assertThat(onScreen(() -> pane.lookup(".shown").getAccessibleText()))
         .startsWith("It is 1 s late: ");
+  }
+
+  @Test
+  void eachAnswerThatWasTriedKeepsItsVerdict() throws Exception {
+    LabPane pane = after("docs/gallery/02-adoption", KeyCode.DIGIT2, KeyCode.DIGIT4);
+    assertThat(answers(pane))
+        .containsExactly(
+            "It arrives, as it ran: p0 learns \"first\"",
+            "It is lost: \"second\" is chosen",
+            "It is 1 s late",
+            "It comes twice: Same outcome");
+  }
+
+  @Test
+  void aQuestionOffersTheRunAsItRanWhereNoEndOfItsMessageDoes() throws Exception {
+    String lecture = "labs/raft/gallery/04-split-vote";
+    assertThat(answers(after(lecture, SECOND_STOP))).startsWith("As it ran", "It arrives sooner");
+    assertThat(after(lecture, SECOND_STOP, KeyCode.DIGIT2, KeyCode.R).screens.compare.said.heading())
+        .startsWith("As it ran, s2 leads");
+  }
+
+  private static List<String> answers(LabPane pane) throws Exception {
+    Set<Node> boxes = onScreen(() -> pane.screens.compare.lookupAll(".choice.open"));
+    return boxes.stream()
+        .sorted(Comparator.comparing(Node::getLayoutX))
+        .map(box -> box.getAccessibleText().replace('\u00a0', ' '))
+        .toList();
+  }
+
+  @Test
+  void theBallotThatARefusalCitesIsDrawn() throws Exception {
+    assertThat(lower(after("docs/gallery/05-duel", SECOND_STOP, KeyCode.DIGIT4)).marks(Mark.Words.class))
+        .map(Mark.Words::text).contains("prepare 4");
+  }
+
+  @Test
+  void theBallotThatTheTableShowsIsDrawn() throws Exception {
+    KeyCode[] keys = {KeyCode.LEFT, KeyCode.LEFT, KeyCode.DIGIT3};
+    LabPane pane = after("docs/gallery/03-why-promises", SECOND_STOP, keys);
+    assertThat(lower(pane).marks(Mark.Words.class)).map(Mark.Words::text).contains("accept 6 \"v1\"");
   }
 
   @Test
