@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Notes.Note;
@@ -229,8 +230,8 @@ public final class Diagram {
   }
 
   /** Finds the event under a pointer, on lanes that were drawn alone. */
-  public Touch touch(DrawingOptions frame, int present, Look look) {
-    return new Touch(alone(frame, present, look));
+  public OptionalInt eventAt(DrawingOptions frame, int present, Look look, double x, double y) {
+    return alone(frame, present, look).eventAt(x, y);
   }
 
   /**

@@ -37,10 +37,6 @@ public record DrawingOptions(
     return new DrawingOptions(width, height, theme, scale);
   }
 
-  public DrawingOptions byTime(boolean other) {
-    return new DrawingOptions(width, height, theme, scale, other, zoom);
-  }
-
   public DrawingOptions zoomed(double other) {
     return new DrawingOptions(width, height, theme, scale, byTime, other);
   }

@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,9 @@ record Viewport(
 
   /** Steps narrower than this can't be told apart. */
   private static final double DENSE = 10;
+
+  /** So far from an event a click still means it. */
+  private static final double NEAR = 28;
 
   static Viewport of(Axis axis, Box area, double scale, double middle, double zoom) {
     // One more than there are: marks and numbers hang over the last one.
@@ -177,6 +181,30 @@ record Viewport(
 
   Point at(int index, int lane) {
     return new Point(x(index), rows == null ? y(lane) : rows.eventY(lane, index));
+  }
+
+  /**
+   * The index of the event that is drawn nearest to a point, if one is near; of those in one place
+   * the last, which is what came of the others.
+   */
+  OptionalInt eventAt(double x, double y) {
+    if (dense()) {
+      int there = Math.min(firstAt(x), timeline().size() - 1);
+      boolean inside = x >= area.x() && x <= area.right() && y >= area.y();
+      return inside && there >= 0 ? OptionalInt.of(there) : OptionalInt.empty();
+    }
+    double least = NEAR * scale;
+    OptionalInt nearest = OptionalInt.empty();
+    for (int i = first(); i < end(); i++) {
+      if (timeline().lane(i) >= 0) {
+        double distance = at(i, timeline().lane(i)).distance(new Point(x, y));
+        if (distance <= least) {
+          least = distance;
+          nearest = OptionalInt.of(i);
+        }
+      }
+    }
+    return nearest;
   }
 
   /** The index of the first event in sight. */

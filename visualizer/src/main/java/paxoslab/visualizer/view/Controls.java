@@ -25,7 +25,7 @@ record Controls(LabPane window, RunFiles files) {
 
   /** Goes to the event at a point; without one, shows all events alike. */
   void click(double x, double y) {
-    OptionalInt event = window.screens.desk.lanes.touch().eventAt(x, y);
+    OptionalInt event = window.screens.desk.lanes.eventAt(x, y);
     window.screens.spotlight.off();
     if (event.isPresent()) {
       window.player.goTo(event.getAsInt());

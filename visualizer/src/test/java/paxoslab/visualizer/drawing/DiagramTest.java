@@ -209,8 +209,8 @@ class DiagramTest {
             .orElseThrow();
     double x = playhead.centre().x();
     double y = playhead.centre().y();
-    assertThat(diagram.touch(frame, FINDING, Look.ALL).eventAt(x + 3, y - 4)).hasValue(FINDING);
-    assertThat(diagram.touch(frame, FINDING, Look.ALL).eventAt(5, 5)).isEmpty();
+    assertThat(diagram.eventAt(frame, FINDING, Look.ALL, x + 3, y - 4)).hasValue(FINDING);
+    assertThat(diagram.eventAt(frame, FINDING, Look.ALL, 5, 5)).isEmpty();
   }
 
   @Test

@@ -103,10 +103,7 @@ class IdleClientsTest {
               .findFirst()
               .orElseThrow();
       int found =
-          diagram
-              .touch(FRAME, i, Look.ALL)
-              .eventAt(here.centre().x(), here.centre().y())
-              .orElseThrow();
+          diagram.eventAt(FRAME, i, Look.ALL, here.centre().x(), here.centre().y()).orElseThrow();
       assertThat(run.lane(found)).as("at %d", i).isEqualTo(run.lane(i));
     }
   }

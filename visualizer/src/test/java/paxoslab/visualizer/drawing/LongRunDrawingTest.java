@@ -134,9 +134,8 @@ class LongRunDrawingTest {
   void aPlaceOnTheBarsIsAnEventThere() {
     Diagram diagram = new Diagram(longer, MEASURE);
     DrawingOptions whole = FRAME.zoomed(diagram.zoom(FRAME, -40));
-    assertThat(diagram.touch(whole, 0, Look.ALL).eventAt(770, 300).getAsInt())
-        .isBetween(45_000, 55_000);
-    assertThat(diagram.touch(whole, 0, Look.ALL).eventAt(20, 300)).isEmpty();
+    assertThat(diagram.eventAt(whole, 0, Look.ALL, 770, 300).getAsInt()).isBetween(45_000, 55_000);
+    assertThat(diagram.eventAt(whole, 0, Look.ALL, 20, 300)).isEmpty();
   }
 
   /** The picture of a run in which a rule breaks at an event, as some others prove. */
