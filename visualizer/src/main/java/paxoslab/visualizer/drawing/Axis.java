@@ -84,11 +84,6 @@ public final class Axis {
     return moved(0, 1, columns);
   }
 
-  /** The same, where an event lies no farther left than a place; what follows it moves along. */
-  public Axis from(int index, double place) {
-    return moved(timeline.column(index), 1, Math.max(0, place - at(index)));
-  }
-
   /** The same with more room from a column on, of which so many gaps get equal shares. */
   private Axis moved(int first, double gaps, double columns) {
     double[] moved = middles.clone();

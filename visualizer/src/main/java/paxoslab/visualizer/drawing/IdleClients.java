@@ -18,11 +18,10 @@ final class IdleClients {
 
   /** The same view, with those that may share a lane sharing one. */
   static Viewport fold(Viewport view, @Nullable BitSet shown) {
-    return view.timeline().hasClients() ? view.folding(idle(view, shown)) : view;
-  }
-
-  private static BitSet idle(Viewport view, @Nullable BitSet shown) {
     Timeline timeline = view.timeline();
+    if (!timeline.hasClients()) {
+      return view;
+    }
     BitSet idle = new BitSet();
     for (int lane = 0; lane < timeline.laneNames().size(); lane++) {
       idle.set(lane, timeline.isClient(lane));
@@ -41,7 +40,7 @@ final class IdleClients {
         idle.clear(arrow.to());
       }
     }
-    return idle;
+    return view.folding(idle);
   }
 
   /** Writes left of the lanes who has none. */

@@ -68,6 +68,7 @@ final class LaneHeads extends Marks {
   private static final double BELOW_LANE = 12;
 
   private final double width;
+  private final double firstColumn = sketch.px(INSET + NAME);
   private final int instance;
   private final Holdings holdings;
   private final List<Integer> others;
@@ -164,7 +165,7 @@ final class LaneHeads extends Marks {
 
   /** Where a column begins; the last one takes the rest. */
   private double left(int column) {
-    return column == holdings.heads().size() ? width : promised() + sketch.px(column * COLUMN);
+    return column == holdings.heads().size() ? width : firstColumn + sketch.px(column * COLUMN);
   }
 
   /** A value that the present event has changed stands on the ground of what happens now. */
@@ -192,13 +193,9 @@ final class LaneHeads extends Marks {
     }
   }
 
-  private double promised() {
-    return sketch.px(INSET + NAME);
-  }
-
   private void head(int lane, double baseline, double size, boolean cells) {
     double left = sketch.px(INSET);
-    double room = (cells ? promised() : width) - left - sketch.px(4);
+    double room = (cells ? firstColumn : width) - left - sketch.px(4);
     // A group's box may stand in place of its servers' lanes.
     Group group = view.rows() == null ? null : timeline.group(lane).orElse(null);
     String name = group == null ? timeline.laneName(lane) : group.name();
@@ -228,7 +225,7 @@ final class LaneHeads extends Marks {
       row(lane, baseline);
     } else {
       Font font = sketch.font(15, true);
-      sketch.fitted(promised(), baseline, width - promised(), words.text(), font, words.ink());
+      sketch.fitted(firstColumn, baseline, width - firstColumn, words.text(), font, words.ink());
     }
     if (instance >= 0) {
       AcceptorState state = plan.acceptors().at(plan.present(), instance, lane);
@@ -238,7 +235,7 @@ final class LaneHeads extends Marks {
       if (second && !fate.isEmpty() && !look.parts()) {
         // Below a column it would read as a part of that, and beside "stopped" as one phrase.
         next += stopped && next + sketch.px(LINE) <= bottom ? sketch.px(LINE) : 0;
-        double x = stopped && next == below ? promised() : left;
+        double x = stopped && next == below ? firstColumn : left;
         sketch.fitted(x, next, width - x, fate, sketch.font(14, true), plan.chosenInk(instance));
         next += sketch.px(LINE);
       }
@@ -301,7 +298,7 @@ final class LaneHeads extends Marks {
     next = Math.min(next, baseline + TIGHT * view.laneHeight());
     String head = stopped ? "stopped" : timeline.table().log().head();
     sketch.words(sketch.px(INSET), next, head, font, theme.muted());
-    double left = promised() + sketch.px(stopped ? 6 : 0);
+    double left = firstColumn + sketch.px(stopped ? 6 : 0);
     new LogBoxes(plan).draw(plan.present(), lane, left, width, next);
     next += sketch.px(LINE + 4);
   }
@@ -359,12 +356,12 @@ final class LaneHeads extends Marks {
     if (next < bottom && !all.isEmpty()) {
       Font font = sketch.font(14, strong);
       String text = all;
-      while (text.contains(", ") && sketch.width(text, font) > width - promised()) {
+      while (text.contains(", ") && sketch.width(text, font) > width - firstColumn) {
         text = text.substring(0, text.lastIndexOf(", "));
       }
       sketch.fitted(sketch.px(INSET), next, sketch.px(NAME - 4), kind, font, theme.muted());
-      double room = width - promised() + sketch.px(BESIDE);
-      sketch.fitted(promised(), next, room, text, font, ink);
+      double room = width - firstColumn + sketch.px(BESIDE);
+      sketch.fitted(firstColumn, next, room, text, font, ink);
       next += sketch.px(LINE);
     }
   }

@@ -102,17 +102,10 @@ record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks, boole
     add(new Mark.Path(box.outline(), px(width), px(dash), ink));
   }
 
-  /** A filled polygon; its corners are given from a point, in pixels. */
-  void area(Point from, int ink, double... corners) {
-    List<Point> points = new ArrayList<>();
-    for (int i = 0; i < corners.length; i += 2) {
-      points.add(from.plus(corners[i], corners[i + 1]));
-    }
-    add(new Mark.Area(points, ink));
-  }
-
   void diamond(Point at, double half, int ink) {
-    area(at, ink, -half, 0, 0, -half, half, 0, 0, half);
+    List<Point> corners =
+        List.of(at.plus(-half, 0), at.plus(0, -half), at.plus(half, 0), at.plus(0, half));
+    add(new Mark.Area(corners, ink));
   }
 
   /** The head of a line that comes at an angle: full for a request, open for a reply. */

@@ -159,6 +159,7 @@ final class HtmlExporter {
     page.put("first", Math.max(0, ids.indexOf(first())));
     Header header = timeline.trace().header();
     String title = (header.scenario() + " " + header.title()).strip() + ", seed " + header.seed();
+    var part = shown.leftOut().map(Evidence::asHeadline).map(SvgPainter::escaped);
     Map<String, String> texts =
         Map.ofEntries(
             Map.entry("@TITLE@", SvgPainter.escaped(title)),
@@ -170,7 +171,7 @@ final class HtmlExporter {
             Map.entry("@KIND@", lecture ? "lecture" : "run"),
             Map.entry("@FACES@", SvgPainter.FACES),
             Map.entry("@INKS@", inks.style(".dark{%s}.light{%s}\n")),
-            Map.entry("@PART@", shown.leftOut().map(HtmlExporter::part).orElse("")),
+            Map.entry("@PART@", part.map("<p class=\"part\">%s</p>"::formatted).orElse("")),
             Map.entry("@PAGE@", GSON.toJson(page)),
             Map.entry("@TRACE@", SavedPage.element(timeline.trace(), code)));
     return filled("replay.html", texts);
@@ -207,11 +208,6 @@ final class HtmlExporter {
     return PageInks.elements(drawing)
         .map(element -> marks.computeIfAbsent(element, any -> marks.size()))
         .toList();
-  }
-
-  private static String part(String leftOut) {
-    String rest = SvgPainter.escaped(leftOut.substring("events".length()));
-    return "<p class=\"part\">Events" + rest + "</p>";
   }
 
   /** A page with its texts, all at once: a text of the run may hold the name of another place. */

@@ -62,16 +62,14 @@ public final class SvgPainter {
    * No font is asked, so a picture is the same everywhere.
    */
   public static TextMeasure measure() {
-    return SvgPainter::width;
-  }
-
-  private static double width(String text, Mark.Font font) {
-    double width = 0;
-    for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
-      int character = text.codePointAt(at);
-      width += character < WIDTHS.length ? WIDTHS[character] : 1;
-    }
-    return width * font.size() * (font.bold() ? BOLD : 1);
+    return (text, font) -> {
+      double width = 0;
+      for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
+        int character = text.codePointAt(at);
+        width += character < WIDTHS.length ? WIDTHS[character] : 1;
+      }
+      return width * font.size() * (font.bold() ? BOLD : 1);
+    };
   }
 
   /**
