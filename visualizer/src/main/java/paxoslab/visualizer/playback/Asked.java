@@ -1,8 +1,6 @@
 package paxoslab.visualizer.playback;
 
 import java.util.Optional;
-import paxoslab.api.Request;
-import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
@@ -13,12 +11,7 @@ import paxoslab.wire.Value;
  */
 public record Asked(Id id, ClientOperation operation) {
 
-  /** The client and operation behind a request; empty for a message between peers. */
-  static Optional<Id> id(Request<?> request) {
-    return Messages.isOfStore(request) ? id(Messages.body(request)) : Optional.empty();
-  }
-
-  /** The client and operation that a record of another lab names. */
+  /** The client and operation that a request or a proposed value names. */
   static Optional<Id> id(Value.Struct record) {
     Value client = Records.part(record, "clientId");
     String name = client instanceof Value.Text text ? text.text() : String.valueOf(client);

@@ -52,10 +52,6 @@ record Effects(Timeline timeline) {
         : timeline.trace().findings().isEmpty() && timeline.arrows().size() <= READABLE;
   }
 
-  static boolean asksForVote(Arrow arrow) {
-    return arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT;
-  }
-
   static boolean isOfAcceptor(Record reply) {
     return reply instanceof PrepareReply || reply instanceof AcceptReply;
   }

@@ -98,14 +98,8 @@ public record EventQuery(Timeline timeline, BitSet found) {
 
   private IntPredicate peer(String name) {
     int lane = lane("peer", name, timeline.laneNames());
-    return i -> timeline.lane(i) == lane || sender(i) == lane;
-  }
-
-  private int sender(int index) {
-    TraceEvent event = timeline.event(index);
-    return event instanceof TraceEvent.Deliver request
-        ? request.from()
-        : event instanceof TraceEvent.DeliverReply reply ? reply.from() : TraceEvent.NONE;
+    IntPredicate there = i -> i >= 0 && timeline.lane(i) == lane;
+    return there.or(i -> there.test(timeline.sent(i)));
   }
 
   private IntPredicate client(String name) {

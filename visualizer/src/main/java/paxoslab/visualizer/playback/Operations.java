@@ -21,6 +21,7 @@ import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
@@ -79,7 +80,8 @@ public final class Operations {
   /** Adds a client's operation with its requests. */
   private void add(Call call, @Nullable Result result, List<Send> sends) {
     List<String> objects = objects(call);
-    List<Send> named = sends.stream().filter(send -> Asked.id(send.msg()).isPresent()).toList();
+    List<Send> named =
+        sends.stream().filter(send -> Asked.id(Messages.body(send.msg())).isPresent()).toList();
     ClientOperation operation =
         new ClientOperation(
             call.peer(),
@@ -94,7 +96,7 @@ public final class Operations {
             timeline.isPaxos() ? "" : words(call, named, objects));
     all.add(operation);
     for (Send send : named) {
-      Asked asked = new Asked(Asked.id(send.msg()).orElseThrow(), operation);
+      Asked asked = new Asked(Asked.id(Messages.body(send.msg())).orElseThrow(), operation);
       bySend.put(timeline.indexOf(send.id()), asked);
       byId.computeIfAbsent(asked.id(), any -> new LinkedHashSet<>()).add(asked);
     }

@@ -49,9 +49,4 @@ public final class Playhead {
     var all = timeline.findingIndexes();
     Optional.ofNullable(forwards ? all.higher(index) : all.lower(index)).ifPresent(this::seek);
   }
-
-  /** Goes to where the run fails, or else to its first finding, if it has any. */
-  public void mainFinding() {
-    Evidence.main(timeline.trace()).map(timeline::indexOf).ifPresent(this::seek);
-  }
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.FileTrouble;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Notes;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.TraceFile;
@@ -172,11 +173,9 @@ final class Opener {
         return;
       }
       boolean anywhere = at == TraceEvent.NONE;
-      if (anywhere) {
-        screen.playhead().mainFinding();
-      } else {
-        screen.playhead().seek(screen.timeline().indexAtOrBefore(at));
-      }
+      Timeline run = screen.timeline();
+      int broken = Evidence.main(run.trace()).map(run::indexOf).orElse(0);
+      screen.playhead().seek(anywhere ? broken : run.indexAtOrBefore(at));
       window.show(screen);
       List<String> problems = new ArrayList<>(file.problems());
       int shown = screen.playhead().event().map(TraceEvent::id).orElse(at);

@@ -72,7 +72,7 @@ class PlayheadTest {
     Trace proven = new Trace(run.header(), run.choices(), run.events(), marked);
     Playhead playhead = new Playhead(new Timeline(proven));
 
-    playhead.mainFinding();
+    playhead.toFinding(true);
     assertThat(playhead.index()).isEqualTo(4);
   }
 
