@@ -6,13 +6,11 @@ import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.paint.Color;
 import javafx.scene.shape.StrokeLineCap;
 import javafx.scene.shape.StrokeLineJoin;
-import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 import paxoslab.visualizer.drawing.Drawing;
 import paxoslab.visualizer.drawing.Mark;
 import paxoslab.visualizer.drawing.Point;
 import paxoslab.visualizer.drawing.TextMeasure;
-import paxoslab.visualizer.drawing.Typeface;
 
 /** Paints a drawing on a canvas. */
 record CanvasPainter(GraphicsContext graphics) {
@@ -28,13 +26,9 @@ record CanvasPainter(GraphicsContext graphics) {
     Text text = new Text();
     return (words, font) -> {
       text.setText(words);
-      text.setFont(font(font));
+      text.setFont(Styles.font(font));
       return text.getLayoutBounds().getWidth();
     };
-  }
-
-  private static Font font(Mark.Font font) {
-    return Styles.font(Typeface.of(font), font.size());
   }
 
   static Color color(int argb) {
@@ -53,7 +47,7 @@ record CanvasPainter(GraphicsContext graphics) {
     } else if (mark instanceof Mark.Area a) {
       graphics.fillPolygon(xs(a.points()), ys(a.points()), a.points().size());
     } else if (mark instanceof Mark.Words w) {
-      graphics.setFont(font(w.font()));
+      graphics.setFont(Styles.font(w.font()));
       graphics.fillText(w.text(), w.left().x(), w.left().y());
     } else if (mark instanceof Mark.Disc d) {
       double r = d.radius();

@@ -52,7 +52,8 @@ final class LabPane extends BorderPane implements Opener.Window {
     screens = new Screens(this, settings);
     top = new TopBar(this, course);
     bar = new PlayerBar(this);
-    Styles.dress(this);
+    getStylesheets().add(Styles.SHEET);
+    getStyleClass().add("lab");
     setTop(top);
     setCenter(new StackPane(screens, notice));
     StackPane.setMargin(notice, new Insets(16, 24, 60, 24));

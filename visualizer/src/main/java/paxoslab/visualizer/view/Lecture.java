@@ -55,14 +55,12 @@ final class Lecture {
     answered.clear();
   }
 
-  /** Why no note can be kept; empty if one can. */
-  String whyNone() {
-    return notes == null ? whyNone : "";
-  }
-
-  /** The lecturer's own note on the event with this id, or null. */
-  @Nullable Note own(int event) {
-    return notes == null ? null : notes.own(event);
+  /** The notes to write into; null if no note can be kept, and then it says why. */
+  @Nullable Notes forWriting() {
+    if (notes == null) {
+      window.say(whyNone);
+    }
+    return notes;
   }
 
   /** Keeps a note, or removes it; says why that can't be done, if it can't. */

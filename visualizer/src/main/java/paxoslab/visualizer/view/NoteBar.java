@@ -7,6 +7,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.playback.Notes;
 import paxoslab.visualizer.playback.Notes.Note;
 
 /** The fields for a lecturer's note on an event; hidden until somebody asks for them. */
@@ -43,16 +44,13 @@ final class NoteBar extends HBox {
   /** Asks for a note on the present event. */
   void write() {
     RunScreen run = window.run();
-    if (run.timeline().size() == 0) {
-      return;
-    }
-    if (!window.lecture.whyNone().isEmpty()) {
-      window.say(window.lecture.whyNone());
+    Notes notes = run.timeline().size() == 0 ? null : window.lecture.forWriting();
+    if (notes == null) {
       return;
     }
     window.player.pause();
     event = run.timeline().event(run.index()).id();
-    Note note = window.lecture.own(event);
+    Note note = notes.own(event);
     before = note == null ? new Note("") : note;
     about.setText("Note on event " + event);
     field.setText(before.text());

@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Objects;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
-import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
@@ -21,11 +20,15 @@ import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.drawing.Mark;
 import paxoslab.visualizer.drawing.Theme;
 import paxoslab.visualizer.drawing.Typeface;
 
 /** The style sheet, the colours that it gets from the theme of the pictures, and small parts. */
 final class Styles {
+  static final String SHEET =
+      Objects.requireNonNull(Styles.class.getResource("lab.css")).toExternalForm();
+
   private static final double ANY_SIZE = 14;
 
   // The toolkit then finds the lab's own faces by name, for drawings and style sheets.
@@ -41,15 +44,8 @@ final class Styles {
 
   private Styles() {}
 
-  static Font font(Typeface face, double size) {
-    return Font.font(face.family(), size);
-  }
-
-  /** Gives the root of a window the lab's design. */
-  static void dress(Parent root) {
-    String sheet = Objects.requireNonNull(Styles.class.getResource("lab.css")).toExternalForm();
-    root.getStylesheets().setAll(sheet);
-    root.getStyleClass().add("lab");
+  static Font font(Mark.Font font) {
+    return Font.font(Typeface.of(font).family(), font.size());
   }
 
   /** The colours by the names that the style sheet uses. */
