@@ -45,7 +45,7 @@ public final class Acceptors {
       book.see(event);
       Acceptor told = new Acceptor(told(i, book.handling()), timeline.lane(i));
       if (told.instance() >= 0) {
-        states.set(i, told, after(states.at(i, told), event));
+        states.set(i, told, after(states.at(i, told), event, timeline.matter().asked(i)));
       } else if (disks.forgets(i)) {
         forget(i);
       }
@@ -134,13 +134,12 @@ public final class Acceptors {
   }
 
   /** The state after an event that tells something of this peer, from the one before. */
-  private AcceptorState after(AcceptorState before, TraceEvent event) {
+  private AcceptorState after(AcceptorState before, TraceEvent event, @Nullable Request<?> asked) {
     if (event instanceof TraceEvent.Result result) {
       return before.answered(result.fate(), result.value());
     }
     TraceEvent.Reply reply = (TraceEvent.Reply) event;
-    Request<?> request = timeline.requestOf(reply).orElse(null);
-    if (request instanceof PrepareArgs prepare && reply.msg() instanceof PrepareReply answer) {
+    if (asked instanceof PrepareArgs prepare && reply.msg() instanceof PrepareReply answer) {
       if (!answer.ok()) {
         // The ballot that was refused is no promise.
         return answer.n() == prepare.n() ? before : before.refused(answer.n());
@@ -152,7 +151,7 @@ public final class Acceptors {
         return before.reports(-1, null).promised(prepare.n());
       }
       return (known ? before : before.reports(answer.na(), answer.va())).promised(prepare.n());
-    } else if (request instanceof AcceptArgs accept && reply.msg() instanceof AcceptReply answer) {
+    } else if (asked instanceof AcceptArgs accept && reply.msg() instanceof AcceptReply answer) {
       return answer.ok() ? before.accepted(accept.n(), accept.v()) : before.refused(answer.n());
     }
     return before;

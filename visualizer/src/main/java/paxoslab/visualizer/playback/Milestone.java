@@ -112,7 +112,7 @@ public record Milestone(String question, String words, String step, String never
         add(chosen, run.words(result.value(), VALUE), instance(result.seq(), usual), how, i);
       } else if (run.event(i) instanceof TraceEvent.Reply reply
           && Messages.isYes(reply.msg())
-          && run.requestOf(reply).orElse(null) instanceof AcceptArgs accept) {
+          && run.matter().asked(i) instanceof AcceptArgs accept) {
         Set<String> yes = voters.computeIfAbsent(accept, any -> new TreeSet<>());
         if (yes.add(run.laneName(reply.from())) && 2 * yes.size() > run.peerLanes().size()) {
           String how =

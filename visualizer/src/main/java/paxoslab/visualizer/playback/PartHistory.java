@@ -113,7 +113,7 @@ public final class PartHistory {
             .filter(target -> groupOf(send.to()) == target.to())
             .ifPresent(target -> offers.putIfAbsent(target, offer));
       } else if (event instanceof TraceEvent.Reply reply
-          && timeline.requestOf(reply).orElse(null) instanceof LabRequest request) {
+          && timeline.matter().asked(i) instanceof LabRequest request) {
         if (Wording.ok(reply.msg())) {
           move(i, reply, request);
           effect(i, reply, request);

@@ -122,7 +122,7 @@ public final class ServerTable {
         correct(index, got, sent.before() + sent.entries().size());
       }
     } else if (event instanceof TraceEvent.Reply reply && Wording.ok(reply.msg())) {
-      Record asked = timeline.requestOf(reply).map(Record.class::cast).orElse(null);
+      Record asked = (Record) timeline.matter().asked(index);
       tell(index, reply.from(), reply.from(), reply.msg());
       if (timeline.isClient(reply.to())) {
         log.answer(index, reply.from(), timeline.peerLanes());

@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.PrepareReply;
-import paxoslab.api.Request;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Labs;
@@ -367,11 +366,6 @@ public final class Timeline {
   /** The answer to the request that arrives at the event with this index, if there is one. */
   public Optional<TraceEvent.Reply> answer(int arrival) {
     return lookUp.answer(event(arrival).id());
-  }
-
-  /** The request that a Reply answers, if the trace holds it. */
-  public Optional<Request<?>> requestOf(TraceEvent.Reply reply) {
-    return lookUp.request(reply).map(TraceEvent.Send::msg);
   }
 
   private int laneOf(TraceEvent e) {
