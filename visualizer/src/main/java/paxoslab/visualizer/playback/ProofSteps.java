@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
 /** The events that prove a finding, by the steps of the run. */
@@ -49,15 +50,15 @@ public record ProofSteps(Finding finding, Timeline timeline) {
     if (!isOfProgress(finding)) {
       ids.add(finding.at());
     }
-    finding.evidence().stream()
-        .filter(id -> timeline.run().event(id).filter(this::isBlamed).isPresent())
+    List<TraceEvent> proof =
+        finding.evidence().stream().flatMap(id -> timeline.run().event(id).stream()).toList();
+    proof.stream()
+        .filter(event -> event.at() != null && event.at().equals(finding.where()))
         .reduce((earlier, later) -> later)
-        .ifPresent(ids::add);
+        .ifPresent(blamed -> ids.add(blamed.id()));
     if (finding.rule().equals(LabRules.ONCE.id()) && finding.evidence().size() <= 2 * MOST) {
       // Each answer shows what its request did.
-      finding.evidence().stream()
-          .filter(id -> timeline.run().event(id).orElse(null) instanceof TraceEvent.Reply)
-          .forEach(ids::add);
+      RunIndex.all(proof, TraceEvent.Reply.class).forEach(answer -> ids.add(answer.id()));
     }
     for (int id : List.copyOf(ids)) {
       if (timeline.run().event(id).orElse(null) instanceof TraceEvent.Reply reply) {
@@ -78,9 +79,5 @@ public record ProofSteps(Finding finding, Timeline timeline) {
     Stream<Integer> ids = Stream.concat(proof.stream(), Stream.of(finding.at()));
     Stream<Integer> indexes = ids.map(timeline::indexOf).filter(index -> index >= 0);
     return indexes.map(timeline::phase).anyMatch(phase -> phase != null && phase != Phase.STORE);
-  }
-
-  private boolean isBlamed(TraceEvent event) {
-    return event.at() != null && event.at().equals(finding.where());
   }
 }

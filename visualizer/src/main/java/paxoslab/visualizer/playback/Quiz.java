@@ -27,15 +27,12 @@ public record Quiz(Timeline timeline) {
     } else if (event instanceof TraceEvent.Result r && r.isStores() && r.op().equals("get")) {
       return "What does %s's %s return?"
           .formatted(peer, timeline.operations().at(next).map(o -> o.text(20)).orElse("get"));
-    } else if (event instanceof TraceEvent.Send && !follows(index)) {
-      return "What will " + peer + " do now?";
+    } else if (event instanceof TraceEvent.Send) {
+      // Who saw the step begin to send knows the rest.
+      boolean sends = timeline.event(index) instanceof TraceEvent.Send;
+      boolean begun = sends && timeline.column(index) == timeline.column(next);
+      return begun ? "" : "What will " + peer + " do now?";
     }
     return event instanceof TraceEvent.Drop ? "Does this message arrive?" : "";
-  }
-
-  /** True if the step has begun to send: who saw that knows the rest. */
-  private boolean follows(int index) {
-    return timeline.event(index) instanceof TraceEvent.Send
-        && timeline.column(index) == timeline.column(index + 1);
   }
 }
