@@ -81,7 +81,7 @@ public final class Diagram {
     boolean waits = asks && !note.ask().isEmpty();
     Look look = Look.ALL.asking(waits).lecture(stops, note, timeline);
     Slide slide = Slide.at(timeline, index, note, waits);
-    int shown = waits ? index : Stops.shown(note, index, timeline);
+    int shown = Stops.shown(note, index, waits, timeline);
     return draw(frame, shown, look, slide, stops.slides(timeline));
   }
 

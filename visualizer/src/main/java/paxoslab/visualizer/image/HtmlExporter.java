@@ -124,7 +124,7 @@ final class HtmlExporter {
       int index = indexes.get(step);
       Note note = stops.notes().get(index);
       boolean waits = asks.contains(step);
-      int present = waits ? index : Stops.shown(note, index, timeline);
+      int present = Stops.shown(note, index, waits, timeline);
       // A lecture shows nothing that comes later, as that would answer its questions.
       Look look = lecture ? Look.ALL.asking(waits).lecture(stops, note, timeline) : Look.ALL;
       lanes.add(numbers(width, height, frame -> diagram.drawLanes(frame, present, look)));

@@ -41,11 +41,11 @@ public record Stops(NavigableMap<Integer, Note> noted, NavigableMap<Integer, Not
   }
 
   /**
-   * The last event that a stop shows. With an answer comes what the peer did then, and what the
-   * answer points at; a refusal is seen to arrive.
+   * The last event that a stop shows. Once its question no longer waits, that includes what the
+   * peer did then, and what the answer points at; a refusal is seen to arrive.
    */
-  public static int shown(@Nullable Note note, int index, Timeline run) {
-    if (note == null || note.ask().isEmpty()) {
+  public static int shown(@Nullable Note note, int index, boolean waits, Timeline run) {
+    if (waits || note == null || note.ask().isEmpty()) {
       return index;
     }
     int replied = run.answer(index).map(reply -> run.indexOf(reply.id())).orElse(-1);
