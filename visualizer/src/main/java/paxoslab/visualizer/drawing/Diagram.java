@@ -339,7 +339,7 @@ public final class Diagram {
     boolean crashes = !plan.timeline().where(Origins::isCrash).isEmpty() && strip == null;
     boolean disks = plan.timeline().isPaxos() || plan.look().isForClass() || crashes;
     if (!plan.view().dense() && !plan.look().parts() && disks) {
-      new DiskMarks(plan).draw();
+      lanes.drawDiskWaits();
     }
     GroupRows rows = plan.view().rows();
     PartMarks parts = rows == null ? null : new PartMarks(plan, rows);
