@@ -76,17 +76,14 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
   }
 
   void export() {
-    ask("Write the run as " + ExportKind.suffixes(), "run.png", false);
+    if (window.watches()) {
+      String title = "Write the run as " + ExportKind.suffixes();
+      askWhere(window, title, "run.png").ifPresent(file -> export(file, false));
+    }
   }
 
   void tellStory() {
-    ask("Save how it came about", "bug.html", true);
-  }
-
-  private void ask(String title, String name, boolean story) {
-    if (window.watches()) {
-      askWhere(window, title, name).ifPresent(file -> export(file, story));
-    }
+    askWhere(window, "Save how it came about", "bug.html").ifPresent(file -> export(file, true));
   }
 
   /**
