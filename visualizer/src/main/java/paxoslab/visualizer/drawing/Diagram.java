@@ -355,8 +355,8 @@ public final class Diagram {
       events.drawPoints();
     } else {
       new DenseMarks(plan).draw();
-      events.drawRuler();
     }
+    events.drawRuler();
     if (plan.hasBars()) {
       if (parts != null) {
         parts.drawEffects();

@@ -56,9 +56,6 @@ final class EventMarks extends Marks {
         labels.reserve(Box.around(view.at(i, lane), sign, sign));
       }
     }
-    if (look.kept() == null || look.marks() == null || look.isForClass()) {
-      drawRuler();
-    }
   }
 
   private void drawPoint(int i, TraceEvent e, Point at) {
