@@ -33,9 +33,7 @@ public record Tale(
   public static final Tale NONE = of("", "");
 
   /** The verdict on a run of faulty peers in which no rule breaks. */
-  public static final String HIDDEN = "No rule breaks this time";
-
-  public static final String GOOD = "✓";
+  static final String HIDDEN = "No rule breaks this time";
 
   static final String LOST = " is lost";
 
@@ -95,13 +93,18 @@ public record Tale(
     return new Tale(title, given, verdict, broken, numbered(all), red);
   }
 
-  /** A step's number; a tick for a good outcome, and a cross for a loss; else none. */
+  /** True if its peers are faulty, and no rule breaks. */
+  public boolean isHidden() {
+    return verdict.equals(HIDDEN);
+  }
+
+  /** A step's number; a tick for a good outcome at the end, and a cross for a loss; else none. */
   public String sign(ProofPoint step) {
     if (step.number() == 0) {
       return step.words().endsWith(LOST) ? "×" : "--";
     }
-    int good = outcome() < 0 ? Integer.MAX_VALUE : outcome();
-    return step.index() == good ? GOOD : "" + (step.number() - (step.index() > good ? 1 : 0));
+    boolean ends = step.index() == outcome() && step.number() == events().size();
+    return ends ? "✓" : "" + step.number();
   }
 
   /** By their events, the signs of the steps. */

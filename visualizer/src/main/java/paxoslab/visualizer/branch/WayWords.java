@@ -76,8 +76,7 @@ final class WayWords {
     } else if (retry != null) {
       String does = next == retry.from() ? " has to take over first." : " acts after a timeout.";
       boolean wins = run.roles().begins(run).anyMatch(i -> i == goal.index());
-      return run.laneName(retry.from())
-          + (wins ? " times out, and is the first to get a majority." : does);
+      return wins ? election(chosen, retry) : run.laneName(retry.from()) + does;
     } else if (sibling != null) {
       return enough(sibling);
     } else if (!way.endsLike(other) || other.needsChosen() || way.choice() == Kind.DELIVER) {
@@ -97,6 +96,18 @@ final class WayWords {
     Optional<Proposal> wins = way.proposal().filter(one -> tries >= 0 && one.proposer() != tries);
     String missed = asker + " waits for the answer instead of trying again, so ballot %d wins.";
     return wins.map(one -> missed.formatted(one.accept().n())).orElse(refused());
+  }
+
+  /** Says why a server that tries later gets to lead. */
+  private String election(Arrow first, Arrow retry) {
+    Roles roles = run.roles();
+    Roles.Role asks = roles.at(first.start(), Way.asker(first));
+    boolean led =
+        roles.begins(run).anyMatch(i -> roles.at(i, run.lane(i)).number() == asks.number());
+    String none = "Nobody gets a majority in %s %d. ".formatted(asks.time(), asks.number());
+    return (led ? "" : none)
+        + run.laneName(retry.from())
+        + " times out, and wins a later election.";
   }
 
   /** A sentence on the chosen message's refusal in the other run; "" if there is none. */
@@ -173,7 +184,7 @@ final class WayWords {
       Tale.addDecisions(steps, run, 0);
       // One value that is chosen is no mistake, and neither is what a mistake ignores.
       int made = proof.stream().reduce(Math::max).orElse(Collections.max(steps.keySet()));
-      proof = twice ? Set.copyOf(List.of(made, Collections.max(steps.keySet()))) : proof;
+      proof = Set.copyOf(List.of(made, twice ? Collections.max(steps.keySet()) : made));
     }
     (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
     for (Arrow one : ends().toList()) {
@@ -217,7 +228,9 @@ final class WayWords {
     if (message.copy()) {
       return run.trace().failure().isPresent() && !run.isPaxosAlone() && !changes(message);
     }
-    return !(message.isHeard() && run.isPaxosAlone())
+    // The table of faulty peers would be a guess by then.
+    boolean right = other.run().trace().failure().isEmpty() || run.trace().failure().isPresent();
+    return !(message.isHeard() && run.isPaxosAlone() && right)
         && goal != null
         && goal.index() < message.end();
   }

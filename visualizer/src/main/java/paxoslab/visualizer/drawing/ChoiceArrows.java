@@ -101,7 +101,7 @@ final class ChoiceArrows extends Marks {
     boolean asks = look.isByHand() && strip.asked() >= 0 && plan.findings().isEmpty();
     int ballot = asks ? timeline.matter().ballot(strip.asked()) : -1;
     boolean other = ballot > 0 && timeline.matter().ballot(arrow.start()) != ballot;
-    return !own && (spare || other) ? theme.faint(ink, 0.55) : ink;
+    return !own && (spare || other) ? theme.faint(ink, spare ? 0.6 : 0.72) : ink;
   }
 
   /** Says how many messages have moved out of sight. */
@@ -342,11 +342,6 @@ final class ChoiceArrows extends Marks {
     String had = timeline.laneName(arrow.from()) + " had $2 at $1";
     label = label.replaceFirst("promise \\d+, had (\\d+) (.*)", had);
     label = timeline.table().isAck(arrow.start()) ? "ack" : label;
-    // In a middle lane, the word of an adoption has no room between the messages that leave.
-    boolean adopts =
-        look.steps().turns().keySet().stream().anyMatch(i -> plan.isWith(i, arrow.start()));
-    boolean inner = look.isByHand() && arrow.from() > 0 && arrow.from() < view.lanes().size() - 1;
-    label += adopts && inner ? ", adopted" : "";
     return arrow.copy() ? "a copy" : label.replaceFirst("^refused,.*", "refused");
   }
 }

@@ -55,7 +55,15 @@ final class ChoiceMarks extends Marks {
       Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
       Font font = sketch.font(loud ? 16 : 14, loud);
       int ink = loud ? theme.text() : theme.second();
-      labels.at(at, sketch.px(RING), side, words, font, ink, TURN);
+      int lane = timeline.lane(index);
+      boolean adopts = loud && !words.equals(REFUSES);
+      if (adopts && lane > 0 && lane < view.lanes().size() - 1) {
+        // Messages leave a middle lane to both sides: only close to the lane is there room.
+        Point ahead = at.plus(sketch.width(words, font) / 2 + sketch.px(2 * RING), -font.size());
+        labels.near(List.of(ahead, ahead.plus(0, 2 * font.size())), words, font, ink, 2 * TURN);
+      } else {
+        labels.at(at, sketch.px(RING), side, words, font, ink, adopts ? 2 * TURN : TURN);
+      }
     }
   }
 
@@ -90,8 +98,11 @@ final class ChoiceMarks extends Marks {
       sketch.add(new Mark.Disc(at, sketch.px(7), ink));
       sketch.add(new Mark.Ring(at, sketch.px(RING), sketch.px(2), ink));
       labels.reserve(Box.around(at, sketch.px(2 * RING), sketch.px(2 * RING)));
-      // Between the lanes the words would hide messages, so they lean to the proposer's side.
-      int proposer = timeline.lane(timeline.matter().sentAt(index));
+      // Between the lanes the words would hide messages, so they lean to the proposer's side,
+      // unless the word of an adoption stands there.
+      int asked = timeline.matter().sentAt(index);
+      boolean taken = strip.steps().turns().keySet().stream().anyMatch(i -> plan.isWith(i, asked));
+      int proposer = taken ? view.lanes().size() - 1 - timeline.lane(asked) : timeline.lane(asked);
       boolean above = 2 * timeline.lane(index) + proposer <= 1.5 * (view.lanes().size() - 1);
       Point outer = view.at(index, above ? 0 : timeline.peerLanes().size() - 1);
       if (!outer.equals(at)) {

@@ -38,8 +38,7 @@ final class Asking {
   private static final String PARTED = "The clusters do different things";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
-  private static final String NEXT =
-      "That message went as it ran, so nothing changes. Here is the next one:";
+  private static final String PROPOSE = "Let a peer propose a new value";
 
   private final Branches branches;
   private final Outcome outcome;
@@ -67,8 +66,8 @@ final class Asking {
   /** True while somebody looks at the run with the rule, or at that without their choice. */
   boolean compares;
 
-  /** True while the run goes on as it was recorded, because somebody has chosen that. */
-  private boolean followed;
+  /** True if somebody has chosen the run as it ran, until that is shown. */
+  private boolean unchanged;
 
   Asking(Branches branches, CompareView view) {
     this.branches = branches;
@@ -90,7 +89,8 @@ final class Asking {
     }
     decides &= of == shown;
     proposes &= of == shown;
-    compares &= of == shown;
+    compares = of == shown ? compares : unchanged;
+    unchanged &= of == shown;
     of = shown;
     offered.clear();
     outcomeOf = end && !now.isByHand() ? shown.change() : null;
@@ -112,7 +112,7 @@ final class Asking {
     List<Node> boxes = new ArrayList<>();
     if (message != null) {
       if (!now.isByHand() && message.ends().stream().noneMatch(Change::asItRan)) {
-        boxes.add(offer("R", shown.unchanged(), () -> move(1)));
+        boxes.add(offer("R", shown.unchanged(), () -> showUnchanged(message)));
       }
       for (Change change : message.ends()) {
         boxes.add(offer(change.key(), shown.answer(change), () -> choose(change)));
@@ -133,20 +133,23 @@ final class Asking {
     } else if (end && broken == null && over) {
       // These have letters: the digit that delivers each message shall stop here.
       rest().ifPresent(one -> boxes.add(offer("D", arrives(one), () -> branches.play(one))));
-      boxes.add(offer("N", "Let a peer propose a new value", this::toggleProposals));
+      boxes.add(offer("N", PROPOSE, this::toggleProposals));
       boxes.add(offer("R", "Start again", branches::restart));
     } else if (end && broken == null && now.isByHand()) {
       idle(shown).forEach((text, does) -> boxes.add(offer("" + (boxes.size() + 1), text, does)));
+      if (!proposes && shown.number() > 0) {
+        boxes.add(offer("N", PROPOSE, this::toggleProposals));
+      }
     }
     // A rule that only one of two clusters breaks doesn't end the run.
     boolean shows = words.lower().broken() || (message == null && breaks(now));
     Finding wrong = shows ? shown.trace().findings().get(0) : broken;
     view.tell(words, wrong, boxes);
-    if ((now.isByHand() && shown.number() > 0) || (followed && message != null)) {
-      boolean plays = now.isByHand() && now.two() == null;
+    if (now.isByHand() && shown.number() > 0) {
+      boolean plays = now.two() == null;
       boolean turns = HandWords.turn(shown).isPresent() && !proposes;
       view.headline.leadWithDetail(!plays ? "turn" : turns ? "good" : "news");
-      String chosen = now.isByHand() && end && !both ? HandWords.chosen(run.timeline()) : "";
+      String chosen = end && !both ? HandWords.chosen(run.timeline()) : "";
       view.headline.recall((plays && turns) || words.heading().contains(chosen) ? "" : chosen);
     }
     if (over && end && broken == null && now.two() == null && message == null) {
@@ -185,16 +188,13 @@ final class Asking {
   /** The actions that a run by hand offers while the window asks about no message. */
   private Map<String, Runnable> idle(Branch run) {
     Map<String, Runnable> actions = new LinkedHashMap<>();
-    boolean begins = proposes || run.number() == 0;
-    List<LiveStep> proposals = HandTools.proposals(run);
-    if (!begins) {
+    if (proposes || run.number() == 0) {
+      for (LiveStep step : HandTools.proposals(run)) {
+        actions.put(HandWords.plain(step.text()), () -> branches.play(step));
+      }
+    } else {
       rest().ifPresent(late -> actions.put(arrives(late), () -> branches.play(late)));
       actions.put("Time passes", branches::passToNextTimeout);
-    }
-    // Where not all have room, the first peer is the likeliest to have proposed already.
-    int first = Math.max(0, proposals.size() + actions.size() - 4);
-    for (LiveStep step : proposals.subList(first, proposals.size())) {
-      actions.put(HandWords.plain(step.text()), () -> branches.play(step));
     }
     if (proposes) {
       actions.put("Something else…", branches.tools::ask);
@@ -219,9 +219,18 @@ final class Asking {
   }
 
   private void choose(Change change) {
-    followed = change.asItRan();
-    branches.play(change);
-    followed = false;
+    if (change.asItRan()) {
+      asked().ifPresent(this::showUnchanged);
+    } else {
+      branches.play(change);
+    }
+  }
+
+  /** A run is told by what sets it apart from another one, so that is played, but not shown. */
+  private void showUnchanged(InFlight message) {
+    unchanged = true;
+    Stream<Change> others = message.ends().stream().filter(end -> !end.asItRan());
+    others.max(Comparator.comparing(end -> end.kind() == Kind.DROP)).ifPresent(branches::play);
   }
 
   /** A box that does something, as its key does. */
@@ -282,9 +291,8 @@ final class Asking {
     if (message == null) {
       return new Words(broken == null ? run.caption() : "As it ran: " + verdict, OTHERS);
     }
-    String how = followed ? NEXT : CHOOSE;
     String stays = "Your choice to " + shown.title() + " stays; Ctrl+Z takes it back.";
-    return new Words(question, shown.number() > 0 ? stays : how);
+    return new Words(question, shown.number() > 0 ? stays : CHOOSE);
   }
 
   // ---- keys ----
@@ -305,7 +313,7 @@ final class Asking {
     }
     return switch (key.getCode()) {
       case DELETE, BACK_SPACE ->
-          () -> asked().flatMap(message -> message.end(Kind.DROP)).ifPresent(branches::play);
+          () -> asked().flatMap(message -> message.end(Kind.DROP)).ifPresent(this::choose);
       case LEFT -> branches.isByHand() ? null : () -> move(-1);
       case RIGHT -> branches.isByHand() ? null : () -> move(1);
       case TAB -> outcomeOf == null ? () -> next(key.isShiftDown() ? -1 : 1) : this::further;
@@ -333,8 +341,10 @@ final class Asking {
 
   /** Asks about the next message of the run that a choice has led to. */
   void further() {
-    branches.window.player.goTo(branches.now().back() + 1);
-    if (moment.waiting().isEmpty()) {
+    if (!compares) {
+      branches.window.player.goTo(branches.now().back() + 1);
+    }
+    if (compares || moment.waiting().isEmpty()) {
       move(1);
     }
   }

@@ -62,7 +62,7 @@ final class Boxes extends VBox {
     Label verdict = TaleView.verdict(tale, came.inShort(without));
     ((VBox) answer.lookup("VBox")).getChildren().add(verdict);
     answer.setAccessibleText(answer.getAccessibleText() + ": " + verdict.getText());
-    Styles.toggle(answer, tale.broken() ? "fails" : "holds", verdict.getGraphic() != null);
+    answer.getStyleClass().add(tale.broken() ? "fails" : tale.isHidden() ? "hides" : "holds");
     Styles.toggle(answer, "shown", shown);
     return answer;
   }
@@ -71,10 +71,11 @@ final class Boxes extends VBox {
   static List<Node> of(Tale tale) {
     List<Node> boxes = new ArrayList<>();
     for (ProofPoint step : tale.steps()) {
-      String sign = tale.sign(step);
-      HBox box = box(Styles.disc(sign), new VBox(Styles.text(Styles.unbroken(step.words()))));
+      VBox words = new VBox(Styles.text(Styles.unbroken(step.words())));
+      HBox box = box(Styles.disc(tale.sign(step)), words);
       box.setStyle("-fx-pref-width: " + (4 + 0.25 * step.words().length()) + "em;");
-      String right = step.number() == 0 ? "aside" : sign.equals(Tale.GOOD) ? "good" : "kept";
+      String right =
+          step.number() == 0 ? "aside" : step.index() == tale.outcome() ? "good" : "kept";
       boxes.add(Styles.styled(box, "mark", tale.wrong().contains(step.index()) ? "wrong" : right));
     }
     return boxes;

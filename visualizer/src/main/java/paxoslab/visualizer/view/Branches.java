@@ -29,7 +29,6 @@ import paxoslab.visualizer.branch.NoWhatIfException;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.branch.WithoutRule;
-import paxoslab.visualizer.playback.Timeline;
 
 /**
  * Somebody chooses how a run goes on: "what if" with a run that was recorded, by hand with peers
@@ -238,12 +237,7 @@ final class Branches {
   }
 
   void play(Change change) {
-    if (change.asItRan()) {
-      Timeline run = now().shown().timeline();
-      window.player.goTo(run.lastOfStep(Math.max(change.after(), window.index() + 1)));
-    } else {
-      play(from -> Optional.of(from.tree().play(from.shown(), change)));
-    }
+    play(from -> Optional.of(from.tree().play(from.shown(), change)));
   }
 
   /** Takes the last choice back, and makes another one. */
@@ -322,7 +316,7 @@ final class Branches {
       items.addAll(tools.network(now.shown(), asking.asked()));
     } else if (hold != null) {
       items.add(Styles.item(hold.text(), () -> play(hold)));
-    } else if (now.shown().number() > 0) {
+    } else if (now.shown().number() > 0 && !asking.compares) {
       items.add(Styles.item("Keep this choice, and make another (Tab)", asking::further));
     }
     if (next().isPresent()) {

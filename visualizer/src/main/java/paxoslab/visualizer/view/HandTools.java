@@ -68,7 +68,7 @@ final class HandTools extends VBox {
     code = Styles.button(null, "Show my code", "The code that is wrong", this::showCode, "framed");
     fillWhenOpened(another, this::underWay);
     propose = button("Propose (N)", PROPOSE, () -> branches.asking.toggleProposals());
-    older = button("Older ballot (E)", OLDER, () -> branches.asking.turnToOlder());
+    older = button("", OLDER, () -> branches.asking.turnToOlder());
     fillWhenOpened(rules, this::otherRules);
     MenuButton more = Styles.styled(new MenuButton("More"), "framed");
     more.setId("more-by-hand");
@@ -145,12 +145,19 @@ final class HandTools extends VBox {
     boolean own = !recorded.code().staffs() && !recorded.code().files().isEmpty();
     Styles.shown(code, wrong && own && undo.isVisible());
     long more = moment.waiting().stream().filter(m -> !m.equals(asked) && !m.isPolite()).count();
-    another.setText(prepared ? "Choose yourself…" : "Other messages (" + more + ")…");
+    another.setText(
+        prepared
+            ? "Choose yourself…"
+            : (run.isByHand() ? "Waiting (" : "Other messages (") + more + ")…");
     Styles.shown(another, more > 0);
 
     Styles.shown(row, row.isVisible() && goesOn && run == opened);
     Styles.shown(propose, goesOn && run.number() > 0);
-    Styles.shown(older, goesOn && asked != null && branches.asking.older().isPresent());
+    Optional<InFlight> waits = branches.asking.older().filter(any -> goesOn && asked != null);
+    Timeline played = run.timeline();
+    int ballot = waits.map(one -> played.matter().ballot(played.indexOf(one.message()))).orElse(-1);
+    older.setText(ballot < 0 ? "Older messages (E)" : "Resume ballot " + ballot + " (E)");
+    Styles.shown(older, waits.isPresent());
   }
 
   /** The messages that wait: each leads to the question about it. */

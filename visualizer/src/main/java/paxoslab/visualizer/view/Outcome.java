@@ -9,6 +9,7 @@ import javafx.scene.Node;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Consequence;
+import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.view.CompareView.Words;
 
 /**
@@ -33,8 +34,10 @@ final class Outcome {
     Branch asked = shown.parent().orElseThrow();
     Map<Change, Consequence> known = tried.computeIfAbsent(asked, any -> new HashMap<>());
     var code = branches.window.recorded.code();
-    Consequence came =
-        known.computeIfAbsent(change, c -> Consequence.of(shown, view.compared().timeline(), code));
+    Consequence came = Consequence.of(shown, view.compared().timeline(), code);
+    if (!before) {
+      known.put(change, came);
+    }
     List<Node> boxes = new ArrayList<>();
     List<Change> ends = asked.ends(change);
     if (ends.stream().noneMatch(Change::asItRan)) {
@@ -46,15 +49,19 @@ final class Outcome {
       boolean here = old || end.kind() == change.kind();
       Runnable leads = here ? () -> asking.compare(old) : () -> branches.instead(end);
       Node box = asking.offer(end.key(), asked.answer(end), leads);
-      Consequence its = here ? came : known.get(end);
+      Consequence its = old ? came : known.get(end);
       boxes.add(its == null ? box : Boxes.tried(box, its, old, here && old == before));
     }
     String usual = came.fate().isEmpty() ? "the run goes on" : change.words() + " " + came.fate();
     String heading = before ? came.without() : came.heading();
-    String detail = before ? "Without your choice, " + usual + "." : came.detail();
+    String detail =
+        before
+            ? Evidence.asHeadline(usual) + ". The other answers show what else can happen."
+            : came.detail();
     RunScreen run = before ? view.compared() : branches.window.run();
     view.tell(new Words(heading, detail), run.timeline().trace().failure().orElse(null), boxes);
     view.headline.stress(before ? "" : change.condition(), came.tale(before).outcome() >= 0);
+    Styles.toggle(view.headline, "hides", came.tale(before).isHidden());
     view.drawOutcome(shown.timeline().indexOf(change.message()), came, before);
   }
 }

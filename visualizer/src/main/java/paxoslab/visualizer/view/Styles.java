@@ -59,6 +59,7 @@ final class Styles {
         + colour("-third", theme.muted())
         + colour("-broken", theme.violation())
         + colour("-kept", theme.decided())
+        + colour("-warns", theme.words(theme.accept()))
         + colour("-good", theme.words(theme.decided()));
   }
 

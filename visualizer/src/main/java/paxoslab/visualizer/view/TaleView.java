@@ -16,8 +16,7 @@ final class TaleView extends VBox {
   /** How a run ends, with a sign; a tick at a hidden mistake would say that the code is right. */
   static Label verdict(Tale tale, String words) {
     Label verdict = Styles.text(Styles.unbroken(words), "verdict");
-    Icon sign = tale.broken() ? Icon.WRONG : Icon.RIGHT;
-    verdict.setGraphic(tale.verdict().equals(Tale.HIDDEN) ? null : sign.node());
+    verdict.setGraphic((tale.broken() || tale.isHidden() ? Icon.WRONG : Icon.RIGHT).node());
     return verdict;
   }
 

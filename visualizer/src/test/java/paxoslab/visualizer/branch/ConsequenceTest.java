@@ -180,6 +180,13 @@ class ConsequenceTest {
   }
 
   @Test
+  void aTermThatNobodyWinsIsNamed() throws Exception {
+    String request = "drop \"vote in term 2?\" from s1 to s2";
+    assertThat(of("labs/raft/gallery/05-who-may-lead", request).detail())
+        .startsWith("Nobody gets a majority in term 2. s2 times out, and wins a later election.");
+  }
+
+  @Test
   void aLateRequestThatStillGetsItsVoteIsNotSaidToChangeNothing() throws Exception {
     String late = "delay \"vote in term 1?\" from s1 to s0 by 1 s";
     assertThat(steps(of("labs/raft/gallery/01-election", late).after()))
@@ -291,9 +298,9 @@ class ConsequenceTest {
   }
 
   @Test
-  void aGoodOutcomeHasTheSameSignInBothRuns() throws Exception {
+  void onlyAGoodOutcomeAtTheEndHasATickInsteadOfItsNumber() throws Exception {
     Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s2");
-    assertThat(came.before().events()).map(came.before().signs()::get).containsExactly("✓", "1");
+    assertThat(came.before().events()).map(came.before().signs()::get).containsExactly("1", "2");
     assertThat(came.after().events()).map(came.after().signs()::get).containsExactly("1", "✓");
   }
 

@@ -196,7 +196,7 @@ class BranchesTest {
   }
 
   @Test
-  void theEndThatCameTrueLeadsOnInTheSameRun() throws Exception {
+  void theEndThatCameTrueShowsTheRunAsItRanAndKeepsNoChoice() throws Exception {
     LabPane pane = opened(1);
     // On to where the message that is asked about arrives next.
     while (pane.branches.now().shown().at(pane.index()).waiting().stream()
@@ -207,9 +207,11 @@ class BranchesTest {
     }
     int before = pane.index();
     press(pane, KeyCode.DIGIT1);
+    assertThat(said(pane).heading()).startsWith("As it ran, ");
+
+    press(pane, KeyCode.TAB);
     assertThat(pane.branches.now().shown().number()).isZero();
     assertThat(pane.index()).isGreaterThan(before);
-    assertThat(said(pane).detail()).startsWith("That message went as it ran");
   }
 
   @Test

@@ -1,17 +1,17 @@
 package paxoslab.visualizer.view;
 
-import javafx.scene.Node;
-import java.util.Comparator;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.visualizer.view.BranchesTest.press;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
@@ -122,7 +122,8 @@ class WhatIfPictureTest {
   void aQuestionOffersTheRunAsItRanWhereNoEndOfItsMessageDoes() throws Exception {
     String lecture = "labs/raft/gallery/04-split-vote";
     assertThat(answers(after(lecture, SECOND_STOP))).startsWith("As it ran", "It arrives sooner");
-    assertThat(after(lecture, SECOND_STOP, KeyCode.DIGIT2, KeyCode.R).screens.compare.said.heading())
+    assertThat(
+            after(lecture, SECOND_STOP, KeyCode.DIGIT2, KeyCode.R).screens.compare.said.heading())
         .startsWith("As it ran, s2 leads");
   }
 
@@ -135,16 +136,34 @@ class WhatIfPictureTest {
   }
 
   @Test
+  void theAnswerAsItRanGivesAwayNoOtherOutcome() throws Exception {
+    assertThat(answers(after("docs/gallery/02-adoption", KeyCode.DIGIT1)))
+        .endsWith("It is lost", "It is 1 s late", "It comes twice");
+  }
+
+  @Test
   void theBallotThatARefusalCitesIsDrawn() throws Exception {
-    assertThat(lower(after("docs/gallery/05-duel", SECOND_STOP, KeyCode.DIGIT4)).marks(Mark.Words.class))
-        .map(Mark.Words::text).contains("prepare 4");
+    assertThat(outcome("docs/gallery/05-duel", "accept 3 \"left\" from p0 to p1", KeyCode.DIGIT4))
+        .contains("prepare 4");
   }
 
   @Test
   void theBallotThatTheTableShowsIsDrawn() throws Exception {
-    KeyCode[] keys = {KeyCode.LEFT, KeyCode.LEFT, KeyCode.DIGIT3};
-    LabPane pane = after("docs/gallery/03-why-promises", SECOND_STOP, keys);
-    assertThat(lower(pane).marks(Mark.Words.class)).map(Mark.Words::text).contains("accept 6 \"v1\"");
+    String late = "accept 3 \"v0\" from p0 to p2";
+    assertThat(outcome("docs/gallery/03-why-promises", late, KeyCode.DIGIT3))
+        .contains("\"v1\" at 6", "prepare 6");
+  }
+
+  /** The words in the picture after an answer to the last question about a message. */
+  private List<String> outcome(String lecture, String message, KeyCode answer) throws Exception {
+    LabPane pane = after(lecture);
+    for (int i = 0; i < 20 && !pane.screens.compare.said.heading().contains(message); i++) {
+      press(pane, KeyCode.LEFT);
+    }
+    press(pane, answer);
+    Toolkit.onScreen(() -> Toolkit.layout(pane));
+    assertThat(pane.screens.compare.said.heading()).startsWith("If " + message);
+    return lower(pane).marks(Mark.Words.class).stream().map(Mark.Words::text).toList();
   }
 
   @Test
