@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveRun;
-import paxoslab.sim.Choices;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
@@ -47,16 +46,9 @@ public final class Branch {
     return Optional.ofNullable(parent);
   }
 
-  /**
-   * The run to compare it with: the one that it parts from; but where somebody delivers each
-   * message, the last one that went on by itself.
-   */
+  /** The run to compare it with: the one that it parts from, or else itself. */
   public Branch before() {
-    return parent == null ? this : parent.isHeld() ? parent.before() : parent;
-  }
-
-  private boolean isHeld() {
-    return trace().choiceValues().containsKey(Choices.HELD) && !isByHand();
+    return parent == null ? this : parent;
   }
 
   /** All ends of the message that a change of this run is about; the change alone without one. */
@@ -72,7 +64,7 @@ public final class Branch {
     boolean sooner = end.kind() == Change.Kind.DELIVER && !isByHand();
     sooner = sooner && ends(end).stream().noneMatch(Change::asItRan);
     String how = end.asItRan() ? same : sooner ? " sooner" : "";
-    return end.fate().isEmpty() ? "As you played it" : "It " + end.fate() + how;
+    return "It " + end.fate() + how;
   }
 
   /** The answer that leaves it as it is, where none of a message's ends does. */
@@ -106,20 +98,6 @@ public final class Branch {
   /** True for a run that began with new peers, and of which somebody decides all. */
   public boolean isByHand() {
     return trace().header().scenario().equals(LiveRun.SCENARIO);
-  }
-
-  /** The index of the event at which to go on: after a choice where messages wait, or the end. */
-  public int standsAt() {
-    if (change == null || !isHeld()) {
-      return lastStep();
-    }
-    // What comes by itself later, a timeout, is for somebody to wait for.
-    int last = change.after();
-    long now = timeline.time(last) + 1;
-    while (last + 1 < timeline.size() && timeline.time(last + 1) <= now) {
-      last++;
-    }
-    return last;
   }
 
   /** The index of the last event that is a step for somebody who watches. */

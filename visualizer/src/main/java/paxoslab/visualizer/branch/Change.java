@@ -8,15 +8,13 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Another fate for one message, or for all that are not delivered by hand; or what happens next in
- * a live run.
+ * Another fate for one message, or what happens next in a live run.
  *
  * @param kind what happens to it
  * @param words the message, such as {@code accept 4 "a" from p1 to p0}; or else what happens
  * @param message the id of its Send or Reply; none where it is about all
  * @param after the index of the last event that stays as it is
- * @param choices the choices that differ; zero takes one back; none if this is how the run went,
- *     which then goes on at {@code after}
+ * @param choices the choices that differ; zero takes one back; none if this is how the run went
  */
 public record Change(Kind kind, String words, int message, int after, Map<String, Long> choices) {
   public enum Kind {
@@ -28,8 +26,6 @@ public record Change(Kind kind, String words, int message, int after, Map<String
     DELAY,
     /** It arrives, and so does a copy of it. */
     TWICE,
-    /** It, and every other from there on, waits until somebody delivers it. */
-    HOLD,
     /** In a live run, somebody calls a peer or kills it. */
     STEP,
     /** In a live run, virtual time passes. */
@@ -43,7 +39,7 @@ public record Change(Kind kind, String words, int message, int after, Map<String
       case DROP -> "drop " + words;
       case DELAY -> "delay " + words + " by 1 s";
       case TWICE -> "deliver " + words + " twice";
-      case HOLD, STEP, WAIT -> words;
+      case STEP, WAIT -> words;
     };
   }
 
@@ -54,14 +50,14 @@ public record Change(Kind kind, String words, int message, int after, Map<String
       case DROP -> "is lost";
       case DELAY -> "is 1 s late";
       case TWICE -> "comes twice";
-      case HOLD, STEP, WAIT -> "";
+      case STEP, WAIT -> "";
     };
   }
 
   /** The beginning of a sentence that says what came of it. */
   public String condition() {
-    String when = kind == Kind.DELIVER ? " at once" : "";
-    return message == TraceEvent.NONE ? "" : "If " + words + " " + fate() + when + ", ";
+    String when = kind == Kind.DELIVER ? " sooner" : "";
+    return "If " + words + " " + fate() + when + ", ";
   }
 
   /** The key that chooses it. */

@@ -9,10 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param waiting the messages under way of which somebody can decide, in the order of their send
  * @param all delivers those that aren't late, one after the other; null where they arrive by
  *     themselves
- * @param hold lets all messages wait from here on; null where they do, or nothing is under way
  * @param fixed what can't be chosen, and why, a sentence each
  */
-public record Moment(
-    List<InFlight> waiting, @Nullable Change all, @Nullable Change hold, List<String> fixed) {
-  public static final Moment NOTHING = new Moment(List.of(), null, null, List.of());
+public record Moment(List<InFlight> waiting, @Nullable Change all, List<String> fixed) {
+  public static final Moment NOTHING = new Moment(List.of(), null, List.of());
 }

@@ -26,9 +26,6 @@ final class Offers {
   /** A server has so long to answer a late message, with a wait for its disk. */
   private static final long ANSWER = 20_000;
 
-  /** Longer than any run. */
-  private static final long NEVER = 1_000_000_000_000L;
-
   private final Timeline timeline;
   private final Map<Integer, Losses.Loss> losses = new HashMap<>();
 
@@ -150,10 +147,9 @@ final class Offers {
           fixed.add(why);
         }
       }
-      boolean held = choices.containsKey(Choices.HELD);
       List<InFlight> prompt = waiting.stream().filter(one -> one.due() == 0).toList();
-      Change all = held && !prompt.isEmpty() ? all(prompt) : null;
-      return new Moment(waiting, all, held ? null : hold(), List.copyOf(fixed));
+      Change all = byHand && !prompt.isEmpty() ? all(prompt) : null;
+      return new Moment(waiting, all, List.copyOf(fixed));
     }
 
     private InFlight inFlight(Arrow arrow, boolean arrives) {
@@ -200,7 +196,7 @@ final class Offers {
     private Change change(
         Kind kind, String text, Arrow arrow, boolean ranSo, Map<String, Long> edits) {
       int message = loss(arrow).event();
-      return new Change(kind, text, message, ranSo ? arrow.end() : last, ranSo ? Map.of() : edits);
+      return new Change(kind, text, message, last, ranSo ? Map.of() : edits);
     }
 
     /** Each a microsecond after the one before. */
@@ -215,15 +211,6 @@ final class Offers {
       String text =
           waiting.size() == 1 ? waiting.get(0).text() : "all " + waiting.size() + " messages";
       return new Change(Kind.DELIVER, text, TraceEvent.NONE, last, edits);
-    }
-
-    /** Messages under way wait as well, though they were sent before. */
-    private Change hold() {
-      Map<String, Long> edits = new LinkedHashMap<>();
-      free.stream().filter(arrow -> !isLostHere(arrow)).forEach(a -> edits.putAll(timed(a, NEVER)));
-      edits.put(Choices.HELD, now + 1);
-      String text = "deliver every message by hand from here on";
-      return new Change(Kind.HOLD, text, TraceEvent.NONE, last, edits);
     }
 
     private Losses.Loss loss(Arrow arrow) {

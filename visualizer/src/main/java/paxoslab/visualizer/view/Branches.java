@@ -232,7 +232,7 @@ final class Branches {
     Session from = now();
     Runnable idle =
         () -> window.say("Nothing is due: no timer runs, and nobody waits for a reply.");
-    Consumer<Branch> played = next -> show(from, next, next.standsAt());
+    Consumer<Branch> played = next -> show(from, next, next.lastStep());
     playing.play("", () -> move.apply(from), run -> run.ifPresentOrElse(played, idle));
   }
 
@@ -303,19 +303,16 @@ final class Branches {
   }
 
   void redo() {
-    next().ifPresent(next -> show(now(), next, next.standsAt()));
+    next().ifPresent(next -> show(now(), next, next.lastStep()));
   }
 
   /** The rest that can be done, and the runs that were played so far. */
   List<MenuItem> offered() {
     Session now = now();
     List<MenuItem> items = new ArrayList<>();
-    Change hold = asking.moment().hold();
     if (now.isByHand()) {
       items.add(Styles.item("Let time pass (J)", this::passToNextTimeout));
       items.addAll(tools.network(now.shown(), asking.asked()));
-    } else if (hold != null) {
-      items.add(Styles.item(hold.text(), () -> play(hold)));
     } else if (now.shown().number() > 0 && !asking.compares) {
       items.add(Styles.item("Keep this choice, and make another (Tab)", asking::further));
     }
@@ -328,7 +325,7 @@ final class Branches {
     items.add(new SeparatorMenuItem());
     for (Branch run : now.tree().tree()) {
       String line = "  ".repeat(run.depth()) + run.title();
-      items.add(Styles.plainItem(line, () -> show(now, run, run.standsAt())));
+      items.add(Styles.plainItem(line, () -> show(now, run, run.lastStep())));
     }
     return items;
   }

@@ -3,7 +3,6 @@ package paxoslab.visualizer.branch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
 import paxoslab.faults.FaultFile;
@@ -46,10 +45,8 @@ public final class Runs {
 
   /** The other things that could happen after the step to which an event belongs. */
   public static List<Change> changes(Branch run, int index) {
-    Moment moment = run.at(index);
-    return Stream.concat(
-            moment.waiting().stream().flatMap(message -> message.ends().stream()),
-            Stream.ofNullable(moment.hold()))
+    return run.at(index).waiting().stream()
+        .flatMap(message -> message.ends().stream())
         .filter(change -> !change.asItRan())
         .toList();
   }
