@@ -82,7 +82,8 @@ public record Consequence(
       if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
         String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
         result = chosen + ", but " + verdict;
-        detail = cause.isEmpty() ? LIGHT : early;
+        detail =
+            cause.isEmpty() ? "No second value is chosen, but the code is still wrong." : early;
       } else {
         String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : early;
         boolean students = again && Stops.of(noted).notes().isEmpty();
@@ -92,8 +93,7 @@ public record Consequence(
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      List<Integer> proof = upper.events().stream().filter(i -> i >= parting).toList();
-      detail = untouched.part(proof) + " The code is still wrong" + where(broke, code) + ".";
+      detail = untouched.part(upper) + " The code is still wrong" + where(broke, code) + ".";
     } else if (after.isOvertaken(before)) {
       // Two times in one sentence would be taken for one.
       result = Objects.requireNonNull(after.goal()).words() + " by a second try";
@@ -118,9 +118,12 @@ public record Consequence(
     if (!without && end.equals(before.verdict())) {
       return after.broken() ? "Same mistake" : when.isEmpty() ? "Same outcome" : "Same, " + when;
     } else if (tale(without).broken()) {
-      String who =
-          end.matches("[ps]\\d+ .*") ? end.split(" ")[0] + " breaks a rule" : "A rule breaks";
-      return end.startsWith("Two values") ? "Two values chosen" : who;
+      String who = end.matches("[ps]\\d+ .*") ? end.split(" ")[0] : "";
+      boolean alike = !without && before.verdict().endsWith(end.substring(who.length()));
+      String shows = who.isEmpty() ? "A rule breaks" : who + "'s mistake shows";
+      return end.startsWith("Two values")
+          ? "Two values chosen"
+          : alike ? "Same, but by " + who : shows;
     }
     return end.equals(Tale.HIDDEN) ? "Mistake hidden" : end.replaceFirst(", whose .*", "");
   }
@@ -139,8 +142,10 @@ public record Consequence(
     }
     String now = verdict.replace(" committed ", " still commits ");
     now = now.replace(" voted ", " still votes ");
-    String still = now.equals(verdict) ? who + " still makes its mistake" : now;
-    return same ? still : who + " makes the same mistake";
+    if (now.equals(verdict)) {
+      return who + (same ? " still makes its mistake" : " makes the same mistake");
+    }
+    return same ? now : now.replace(" still ", " ");
   }
 
   /** The mistake that a lecture points to, if it is made before two runs part. */

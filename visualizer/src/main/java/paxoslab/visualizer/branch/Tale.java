@@ -35,8 +35,6 @@ public record Tale(
   /** The verdict on a run of faulty peers in which no rule breaks. */
   static final String HIDDEN = "No rule breaks this time";
 
-  static final String LOST = " is lost";
-
   /** That of a recorded run, which has no steps. */
   public static Tale of(String title, String given) {
     return new Tale(title, given, "", false, List.of(), Set.of());
@@ -70,11 +68,10 @@ public record Tale(
     }
   }
 
-  /** The same with a step that has no number, after those up to an event. */
-  Tale adding(int index, String words) {
+  /** The same with a last step, whose event isn't drawn. */
+  Tale ending(String words) {
     List<ProofPoint> all = new ArrayList<>(steps);
-    int place = (int) events().stream().filter(i -> i <= index).count();
-    all.add(place, new ProofPoint(0, -1, Evidence.asHeadline(words), false));
+    all.add(new ProofPoint(steps.size() + 1, -1, words, false));
     return new Tale(title, given, verdict, broken, all, wrong);
   }
 
@@ -98,32 +95,14 @@ public record Tale(
     return verdict.equals(HIDDEN);
   }
 
-  /** A step's number; a tick for a good outcome at the end, and a cross for a loss; else none. */
-  public String sign(ProofPoint step) {
-    if (step.number() == 0) {
-      return step.words().endsWith(LOST) ? "×" : "--";
-    }
-    boolean ends = step.index() == outcome() && step.number() == events().size();
-    return ends ? "✓" : "" + step.number();
-  }
-
-  /** By their events, the signs of the steps. */
-  public Map<Integer, String> signs() {
-    return numbered().collect(Collectors.toMap(ProofPoint::index, this::sign));
-  }
-
   /** The index of the event whose step tells a good outcome; -1 if none does. */
   public int outcome() {
-    Stream<ProofPoint> ends = numbered().filter(step -> !broken && step.words().contains(verdict));
+    Stream<ProofPoint> ends = steps.stream().filter(s -> !broken && s.words().contains(verdict));
     return verdict.isEmpty() ? -1 : ends.mapToInt(ProofPoint::index).max().orElse(-1);
   }
 
   /** The indexes of the events that have a number. */
   public List<Integer> events() {
-    return numbered().map(ProofPoint::index).toList();
-  }
-
-  private Stream<ProofPoint> numbered() {
-    return steps.stream().filter(step -> step.number() > 0);
+    return steps.stream().map(ProofPoint::index).filter(index -> index >= 0).toList();
   }
 }

@@ -68,15 +68,16 @@ final class WayWords {
     Arrow sibling = way.sibling(other).orElse(null);
     String asker = run.laneName(Way.asker(chosen));
     int next = way.successor().map(one -> run.lane(one.index())).orElse(-1);
-    if (retry != null && (retry.from() == Way.asker(chosen) || run.isClient(retry.from()))) {
+    if (retry != null && run.roles().begins(run).anyMatch(i -> i == goal.index())) {
+      return election(chosen, retry);
+    } else if (retry != null && (retry.from() == Way.asker(chosen) || run.isClient(retry.from()))) {
       return run.laneName(retry.from()) + TRIES_AGAIN;
     } else if (way.askerStops() && other.needsChosen()) {
       String then = next < 0 ? "." : "; " + run.laneName(next) + " takes over.";
       return asker + " stops before it can try again" + then;
     } else if (retry != null) {
       String does = next == retry.from() ? " has to take over first." : " acts after a timeout.";
-      boolean wins = run.roles().begins(run).anyMatch(i -> i == goal.index());
-      return wins ? election(chosen, retry) : run.laneName(retry.from()) + does;
+      return run.laneName(retry.from()) + does;
     } else if (sibling != null) {
       return enough(sibling);
     } else if (!way.endsLike(other) || other.needsChosen() || way.choice() == Kind.DELIVER) {
@@ -104,10 +105,11 @@ final class WayWords {
     Roles.Role asks = roles.at(first.start(), Way.asker(first));
     boolean led =
         roles.begins(run).anyMatch(i -> roles.at(i, run.lane(i)).number() == asks.number());
-    String none = "Nobody gets a majority in %s %d. ".formatted(asks.time(), asks.number());
-    return (led ? "" : none)
-        + run.laneName(retry.from())
-        + " times out, and wins a later election.";
+    IntStream stand = IntStream.range(0, run.size()).filter(run.table()::beginsElection);
+    long rivals = stand.filter(i -> roles.at(i, run.lane(i)).number() == asks.number()).count();
+    String none = rivals > 1 ? "The votes of %s %d are split. " : "Nobody wins %s %d. ";
+    String wins = run.laneName(retry.from()) + " times out, and wins a later election.";
+    return (led ? "" : none.formatted(asks.time(), asks.number())) + wins;
   }
 
   /** A sentence on the chosen message's refusal in the other run; "" if there is none. */
@@ -120,15 +122,19 @@ final class WayWords {
   }
 
   /** The part that the chosen message has in a mistake, of whose proof some steps are to come. */
-  String part(List<Integer> proof) {
-    List<Integer> steps = proof.stream().map(i -> run.column(i)).toList();
+  String part(Tale proof) {
+    String title = proof.title();
+    List<Integer> steps = proof.events().stream().map(run::column).toList();
     int step = chosen == null || !chosen.isHeard() ? -1 : steps.indexOf(run.column(chosen.end()));
     if (step < 0) {
       return "The mistake shows only in some orders of messages.";
     }
     return step == steps.size() - 1
-        ? "The mistake showed when %s handled this message.".formatted(run.laneName(chosen.to()))
-        : "This message set the mistake up.";
+        ? title
+            + ", the mistake showed when "
+            + run.laneName(chosen.to())
+            + " handled this message."
+        : title + ", this message set the mistake up.";
   }
 
   /** Says how the run gets to its mistake without the message; "" if nothing stands in for it. */
@@ -136,6 +142,7 @@ final class WayWords {
     boolean late = way.choice() == Kind.DELAY && chosen != null && chosen.end() < 0;
     Optional<String> again = way.repeat().map(one -> run.laneName(one.from()) + TRIES_AGAIN);
     String instead = again.or(() -> way.sibling(other).map(this::enough)).orElse(refused());
+    instead = idle().map(copy -> end(copy) + ".").orElse(instead);
     return late ? "The rule breaks before the late message arrives." : instead;
   }
 
@@ -197,20 +204,14 @@ final class WayWords {
     return Tale.of(title, verdict, broken != null, steps, proof);
   }
 
-  /** Adds the end of the chosen message, unless a numbered step tells it. */
+  /** Adds the end of a late message that comes after all steps. */
   Tale withEnd(Tale tale) {
-    if (chosen != null && way.choice() == Kind.DROP) {
-      String which = Offers.label(chosen, run) + " to " + run.laneName(chosen.to());
-      return tale.adding(way.parting() - 1, which + Tale.LOST);
-    }
-    Optional<Arrow> idle = ends().filter(this::isOwn).filter(this::isIdle).findFirst();
-    return idle.map(one -> tale.adding(settled(one.end()), end(one))).orElse(tale);
+    Optional<Arrow> last = idle().filter(a -> tale.events().stream().allMatch(i -> i < a.end()));
+    return last.filter(a -> !a.copy()).map(one -> tale.ending(end(one))).orElse(tale);
   }
 
-  /** The index of the last event that happens at once with another, as after a wait for a disk. */
-  private int settled(int index) {
-    long soon = run.time(index) + Milestone.AT_ONCE;
-    return (int) IntStream.range(0, run.size()).filter(i -> run.time(i) < soon).count() - 1;
+  private Optional<Arrow> idle() {
+    return ends().filter(this::isOwn).filter(this::isIdle).findFirst();
   }
 
   /** The chosen message, and its copy if it has one. */
@@ -223,7 +224,7 @@ final class WayWords {
     return message.end() >= 0 && way.choice() == (message.copy() ? Kind.TWICE : Kind.DELAY);
   }
 
-  /** True for one without a number: it comes long after the milestone, or would crowd a proof. */
+  /** True for one that is no step: it comes long after the milestone, or would crowd a proof. */
   private boolean isIdle(Arrow message) {
     if (message.copy()) {
       return run.trace().failure().isPresent() && !run.isPaxosAlone() && !changes(message);
@@ -327,7 +328,7 @@ final class WayWords {
       return which + "comes: " + to + " refuses it" + since(message);
     }
     TraceEvent reply = run.isPaxosAlone() ? run.answer(message.end()).orElse(null) : null;
-    if (reply != null && !message.copy() && changes(message)) {
+    if (reply != null && !message.copy() && changes(message) && !isIdle(message)) {
       String caption = new Captions(run).at(run.indexOf(reply.id()));
       caption = caption.replaceFirst("ballot \\d+ with (.*) as accepted", "$1");
       return "At last, " + caption.replaceAll(" to \\w+( for instance \\d+)?|\\.$", "");

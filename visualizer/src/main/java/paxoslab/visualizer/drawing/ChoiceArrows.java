@@ -142,14 +142,7 @@ final class ChoiceArrows extends Marks {
     boolean crowds = look.parts() || !plan.findings().isEmpty();
     Point to = shortOf(arrow, from, from.x() + view.columnWidth());
     if (isChosen(arrow) && !arrow.copy()) {
-      Point end = new Point(view.area().right(), view.y(arrow.to()));
-      Wait wait = waits(arrow, end.x() - sketch.px(3 * TRACK));
-      point(arrow, wait.end(), Sketch.back(end, wait.end().angleTo(end), 1.6 * radius), 2, 4);
-      String fate = arrow.refusal(timeline).isPresent() ? "1 s late, then refused" : "1 s late";
-      labels.on(List.of(wait.line()), fate, strong, theme.text(), 2 * TELLS);
-      if (!plan.isNumbered(arrow.start())) {
-        nameChosen(arrow, wait.line());
-      }
+      late(arrow);
     } else if (!look.isByHand() && !look.parts() && timeline.table().asksForVote(arrow.start())) {
       name(arrow, point(arrow, from, to, 2, 4), "");
     } else if (!look.isByHand() && !look.parts() && timeline.bringsValue(arrow.start())) {
@@ -159,6 +152,25 @@ final class ChoiceArrows extends Marks {
       if (isLate(arrow)) {
         say(to, Side.AFTER, "late");
       }
+    }
+  }
+
+  /** The chosen message comes after all that is drawn: if it does, that is the last step. */
+  private void late(Arrow arrow) {
+    double disc = sketch.px(FindingMarks.DISC);
+    Point end = new Point(view.area().right() - disc, view.y(arrow.to()));
+    Wait wait = waits(arrow, end.x() - sketch.px(2 * TRACK));
+    point(arrow, wait.end(), Sketch.back(end, wait.end().angleTo(end), 1.2 * disc), 2, 4);
+    if (look.parts() && arrow.end() >= 0) {
+      String number = "" + (plan.evidence().size() + 1);
+      FindingMarks.disc(sketch, end, number, FindingMarks.DISC, theme.text());
+    }
+    labels.reserve(Box.around(end, 2 * disc, 2 * disc));
+    String fate = arrow.refusal(timeline).isPresent() ? "1 s late, refused" : "1 s late";
+    Side side = arrow.to() > arrow.from() ? Side.BELOW : Side.MIDDLE;
+    labels.atOrBeside(end, disc, side, List.of(wait.line()), fate, strong, theme.text(), 2 * TELLS);
+    if (!plan.isNumbered(arrow.start())) {
+      nameChosen(arrow, wait.line());
     }
   }
 

@@ -46,15 +46,15 @@ final class Legend extends Marks {
     }
     boolean dots = look.strip() != null && look.endsNow() && timeline.isPaxosAlone();
     if (dots) {
-      sign("promises", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.prepare())));
-      sign("accepts", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.accept())));
+      sign("prepare", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.prepare())));
+      sign("accept", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.accept())));
     } else if (phases) {
       line("phase 1, prepare", theme.phase(Phase.PREPARE), 0);
       line("phase 2, accept", theme.phase(Phase.ACCEPT), 0);
     }
     if (look.isByHand() && !look.parts()) {
       // There each message has its word, and so has its loss.
-      sign("learns", at -> sketch.diamond(at, 8 * unit, theme.decided()));
+      sign("learn", at -> sketch.diamond(at, 8 * unit, theme.decided()));
       line("on its way", theme.second(), 4);
       return;
     } else if (decided && !dots) {

@@ -21,18 +21,14 @@ import org.jspecify.annotations.Nullable;
 public record Strip(
     Axis axis, double middle, int message, @Nullable Choice choice, int parting, Steps steps) {
   /**
-   * By the indexes of their events: the signs of the steps, those that have a part in a mistake,
-   * the words that a run can't find itself, and those for its turns, which need no sign.
+   * By the indexes of their events: the steps that have a part in a mistake, the words that a run
+   * can't find itself, and those for its turns, which need no sign.
    *
    * @param outcome the index of the step that says how the run ends; -1 for none
    */
   public record Steps(
-      Map<Integer, String> signs,
-      Set<Integer> wrong,
-      Map<Integer, String> words,
-      Map<Integer, String> turns,
-      int outcome) {
-    static final Steps NONE = new Steps(Map.of(), Set.of(), Map.of(), Map.of(), -1);
+      Set<Integer> wrong, Map<Integer, String> words, Map<Integer, String> turns, int outcome) {
+    static final Steps NONE = new Steps(Set.of(), Map.of(), Map.of(), -1);
   }
 
   /**

@@ -38,6 +38,7 @@ final class Asking {
   private static final String PARTED = "The clusters do different things";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
+  private static final String PAUSED = "The older ballot's messages wait; E leads back to them.";
   private static final String PROPOSE = "Let a peer propose a new value";
 
   private final Branches branches;
@@ -268,7 +269,7 @@ final class Asking {
     String verdict = broken == null ? "" : Evidence.of(broken, run.timeline()).verdict();
     boolean over = broken != null || now.upcoming().isEmpty();
     if (proposes) {
-      return new Words("Which peer proposes a value?", "The messages under way wait meanwhile.");
+      return new Words("Which peer proposes a value?", "Until you choose, no message moves.");
     } else if (two != null && two.part(shown) && message == null && (over || breaks(now))) {
       Tale without = two.without(shown);
       String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
@@ -283,7 +284,8 @@ final class Asking {
       String told = HandWords.plain(HandWords.news(shown));
       return new Words(message == null ? told : question, two.rule());
     } else if (now.isByHand()) {
-      String detail = String.join(" ", moment.fixed());
+      boolean begins = shown.title().contains(" start(") && older().isPresent();
+      String detail = begins ? PAUSED : String.join(" ", moment.fixed());
       HandWords told = HandWords.of(shown, question);
       String heading = broken != null ? verdict : end ? told.heading() : run.caption();
       return new Words(heading, (told.detail() + " " + detail).strip());

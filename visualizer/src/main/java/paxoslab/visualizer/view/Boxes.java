@@ -72,10 +72,10 @@ final class Boxes extends VBox {
     List<Node> boxes = new ArrayList<>();
     for (ProofPoint step : tale.steps()) {
       VBox words = new VBox(Styles.text(Styles.unbroken(step.words())));
-      HBox box = box(Styles.disc(tale.sign(step)), words);
+      HBox box = box(Styles.disc("" + step.number()), words);
       box.setStyle("-fx-pref-width: " + (4 + 0.25 * step.words().length()) + "em;");
-      String right =
-          step.number() == 0 ? "aside" : step.index() == tale.outcome() ? "good" : "kept";
+      Styles.toggle(box, "few", tale.steps().size() <= 3);
+      String right = step.index() >= 0 && step.index() == tale.outcome() ? "good" : "kept";
       boxes.add(Styles.styled(box, "mark", tale.wrong().contains(step.index()) ? "wrong" : right));
     }
     return boxes;

@@ -53,7 +53,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     words.values().removeIf(String::isEmpty);
     Map<Integer, String> turns = HandWords.turns(run).tailMap(parting);
     run.arrows().stream().filter(this::commits).forEach(ack -> turns.put(ack.end(), "commits"));
-    return new Strip.Steps(tale.signs(), tale.wrong(), words, turns, tale.outcome());
+    return new Strip.Steps(tale.wrong(), words, turns, tale.outcome());
   }
 
   /** True for the reply that commits what the message and those beside it bring. */

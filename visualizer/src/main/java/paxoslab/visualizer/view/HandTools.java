@@ -145,10 +145,6 @@ final class HandTools extends VBox {
     boolean own = !recorded.code().staffs() && !recorded.code().files().isEmpty();
     Styles.shown(code, wrong && own && undo.isVisible());
     long more = moment.waiting().stream().filter(m -> !m.equals(asked) && !m.isPolite()).count();
-    another.setText(
-        prepared
-            ? "Choose yourself…"
-            : (run.isByHand() ? "Waiting (" : "Other messages (") + more + ")…");
     Styles.shown(another, more > 0);
 
     Styles.shown(row, row.isVisible() && goesOn && run == opened);
@@ -158,6 +154,8 @@ final class HandTools extends VBox {
     int ballot = waits.map(one -> played.matter().ballot(played.indexOf(one.message()))).orElse(-1);
     older.setText(ballot < 0 ? "Older messages (E)" : "Resume ballot " + ballot + " (E)");
     Styles.shown(older, waits.isPresent());
+    String others = waits.isPresent() ? "Others" : "Other messages";
+    another.setText(prepared ? "Choose yourself…" : others + " (" + more + ")…");
   }
 
   /** The messages that wait: each leads to the question about it. */

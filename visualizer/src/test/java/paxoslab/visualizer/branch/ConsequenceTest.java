@@ -55,11 +55,8 @@ class ConsequenceTest {
     assertThat(came.fate()).isEqualTo("arrives");
     assertThat(steps(came.before())).containsExactly("After 4 ms, p2 learns \"first\"");
     assertThat(came.inShort(false)).isEqualTo("Same, 530 ms later");
-    assertThat(came.after().steps().stream().map(came.after()::sign))
-        .containsExactly("×", "1", "✓");
     assertThat(steps(came.after()))
-        .containsExactly(
-            "Prepare 5 to p1 is lost", "After 530 ms, p2 sends prepare 8", "p2 learns \"first\"");
+        .containsExactly("After 530 ms, p2 sends prepare 8", "p2 learns \"first\"");
   }
 
   @Test
@@ -127,7 +124,7 @@ class ConsequenceTest {
     assertThat(came.detail())
         .startsWith("s1 waits, and tries again.")
         .contains("The code is wrong, at RaftServer.java:");
-    assertThat(steps(came.after()).get(1)).matches("After \\d+ ms, s1 sends entry \"old\" again");
+    assertThat(steps(came.after()).get(0)).matches("After \\d+ ms, s1 sends entry \"old\" again");
     assertThat(came.inShort(false)).isEqualTo("Same mistake");
   }
 
@@ -143,7 +140,7 @@ class ConsequenceTest {
   void aCopyThatChangesNothingIsToldBeforeAMistakeThatComesLongAfterIt() throws Exception {
     Consequence came =
         of("labs/raft/gallery/figure-8", "deliver entry \"old\" from s1 to s2 twice");
-    assertThat(steps(came.after()).get(0)).startsWith("The copy ");
+    assertThat(came.detail()).startsWith("The copy reaches s2, and changes nothing.");
     assertThat(came.after().wrong()).hasSize(1);
   }
 
@@ -167,23 +164,24 @@ class ConsequenceTest {
   void aHiddenMistakeSaysWhichPartTheMessageHadInIt() throws Exception {
     String run = "labs/raft/gallery/forgotten-vote";
     Consequence came = of(run, "drop \"vote in term 1?\" from s0 to s1");
-    assertThat(came.detail()).startsWith("The mistake showed when s1 handled this message.");
+    assertThat(came.detail())
+        .startsWith("As it ran, the mistake showed when s1 handled this message.");
     assertThat(came.inShort(false)).isEqualTo("Mistake hidden");
-    assertThat(came.inShort(true)).isEqualTo("s1 breaks a rule");
+    assertThat(came.inShort(true)).isEqualTo("s1's mistake shows");
 
     Path file = ROOT.resolve("docs/gallery/03-why-promises.jsonl");
     Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
     assertThat(of(file, "drop prepare 4 from p1 to p0", branch -> noted).detail())
-        .startsWith("This message set the mistake up.");
+        .startsWith("As it ran, this message set the mistake up.");
     assertThat(of(file, "drop promise 3 from p2 to p0", branch -> noted).detail())
         .startsWith("The mistake shows only in some orders of messages.");
   }
 
   @Test
-  void aTermThatNobodyWinsIsNamed() throws Exception {
+  void aSplitVoteIsNamed() throws Exception {
     String request = "drop \"vote in term 2?\" from s1 to s2";
     assertThat(of("labs/raft/gallery/05-who-may-lead", request).detail())
-        .startsWith("Nobody gets a majority in term 2. s2 times out, and wins a later election.");
+        .startsWith("The votes of term 2 are split. s2 times out, and wins a later election.");
   }
 
   @Test
@@ -268,7 +266,7 @@ class ConsequenceTest {
     assertThat(came.before().steps()).hasSize(3);
     assertThat(came.after().steps())
         .startsWith(came.before().steps().get(0), came.before().steps().get(1));
-    assertThat(came.after().signs().values()).containsExactlyInAnyOrder("1", "2");
+    assertThat(came.after().steps()).map(ProofPoint::number).containsExactly(1, 2);
     assertThat(came.after().wrong()).containsExactly(came.before().events().get(1));
   }
 
@@ -298,10 +296,10 @@ class ConsequenceTest {
   }
 
   @Test
-  void onlyAGoodOutcomeAtTheEndHasATickInsteadOfItsNumber() throws Exception {
+  void theGoodOutcomeIsMarkedWhereverItStandsAmongTheSteps() throws Exception {
     Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s2");
-    assertThat(came.before().events()).map(came.before().signs()::get).containsExactly("1", "2");
-    assertThat(came.after().events()).map(came.after().signs()::get).containsExactly("1", "✓");
+    assertThat(came.before().events()).hasSize(2).startsWith(came.before().outcome());
+    assertThat(came.after().events()).hasSize(2).endsWith(came.after().outcome());
   }
 
   @Test

@@ -64,7 +64,7 @@ class ChoiceArrowsTest {
                     -1,
                     choice,
                     -1,
-                    new Strip.Steps(Map.of(), Set.of(), Map.of(), HandWords.turns(timeline), -1)));
+                    new Strip.Steps(Set.of(), Map.of(), HandWords.turns(timeline), -1)));
     DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
     return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), look);
   }

@@ -75,7 +75,7 @@ class WhatIfPictureTest {
         .contains("time passes", "committed")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
-        .contains("promises", "accepts")
+        .contains("prepare", "accept")
         .doesNotContain("term", "committed");
   }
 
