@@ -123,7 +123,7 @@ public record Consequence(
       String shows = who.isEmpty() ? "A rule breaks" : who + "'s mistake shows";
       return end.startsWith("Two values")
           ? "Two values chosen"
-          : alike ? "Same, but by " + who : shows;
+          : alike ? "Same mistake, by " + who : shows;
     }
     return end.equals(Tale.HIDDEN) ? "Mistake hidden" : end.replaceFirst(", whose .*", "");
   }

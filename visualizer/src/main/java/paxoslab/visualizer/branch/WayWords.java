@@ -204,9 +204,10 @@ final class WayWords {
     return Tale.of(title, verdict, broken != null, steps, proof);
   }
 
-  /** Adds the end of a late message that comes after all steps. */
+  /** Adds the end of a late message that comes after all steps, unless it outdates the table. */
   Tale withEnd(Tale tale) {
     Optional<Arrow> last = idle().filter(a -> tale.events().stream().allMatch(i -> i < a.end()));
+    last = last.filter(a -> !a.isHeard() || way.refusal(a).isPresent() || !changes(a));
     return last.filter(a -> !a.copy()).map(one -> tale.ending(end(one))).orElse(tale);
   }
 
@@ -328,12 +329,13 @@ final class WayWords {
       return which + "comes: " + to + " refuses it" + since(message);
     }
     TraceEvent reply = run.isPaxosAlone() ? run.answer(message.end()).orElse(null) : null;
-    if (reply != null && !message.copy() && changes(message) && !isIdle(message)) {
+    if (reply != null && !message.copy() && changes(message)) {
       String caption = new Captions(run).at(run.indexOf(reply.id()));
       caption = caption.replaceFirst("ballot \\d+ with (.*) as accepted", "$1");
       return "At last, " + caption.replaceAll(" to \\w+( for instance \\d+)?|\\.$", "");
     }
-    return which + "reaches " + to + (changes(message) ? "" : ", and changes nothing");
+    String again = message.copy() ? ", which handles it again" : "";
+    return which + "reaches " + to + (changes(message) ? again : ", and changes nothing");
   }
 
   /** Why a request is refused, as far as the table tells; or "". */

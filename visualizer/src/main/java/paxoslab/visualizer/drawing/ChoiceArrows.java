@@ -101,6 +101,7 @@ final class ChoiceArrows extends Marks {
     boolean asks = look.isByHand() && strip.asked() >= 0 && plan.findings().isEmpty();
     int ballot = asks ? timeline.matter().ballot(strip.asked()) : -1;
     boolean other = ballot > 0 && timeline.matter().ballot(arrow.start()) != ballot;
+    other |= arrow.isLost() && look.parts(); // It shall not be taken for the choice.
     return !own && (spare || other) ? theme.faint(ink, spare ? 0.6 : 0.72) : ink;
   }
 
@@ -149,26 +150,29 @@ final class ChoiceArrows extends Marks {
       point(arrow, from, to, 2, 4); // The run may go on with it.
     } else if (look.isByHand() && !crowds && view.shows(arrow.start()) && !polite) {
       name(arrow, point(arrow, from, to, 2, 4), "");
-      if (isLate(arrow)) {
-        say(to, Side.AFTER, "late");
+      if (isLate(arrow) || arrow.start() < proposals.length()) {
+        say(to, Side.AFTER, isLate(arrow) ? "late" : "waits");
       }
     }
   }
 
-  /** The chosen message comes after all that is drawn: if it does, that is the last step. */
+  /** The chosen message comes after all that is drawn; only a step of its own shows it arrive. */
   private void late(Arrow arrow) {
     double disc = sketch.px(FindingMarks.DISC);
     Point end = new Point(view.area().right() - disc, view.y(arrow.to()));
     Wait wait = waits(arrow, end.x() - sketch.px(2 * TRACK));
-    point(arrow, wait.end(), Sketch.back(end, wait.end().angleTo(end), 1.2 * disc), 2, 4);
-    if (look.parts() && arrow.end() >= 0) {
+    if (look.steps().endsLate()) {
+      point(arrow, wait.end(), Sketch.back(end, wait.end().angleTo(end), disc), width(arrow), 0);
       String number = "" + (plan.evidence().size() + 1);
       FindingMarks.disc(sketch, end, number, FindingMarks.DISC, theme.text());
+      labels.reserve(Box.around(end, 2 * disc, 2 * disc));
+      String fate = arrow.refusal(timeline).isPresent() ? "1 s late, refused" : "1 s late";
+      Side side = arrow.to() > arrow.from() ? Side.BELOW : Side.MIDDLE;
+      labels.at(end, disc, side, fate, strong, theme.text(), 2 * TELLS);
+    } else {
+      point(arrow, wait.end(), new Point(view.area().right(), wait.end().y()), 3, 4);
+      labels.on(List.of(wait.line()), "1 s late", strong, theme.text(), 2 * TELLS);
     }
-    labels.reserve(Box.around(end, 2 * disc, 2 * disc));
-    String fate = arrow.refusal(timeline).isPresent() ? "1 s late, refused" : "1 s late";
-    Side side = arrow.to() > arrow.from() ? Side.BELOW : Side.MIDDLE;
-    labels.atOrBeside(end, disc, side, List.of(wait.line()), fate, strong, theme.text(), 2 * TELLS);
     if (!plan.isNumbered(arrow.start())) {
       nameChosen(arrow, wait.line());
     }
@@ -202,7 +206,10 @@ final class ChoiceArrows extends Marks {
     Point lane = view.at(arrow.end(), arrow.to());
     Point from = setsOut(arrow, lane.x());
     Point tip = tip(arrow, from, lane, numbered ? FindingMarks.DISC : ChoiceMarks.VOTE);
-    name(arrow, point(arrow, from, tip, width(arrow), 0), isLate(arrow) ? ", late" : "");
+    // A value that no proposer has heeded would look like a mistake.
+    boolean unheeded = timeline.bringsValue(arrow.start()) && Round.isSpare(timeline, arrow.end());
+    String fate = unheeded ? ", too late" : isLate(arrow) ? ", late" : "";
+    name(arrow, point(arrow, from, tip, width(arrow), 0), fate);
     boolean copy = arrow.copy() && isChosen(arrow);
     if ((copy || !arrow.isHeard()) && !numbered && !timeline.isClient(arrow.to())) {
       say(lane, Side.MIDDLE, copy ? "the copy" : "too late");
@@ -263,7 +270,7 @@ final class ChoiceArrows extends Marks {
     }
     Point bend = new Point(Math.min(until, start.x() + sketch.px(TRACK)), y);
     List<Point> way = List.of(view.shows(arrow.start()) ? start : bend, bend, new Point(until, y));
-    sketch.add(new Mark.Path(way, sketch.px(2), sketch.px(4), ink(arrow)));
+    sketch.add(new Mark.Path(way, sketch.px(isChosen(arrow) ? 3 : 2), sketch.px(4), ink(arrow)));
     return waits.computeIfAbsent(arrow, any -> new Wait(start, way.get(2), labels.line(way)));
   }
 
@@ -328,6 +335,7 @@ final class ChoiceArrows extends Marks {
     boolean plain = arrow.kind() == Kind.REPLY && arrow.isHeard() && !timeline.bringsValue(sent);
     boolean crowded = look.isByHand() ? !look.parts() && proposals.cardinality() > 1 : look.parts();
     polite |= plain && crowded && timeline.isPaxosAlone();
+    polite |= look.isByHand() && arrow.phase() == Phase.DECIDE && arrow.isHeard();
     return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
   }
 

@@ -55,9 +55,8 @@ final class ChoiceMarks extends Marks {
       Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
       Font font = sketch.font(loud ? 16 : 14, loud);
       int ink = loud ? theme.text() : theme.second();
-      int lane = timeline.lane(index);
       boolean adopts = loud && !words.equals(REFUSES);
-      if (adopts && lane > 0 && lane < view.lanes().size() - 1) {
+      if (adopts && isInner(timeline.lane(index))) {
         // Messages leave a middle lane to both sides: only close to the lane is there room.
         Point ahead = at.plus(sketch.width(words, font) / 2 + sketch.px(2 * RING), -font.size());
         labels.near(List.of(ahead, ahead.plus(0, 2 * font.size())), words, font, ink, 2 * TURN);
@@ -65,6 +64,10 @@ final class ChoiceMarks extends Marks {
         labels.at(at, sketch.px(RING), side, words, font, ink, adopts ? 2 * TURN : TURN);
       }
     }
+  }
+
+  private boolean isInner(int lane) {
+    return lane > 0 && lane < view.lanes().size() - 1;
   }
 
   private boolean isVote(Arrow reply) {
@@ -98,21 +101,17 @@ final class ChoiceMarks extends Marks {
       sketch.add(new Mark.Disc(at, sketch.px(7), ink));
       sketch.add(new Mark.Ring(at, sketch.px(RING), sketch.px(2), ink));
       labels.reserve(Box.around(at, sketch.px(2 * RING), sketch.px(2 * RING)));
-      // Between the lanes the words would hide messages, so they lean to the proposer's side,
-      // unless the word of an adoption stands there.
-      int asked = timeline.matter().sentAt(index);
-      boolean taken = strip.steps().turns().keySet().stream().anyMatch(i -> plan.isWith(i, asked));
-      int proposer = taken ? view.lanes().size() - 1 - timeline.lane(asked) : timeline.lane(asked);
-      boolean above = 2 * timeline.lane(index) + proposer <= 1.5 * (view.lanes().size() - 1);
-      Point outer = view.at(index, above ? 0 : timeline.peerLanes().size() - 1);
-      if (!outer.equals(at)) {
-        List<Point> lead = List.of(at.toward(outer, sketch.px(RING) / at.distance(outer)), outer);
-        sketch.add(new Mark.Path(lead, sketch.px(1.5), sketch.px(2), ink));
-        labels.line(lead);
+      // Messages come and go on the proposer's side, and between two others only one word has room.
+      int lane = timeline.lane(index);
+      double away = lane < timeline.lane(timeline.matter().sentAt(index)) ? -1 : 1;
+      Font font = sketch.font(isInner(lane) ? 15 : 17, true);
+      Point word = at.plus(0, away * (sketch.px(RING + 3) + font.size() * 0.7));
+      if (isInner(lane)) {
+        labels.near(List.of(word), "chosen", font, ink, 2 * TURN);
+      } else {
+        Side side = lane == 0 ? Side.MIDDLE : Side.BELOW;
+        labels.at(at, sketch.px(RING), side, chosen.words(), font, ink, 2 * TURN);
       }
-      Font font = sketch.font(17, true);
-      Side side = above ? Side.MIDDLE : Side.BELOW;
-      labels.at(outer, sketch.px(RING), side, chosen.words(), font, ink, 2 * TURN);
     }
   }
 }

@@ -25,10 +25,15 @@ public record Strip(
    * can't find itself, and those for its turns, which need no sign.
    *
    * @param outcome the index of the step that says how the run ends; -1 for none
+   * @param endsLate true if the chosen message arrives in one more step, after all that is drawn
    */
   public record Steps(
-      Set<Integer> wrong, Map<Integer, String> words, Map<Integer, String> turns, int outcome) {
-    static final Steps NONE = new Steps(Set.of(), Map.of(), Map.of(), -1);
+      Set<Integer> wrong,
+      Map<Integer, String> words,
+      Map<Integer, String> turns,
+      int outcome,
+      boolean endsLate) {
+    static final Steps NONE = new Steps(Set.of(), Map.of(), Map.of(), -1, false);
   }
 
   /**

@@ -3,7 +3,6 @@ package paxoslab.visualizer.view;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,8 +13,8 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
-import paxoslab.explore.LiveStep;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
@@ -29,6 +28,7 @@ import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Slide;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.CompareView.Words;
 
 /** Asks what becomes of one message under way, and says what came of that. */
@@ -137,21 +137,17 @@ final class Asking {
       boxes.add(offer("N", PROPOSE, this::toggleProposals));
       boxes.add(offer("R", "Start again", branches::restart));
     } else if (end && broken == null && now.isByHand()) {
-      idle(shown).forEach((text, does) -> boxes.add(offer("" + (boxes.size() + 1), text, does)));
-      if (!proposes && shown.number() > 0) {
-        boxes.add(offer("N", PROPOSE, this::toggleProposals));
-      }
+      boxes.addAll(idle(shown));
     }
     // A rule that only one of two clusters breaks doesn't end the run.
     boolean shows = words.lower().broken() || (message == null && breaks(now));
     Finding wrong = shows ? shown.trace().findings().get(0) : broken;
     view.tell(words, wrong, boxes);
     if (now.isByHand() && shown.number() > 0) {
-      boolean plays = now.two() == null;
-      boolean turns = HandWords.turn(shown).isPresent() && !proposes;
-      view.headline.leadWithDetail(!plays ? "turn" : turns ? "good" : "news");
+      boolean turns = now.two() == null && HandWords.turn(shown).isPresent() && !proposes;
+      view.headline.leadWithDetail(turns);
       String chosen = end && !both ? HandWords.chosen(run.timeline()) : "";
-      view.headline.recall((plays && turns) || words.heading().contains(chosen) ? "" : chosen);
+      view.headline.recall(turns || words.heading().contains(chosen) ? "" : chosen);
     }
     if (over && end && broken == null && now.two() == null && message == null) {
       view.headline.stress("", true);
@@ -187,20 +183,26 @@ final class Asking {
   }
 
   /** The actions that a run by hand offers while the window asks about no message. */
-  private Map<String, Runnable> idle(Branch run) {
-    Map<String, Runnable> actions = new LinkedHashMap<>();
+  private List<Node> idle(Branch run) {
+    List<Node> boxes = new ArrayList<>();
     if (proposes || run.number() == 0) {
-      for (LiveStep step : HandTools.proposals(run)) {
-        actions.put(HandWords.plain(step.text()), () -> branches.play(step));
-      }
+      HandTools.proposals(run)
+          .forEach(
+              (lane, step) ->
+                  boxes.add(
+                      offer(
+                          "" + (lane + 1),
+                          HandWords.plain(step.text()),
+                          () -> branches.play(step))));
     } else {
-      rest().ifPresent(late -> actions.put(arrives(late), () -> branches.play(late)));
-      actions.put("Time passes", branches::passToNextTimeout);
+      rest().ifPresent(late -> boxes.add(offer("1", arrives(late), () -> branches.play(late))));
+      boxes.add(offer("" + (boxes.size() + 1), "Time passes", branches::passToNextTimeout));
+      boxes.add(offer("N", PROPOSE, this::toggleProposals));
     }
     if (proposes) {
-      actions.put("Something else…", branches.tools::ask);
+      boxes.add(offer("S", "Something else…", branches.tools::ask));
     }
-    return actions;
+    return boxes;
   }
 
   /** The arrival of a message that waits, and is more than polite; a late one comes first. */
@@ -237,7 +239,10 @@ final class Asking {
   /** A box that does something, as its key does. */
   Node offer(String key, String words, Runnable action) {
     offered.put(key, action);
-    return Boxes.choice(key, words, action, "open");
+    HBox box = Boxes.choice(key, words, action, "open");
+    box.getChildren().get(0).toFront(); // Before the words, a key would read as a step's number.
+    HBox.setHgrow(box.getChildren().get(0), null);
+    return box;
   }
 
   /** The message that is asked about. */
@@ -249,7 +254,14 @@ final class Asking {
   Optional<InFlight> older() {
     Predicate<InFlight> older = branches.now()::isOlder;
     Stream<InFlight> waiting = moment.waiting().stream().filter(one -> !one.isPolite());
-    return asked().filter(older.negate()).flatMap(any -> waiting.filter(older).findFirst());
+    Optional<Integer> own = asked().filter(older.negate()).map(this::ballot);
+    return own.flatMap(n -> waiting.filter(older).filter(one -> ballot(one) != n).findFirst());
+  }
+
+  /** -1 for a message that has none. */
+  int ballot(InFlight message) {
+    Timeline run = branches.now().shown().timeline();
+    return run.matter().ballot(run.indexOf(message.message()));
   }
 
   void turnToOlder() {

@@ -209,7 +209,7 @@ final class CompareView extends BorderPane {
     Look look = (proves ? Look.ALL : Look.ALL.marking(past)).keeping(kept);
     Map<Integer, String> words = own ? Evidence.told(timeline, timeline.size()) : Map.of();
     Map<Integer, String> turns = HandWords.turns(timeline);
-    var told = new Strip.Steps(Set.copyOf(past), words, turns, -1);
+    var told = new Strip.Steps(Set.copyOf(past), words, turns, -1, false);
     Strip strip = new Strip(axis.until(length), place, message, choice, -1, told);
     lower.strip(run, run.index(), look.in(strip));
   }
@@ -230,7 +230,7 @@ final class CompareView extends BorderPane {
   }
 
   private void drawCluster(LanesView in, RunScreen of, Tale tale, Axis axis, Strip.Choice choice) {
-    Strip.Steps steps = new Strip.Steps(tale.wrong(), Map.of(), Map.of(), -1);
+    Strip.Steps steps = new Strip.Steps(tale.wrong(), Map.of(), Map.of(), -1, false);
     Look look = Look.ALL.marking(tale.events()).keeping(played(of.timeline()));
     in.strip(of, of.timeline().size() - 1, look.in(new Strip(axis, 0, -1, choice, fork(), steps)));
   }

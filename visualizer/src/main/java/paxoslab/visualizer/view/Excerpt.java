@@ -53,7 +53,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     words.values().removeIf(String::isEmpty);
     Map<Integer, String> turns = HandWords.turns(run).tailMap(parting);
     run.arrows().stream().filter(this::commits).forEach(ack -> turns.put(ack.end(), "commits"));
-    return new Strip.Steps(tale.wrong(), words, turns, tale.outcome());
+    boolean endsLate = tale.steps().size() > tale.events().size();
+    return new Strip.Steps(tale.wrong(), words, turns, tale.outcome(), endsLate);
   }
 
   /** True for the reply that commits what the message and those beside it bring. */
@@ -138,7 +139,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Predicate<Arrow> heard = a -> a.isHeard() && a.end() < end;
     addBallots(kept, end - 1);
     kept.or(run.arrows().events(heard.and(a -> timeout(a) >= 0 && kept.get(timeout(a)))));
-    kept.or(run.arrows().events(heard.and(a -> isVote(a, kept))));
+    kept.or(run.arrows().events(heard.and(this::isFellow)));
     addReplies(kept, withClients ? first : run.size());
     Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && told().contains(a.start());
     Predicate<Arrow> beside = a -> isBeside(a.start());
@@ -205,14 +206,12 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return cause >= 0 && run.table().beginsElection(cause) ? cause : -1;
   }
 
-  /** True in Paxos for the other votes of a round that is drawn: the table shows each of them. */
-  private boolean isVote(Arrow one, BitSet kept) {
-    int at = one.start();
-    boolean sent = at >= parting && kept.stream().anyMatch(i -> run.column(i) == run.column(at));
-    boolean asks = sent && one.kind() == Arrow.Kind.REQUEST && one.refusal(run).isEmpty();
+  /** True in Paxos for the round of a chosen reply: another peer may make the majority. */
+  private boolean isFellow(Arrow one) {
     boolean replies = message >= 0 && run.event(message) instanceof TraceEvent.Reply;
-    boolean fellow = replies && Objects.equals(run.matter().asked(message), run.matter().asked(at));
-    return run.isPaxosAlone() && !tale.broken() && one.phase() != Phase.DECIDE && (asks || fellow);
+    int at = one.start();
+    boolean round = replies && Objects.equals(run.matter().asked(message), run.matter().asked(at));
+    return round && run.isPaxosAlone() && !tale.broken() && one.phase() != Phase.DECIDE;
   }
 
   /** The index of the event with which the message's step begins; for a reply, its request's. */

@@ -2,8 +2,11 @@ package paxoslab.visualizer.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.geometry.Side;
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveStep;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.rules.Rules;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.InFlight;
@@ -150,8 +154,7 @@ final class HandTools extends VBox {
     Styles.shown(row, row.isVisible() && goesOn && run == opened);
     Styles.shown(propose, goesOn && run.number() > 0);
     Optional<InFlight> waits = branches.asking.older().filter(any -> goesOn && asked != null);
-    Timeline played = run.timeline();
-    int ballot = waits.map(one -> played.matter().ballot(played.indexOf(one.message()))).orElse(-1);
+    int ballot = waits.map(branches.asking::ballot).orElse(-1);
     older.setText(ballot < 0 ? "Older messages (E)" : "Resume ballot " + ballot + " (E)");
     Styles.shown(older, waits.isPresent());
     String others = waits.isPresent() ? "Others" : "Other messages";
@@ -171,10 +174,14 @@ final class HandTools extends VBox {
     return items;
   }
 
-  /** For each of the first living peers, its proposal of a new value. */
-  static List<LiveStep> proposals(Branch run) {
-    String value = nextValue(run);
-    return living(run).limit(PROPOSERS).map(lane -> LiveStep.start(lane, 0, value)).toList();
+  /** By their lanes, a new value for each of the first living peers that haven't proposed one. */
+  static Map<Integer, LiveStep> proposals(Branch run) {
+    Timeline timeline = run.timeline();
+    Predicate<TraceEvent> starts = e -> e instanceof TraceEvent.Call call && call.value() != null;
+    return living(run)
+        .limit(PROPOSERS)
+        .filter(lane -> timeline.where(starts).stream().noneMatch(i -> timeline.lane(i) == lane))
+        .collect(Collectors.toMap(lane -> lane, lane -> LiveStep.start(lane, 0, nextValue(run))));
   }
 
   private static Stream<Integer> living(Branch run) {

@@ -185,10 +185,10 @@ class ConsequenceTest {
   }
 
   @Test
-  void aLateRequestThatStillGetsItsVoteIsNotSaidToChangeNothing() throws Exception {
+  void aLateRequestThatWouldOutdateTheTableIsNoStep() throws Exception {
     String late = "delay \"vote in term 1?\" from s1 to s0 by 1 s";
     assertThat(steps(of("labs/raft/gallery/01-election", late).after()))
-        .endsWith("The late message reaches s0");
+        .endsWith("s1 leads term 1");
   }
 
   @Test

@@ -64,7 +64,7 @@ class ChoiceArrowsTest {
                     -1,
                     choice,
                     -1,
-                    new Strip.Steps(Set.of(), Map.of(), HandWords.turns(timeline), -1)));
+                    new Strip.Steps(Set.of(), Map.of(), HandWords.turns(timeline), -1, false)));
     DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
     return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), look);
   }
@@ -79,6 +79,20 @@ class ChoiceArrowsTest {
         .extracting(Mark.Words::text)
         .contains("lost", "late", "adopts \"x\"")
         .anyMatch(text -> text.endsWith("had \"x\" at 3"));
+  }
+
+  @Test
+  void aMessageOfTheOlderBallotIsSaidToWait() {
+    assertThat(word("waits").left().x()).isLessThan(word("prepare 5").left().x());
+  }
+
+  @Test
+  void aValueThatIsReportedAfterTheMajorityIsSaidToComeTooLate() {
+    run = run.parent().orElseThrow();
+    choose(Kind.DELIVER, "prepare 5 from p2 to p1");
+    choose(Kind.DELIVER, "promise 5 from p1 to p2");
+    choose(Kind.DELIVER, "promise 5, had 3 \"x\" from p0 to p2");
+    assertThat(words(12)).extracting(Mark.Words::text).contains("p0 had \"x\" at 3, too late");
   }
 
   @Test
