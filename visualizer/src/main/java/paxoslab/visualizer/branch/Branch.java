@@ -1,7 +1,5 @@
 package paxoslab.visualizer.branch;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveRun;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
@@ -44,11 +41,6 @@ public final class Branch {
   /** The run that it parts from; empty for the one that was recorded. */
   public Optional<Branch> parent() {
     return Optional.ofNullable(parent);
-  }
-
-  /** The run to compare it with: the one that it parts from, or else itself. */
-  public Branch before() {
-    return parent == null ? this : parent;
   }
 
   /** All ends of the message that a change of this run is about; the change alone without one. */
@@ -145,10 +137,5 @@ public final class Branch {
   /** True if a link is cut at its end. */
   public boolean isCut() {
     return !Cut.after(timeline.size() - 1, timeline).isEmpty();
-  }
-
-  /** Writes it as a trace, which {@code ./lab replay} plays again. */
-  public void save(Path file) throws IOException {
-    TraceWriter.write(file, trace());
   }
 }

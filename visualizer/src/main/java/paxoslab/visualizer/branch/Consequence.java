@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
-import paxoslab.visualizer.drawing.Times;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.Evidence;
@@ -26,27 +25,27 @@ import paxoslab.visualizer.playback.Timeline;
  * @param before the run without the choice
  * @param after the run with it
  * @param when such as {@code 96 ms later}, if it only gets there at another time; else empty
- * @param fate of the message without the choice, such as {@code is refused}; empty for none
  */
-public record Consequence(
-    String heading, String detail, Tale before, Tale after, String when, String fate) {
+public record Consequence(String heading, String detail, Tale before, Tale after, String when) {
   /** Of so many milestones after a choice one may have needed its message. */
   private static final int NEAR = 8;
 
+  private static final String TWO = "Two values";
   private static final String SOON = "Your choice changes nothing: the run ends just as it did.";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
   /**
    * That of the change that leads to a branch.
    *
-   * @param noted the run {@link Branch#before} it, with the notes that it may have
+   * @param noted the run that it parts from, with the notes that it may have
    */
   public static Consequence of(Branch branch, Timeline noted, Code code) {
     Change change = Objects.requireNonNull(branch.change());
     Timeline is = branch.timeline();
+    Branch parent = branch.parent().orElseThrow();
     // The same mistake is told in the same words in both runs, and a branch has no notes.
     boolean common = rule(is).equals(rule(noted)) || Milestone.choosesTwice(is);
-    Timeline was = common ? branch.before().timeline() : noted;
+    Timeline was = common ? parent.timeline() : noted;
     FirstDifference first = FirstDifference.of(was, is);
     int parting = first.index();
     int sent = is.indexOf(change.message());
@@ -61,7 +60,7 @@ public record Consequence(
     List<ProofPoint> cause = cause(noted, parting);
     WayWords told = new WayWords(after, before);
     WayWords untouched = new WayWords(before, after);
-    Tale upper = untouched.tale(branch.before().unchanged(), cause);
+    Tale upper = untouched.tale(parent.unchanged(), cause);
     Tale own = told.tale("", cause);
     Tale lower = told.withEnd(own.after(upper, parting));
 
@@ -77,7 +76,7 @@ public record Consequence(
           Milestone.choosesTwice(is) ? "two values are still chosen" : again(is, verdict, same);
       List<String> deeds = cause.stream().map(ProofPoint::words).toList();
       String made = String.join("; ", deeds.subList(Math.max(0, deeds.size() - 2), deeds.size()));
-      String early = "The mistake comes first: " + made.replaceFirst("; [Bb]ut", ", but") + ".";
+      String early = "The mistake: " + made.replaceFirst("; [Bb]ut", ", but") + ".";
       result = again ? still : another + verdict;
       if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
         String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
@@ -94,17 +93,13 @@ public record Consequence(
     } else if (broke != null) {
       result = "the mistake stays hidden";
       detail = untouched.part(upper) + " The code is still wrong" + where(broke, code) + ".";
-    } else if (after.isOvertaken(before)) {
-      // Two times in one sentence would be taken for one.
-      result = Objects.requireNonNull(after.goal()).words() + " by a second try";
-      detail = told.reason() + " That takes " + Times.about(after.delay(before)) + " longer.";
     } else {
       result = first.same() ? "nothing changes" : result(before, after);
       detail = told.reason() + (after.endsLike(before) ? "" : unharmed(before, after, question));
     }
     String heading = Evidence.asHeadline(change.condition() + result);
     String when = broke != null || lower.broken() ? "" : after.when(before);
-    return new Consequence(heading, detail.strip(), upper, lower, when, untouched.fate());
+    return new Consequence(heading, detail.strip(), upper, lower, when);
   }
 
   /** The run without the choice, or that with it. */
@@ -115,15 +110,15 @@ public record Consequence(
   /** How one of the two runs ends, in as few words as tell them apart. */
   public String inShort(boolean without) {
     String end = tale(without).verdict();
-    if (!without && end.equals(before.verdict())) {
+    String who = end.matches("[ps]\\d+ .*") ? end.split(" ")[0] : "";
+    if (tale(without).broken() && before.verdict().startsWith(TWO)) {
+      return end.startsWith(TWO) ? TWO + " chosen" : "No second value";
+    } else if (!without && end.equals(before.verdict())) {
       return after.broken() ? "Same mistake" : when.isEmpty() ? "Same outcome" : "Same, " + when;
     } else if (tale(without).broken()) {
-      String who = end.matches("[ps]\\d+ .*") ? end.split(" ")[0] : "";
       boolean alike = !without && before.verdict().endsWith(end.substring(who.length()));
       String shows = who.isEmpty() ? "A rule breaks" : who + "'s mistake shows";
-      return end.startsWith("Two values")
-          ? "Two values chosen"
-          : alike ? "Same mistake, by " + who : shows;
+      return alike ? "Same mistake, by " + who : shows;
     }
     return end.equals(Tale.HIDDEN) ? "Mistake hidden" : end.replaceFirst(", whose .*", "");
   }

@@ -38,8 +38,10 @@ record Way(
   /** Without a goal yet; the chosen message leaves at the index {@code sent}, -1 for none. */
   static Way of(Timeline run, int parting, int sent, @Nullable Kind choice, int instance) {
     Arrow chosen = run.arrows().leaving(sent).filter(a -> !a.copy()).findFirst().orElse(null);
+    // Runs part only at a copy, but are told by what its original brings about.
+    int from = chosen == null || chosen.end() < 0 ? parting : Math.min(parting, chosen.end());
     List<Milestone> ahead =
-        Milestone.of(run, instance).stream().filter(one -> one.index() >= parting).toList();
+        Milestone.of(run, instance).stream().filter(one -> one.index() >= from).toList();
     return new Way(run, parting, chosen, choice, instance, ahead, null);
   }
 
@@ -93,13 +95,6 @@ record Way(
     }
     Stream<Arrow> tries = messages().stream().filter(this::followsWait);
     return tries.reduce((earlier, later) -> earlier.from() == asker(chosen) ? earlier : later);
-  }
-
-  /** True if it gets to the same milestone by a new try, before a delayed message arrives. */
-  boolean isOvertaken(Way other) {
-    boolean sooner = goal != null && chosen != null && goal.index() < chosen.end();
-    boolean same = goal != null && goal.isSameAs(other.goal);
-    return choice == Kind.DELAY && same && sooner && !askerStops() && retry(other).isPresent();
   }
 
   /** Where the chosen message is lost or late: its request, as the asker sends it once more. */

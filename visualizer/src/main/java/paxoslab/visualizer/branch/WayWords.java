@@ -134,7 +134,7 @@ final class WayWords {
             + ", the mistake showed when "
             + run.laneName(chosen.to())
             + " handled this message."
-        : title + ", this message set the mistake up.";
+        : title + ", this message led to the mistake.";
   }
 
   /** Says how the run gets to its mistake without the message; "" if nothing stands in for it. */
@@ -378,17 +378,5 @@ final class WayWords {
         || IntStream.range(got, run.size())
             .filter(i -> i == got || Origins.trigger(run, i) == got)
             .anyMatch(i -> !run.table().told(i).isEmpty());
-  }
-
-  /** The fate of the chosen message, such as {@code is refused}; empty if there is none. */
-  String fate() {
-    if (chosen == null) {
-      return "";
-    }
-    return switch (chosen.outcome()) {
-      case DELIVERED -> way.refusal(chosen).isPresent() ? "is refused" : "arrives";
-      case LOST -> "is lost";
-      case UNHEARD, IN_FLIGHT -> "comes too late";
-    };
   }
 }

@@ -19,7 +19,7 @@
  * WhatIf whatIf = WhatIf.of(trace, SolutionFinder.find("reference", root));
  * InFlight message = whatIf.original().at(17).waiting().get(0);
  * Branch branch = whatIf.play(whatIf.original(), message.ends().get(1));
- * branch.save(Path.of("branch.jsonl"));
+ * TraceWriter.write(Path.of("branch.jsonl"), branch.trace());
  * }</pre>
  */
 package paxoslab.visualizer.branch;

@@ -75,12 +75,8 @@ final class ArrowWords extends Marks {
     boolean idle = arrow.end() >= 0 && timeline.isIdle(arrow.end());
     boolean named = arrow.phase() == Phase.DECIDE && isNamed(arrow);
     boolean signed = !explains(arrow) && !plan.inShort(arrow.start()).isEmpty();
-    return (idle && !arrow.rejected()) || named || isPolite(text) || signed;
-  }
-
-  /** True for a reply that only says that its request has arrived. */
-  static boolean isPolite(String text) {
-    return text.equals("ok") || text.endsWith(" ok");
+    boolean polite = text.equals("ok") || text.endsWith(" ok");
+    return (idle && !arrow.rejected()) || named || polite || signed;
   }
 
   /** True if the peer that tells a decision has the word at its sign. */

@@ -102,7 +102,7 @@ final class ChoiceArrows extends Marks {
     int ballot = asks ? timeline.matter().ballot(strip.asked()) : -1;
     boolean other = ballot > 0 && timeline.matter().ballot(arrow.start()) != ballot;
     other |= arrow.isLost() && look.parts(); // It shall not be taken for the choice.
-    return !own && (spare || other) ? theme.faint(ink, spare ? 0.6 : 0.72) : ink;
+    return !own && (spare || other) ? theme.faint(ink, spare ? 0.55 : 0.8) : ink;
   }
 
   /** Says how many messages have moved out of sight. */
@@ -127,31 +127,32 @@ final class ChoiceArrows extends Marks {
     Point best = to.toward(from, arrow.kind() == Kind.REPLY ? 1 - share : share);
     double disc = sketch.px(FindingMarks.DISC);
     Stream<Point> places = Stream.of(best, to.toward(from, 0.7), to.toward(from, 0.3));
-    Predicate<Point> clear = at -> labels.isClear(Box.around(at, disc, disc), line);
+    Predicate<Point> clear = at -> labels.isClear(Box.around(at, 2 * disc, disc), line);
     Point sign = places.filter(clear).findFirst().orElse(best);
     FindingMarks.disc(sketch, sign, "?", FindingMarks.DISC, theme.text());
     labels.reserve(Box.around(sign, 2 * disc, 2 * disc));
     Font large = sketch.font(18, true);
-    List<Line> way = List.of(line);
-    labels.atOrBeside(sign, disc, Side.AFTER, way, name(arrow), large, theme.text(), 2 * TELLS);
+    double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS; // By hand, it would hide its own head.
+    labels.atOrBeside(
+        sign, disc, Side.AFTER, List.of(line), name(arrow), large, theme.text(), rank);
   }
 
   /** By hand it points to its receiver, unless it only confirms a decision, or crowds a proof. */
   private void underWay(Arrow arrow) {
     boolean polite = arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isLate(arrow);
-    Point from = view.at(arrow.start(), arrow.from());
+    int sent = arrow.start();
+    Point from = view.at(sent, arrow.from());
     boolean crowds = look.parts() || !plan.findings().isEmpty();
+    boolean tells = timeline.table().asksForVote(sent) || timeline.bringsValue(sent);
     Point to = shortOf(arrow, from, from.x() + view.columnWidth());
     if (isChosen(arrow) && !arrow.copy()) {
       late(arrow);
-    } else if (!look.isByHand() && !look.parts() && timeline.table().asksForVote(arrow.start())) {
+    } else if (!look.isByHand() && !look.parts() && tells) {
+      name(arrow, point(arrow, from, to, 2, 4), ""); // The run may go on with it.
+    } else if (look.isByHand() && !crowds && view.shows(sent) && !polite) {
       name(arrow, point(arrow, from, to, 2, 4), "");
-    } else if (!look.isByHand() && !look.parts() && timeline.bringsValue(arrow.start())) {
-      point(arrow, from, to, 2, 4); // The run may go on with it.
-    } else if (look.isByHand() && !crowds && view.shows(arrow.start()) && !polite) {
-      name(arrow, point(arrow, from, to, 2, 4), "");
-      if (isLate(arrow) || arrow.start() < proposals.length()) {
-        say(to, Side.AFTER, isLate(arrow) ? "late" : "waits");
+      if (isLate(arrow) || sent < proposals.length()) {
+        say(to, Side.AFTER, isLate(arrow) ? "late" : "paused");
       }
     }
   }
@@ -170,8 +171,9 @@ final class ChoiceArrows extends Marks {
       Side side = arrow.to() > arrow.from() ? Side.BELOW : Side.MIDDLE;
       labels.at(end, disc, side, fate, strong, theme.text(), 2 * TELLS);
     } else {
-      point(arrow, wait.end(), new Point(view.area().right(), wait.end().y()), 3, 4);
-      labels.on(List.of(wait.line()), "1 s late", strong, theme.text(), 2 * TELLS);
+      point(arrow, wait.end(), shortOf(arrow, wait.end(), view.area().right()), 3, 4);
+      String fate = (plan.isNumbered(arrow.start()) ? name(arrow) + ", " : "") + "1 s late";
+      labels.on(List.of(wait.line()), fate, strong, theme.text(), 2 * TELLS);
     }
     if (!plan.isNumbered(arrow.start())) {
       nameChosen(arrow, wait.line());
@@ -282,16 +284,17 @@ final class ChoiceArrows extends Marks {
     Point at = way.points().get(0);
     boolean report = look.isByHand() && word.text().contains(" had ");
     boolean fan = word.asks() && (look.isByHand() ? !look.parts() : look.parts());
-    double bottom = view.y(timeline.peerLanes().size() - 1);
-    if (fan && look.isByHand() && at.y() > view.y(0) && at.y() < bottom) {
-      fan = bottom - way.end().y() < 2 * radius;
-      at = new Point(way.end().x(), bottom);
+    boolean inner = fan && look.isByHand() && at.y() > view.y(0) && at.y() < way.end().y();
+    if (inner) {
+      // From a middle lane messages leave to both sides, and the word stands between them.
+      at = at.plus(sketch.width(word.text(), font) / 2 + sketch.px(1.7 * TRACK), 0);
     } else if (fan && word.text().startsWith("prepare") && look.isByHand()) {
       at = at.plus(sketch.px(2 * TRACK), 0); // The word of the call stands on its left.
     }
     if (report || fan) {
-      Side side = way.end().y() < at.y() ? Side.BELOW : Side.MIDDLE;
-      labels.atOrBeside(at, radius, side, lines, word.text(), font, word.ink(), word.rank());
+      Side side = inner || way.end().y() < at.y() ? Side.BELOW : Side.MIDDLE;
+      labels.atOrBeside(
+          at, inner ? 0 : radius, side, lines, word.text(), font, word.ink(), word.rank());
     } else {
       labels.on(lines, word.text(), font, word.ink(), word.rank());
     }
@@ -300,7 +303,14 @@ final class ChoiceArrows extends Marks {
   private void say(Point at, Side side, String fate) {
     // By hand, a word that covers another message would be taken for its fate.
     double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS + 1;
-    labels.at(at, sketch.px(1.3 * CROSS), side, fate, strong, theme.text(), rank);
+    labels.at(
+        at,
+        sketch.px(1.3 * CROSS),
+        side,
+        fate,
+        look.isByHand() ? font : strong,
+        theme.text(),
+        rank);
   }
 
   /** The word of a message that has waited stands at its wait, near its sender. */
@@ -330,11 +340,10 @@ final class ChoiceArrows extends Marks {
     boolean alike =
         plan.isWith(own, sent) && Objects.equals(timeline.carries(own), timeline.carries(sent));
     boolean told = plan.says(sent, text) || plan.says(sent, Plan.AGAIN);
-    boolean polite = !look.isByHand() && (ArrowWords.isPolite(text) || text.equals("accepted"));
-    // With a second proposer, a dot says enough of a vote that has arrived.
-    boolean plain = arrow.kind() == Kind.REPLY && arrow.isHeard() && !timeline.bringsValue(sent);
-    boolean crowded = look.isByHand() ? !look.parts() && proposals.cardinality() > 1 : look.parts();
-    polite |= plain && crowded && timeline.isPaxosAlone();
+    // With a second proposer, a dot says enough of a vote.
+    boolean plain = arrow.kind() == Kind.REPLY && !timeline.bringsValue(sent);
+    boolean crowded = !look.isByHand() || (!look.parts() && proposals.cardinality() > 1);
+    boolean polite = plain && crowded && timeline.isPaxosAlone();
     polite |= look.isByHand() && arrow.phase() == Phase.DECIDE && arrow.isHeard();
     return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
   }

@@ -120,7 +120,9 @@ public final class Columns {
   private double ahead(int step, @Nullable Arrow ends, int before) {
     boolean calls = run.event(step) instanceof TraceEvent.Call;
     if (before < 0) {
-      return calls || !run.isPaxos() ? 1 : NEXT;
+      // The words of a leader need room before its first step, or they would seem to name that.
+      boolean leads = outcome && run.roles().at(step, Math.max(0, run.lane(step))).leads();
+      return leads ? 2 : calls || !run.isPaxos() ? 1 : NEXT;
     } else if (pauses.stream().anyMatch(pause -> pause.after() == step)) {
       return PAUSE;
     } else if (byHand && calls && numbered.isEmpty()) {
@@ -156,11 +158,10 @@ public final class Columns {
       last.put(lane, copy ? past(last, lane, 0) : place);
     }
     middles[run.column(step)] = place;
-    // A cross needs room, and so do the words of a new leader and of a number.
+    // A cross needs room, and so do the words of a number.
     double cross = outcome && ends != null && ends.isLost() ? at(ends.start()) + 1 : 0;
-    boolean leads = run.roles().begins(run).anyMatch(i -> run.column(i) == run.column(step));
     boolean told = outcome && isNumbered(step) && !run.isPaxosAlone();
-    length = Math.max(length, leads || told ? place + NUMBERED : 0);
+    length = Math.max(length, told ? place + NUMBERED : 0);
     end = Math.max(end, Math.max(cross, place));
   }
 
@@ -195,7 +196,8 @@ public final class Columns {
     double apart = message.kind() == Arrow.Kind.REPLY ? SECOND_REPLY : NEXT;
     // A leader's new tries after two refusals would cross if they left at two places; and by hand
     // a further yes would cross what has left after the first.
-    boolean plain = byHand && apart < NEXT && !run.bringsValue(message.start());
+    boolean plain =
+        byHand && apart < NEXT && message.end() >= 0 && !run.bringsValue(message.start());
     boolean meets = message.rejected() ? !run.isPaxos() : plain;
     double free = past(last, message.to(), meets ? 0 : apart);
     boolean late = choice != null && choice.late().contains(message.start()) && message.end() >= 0;

@@ -79,7 +79,9 @@ final class Legend extends Marks {
       int last = look.kept() == null ? 0 : look.kept().length();
       ServerLog log = timeline.table().log();
       if (timeline.peerLanes().stream().anyMatch(lane -> log.committed(last, lane) > 0)) {
-        sign("committed", at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, theme.term(1)));
+        sign(
+            "filled: committed",
+            at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, theme.second()));
       }
       return;
     }

@@ -38,7 +38,7 @@ final class Asking {
   private static final String PARTED = "The clusters do different things";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
-  private static final String PAUSED = "The older ballot's messages wait; E leads back to them.";
+  private static final String PAUSED = "The older ballot is paused; E resumes it.";
   private static final String PROPOSE = "Let a peer propose a new value";
 
   private final Branches branches;
@@ -195,8 +195,8 @@ final class Asking {
                           HandWords.plain(step.text()),
                           () -> branches.play(step))));
     } else {
-      rest().ifPresent(late -> boxes.add(offer("1", arrives(late), () -> branches.play(late))));
-      boxes.add(offer("" + (boxes.size() + 1), "Time passes", branches::passToNextTimeout));
+      rest().ifPresent(late -> boxes.add(offer("D", arrives(late), () -> branches.play(late))));
+      boxes.add(offer("J", "Time passes", branches::passToNextTimeout));
       boxes.add(offer("N", PROPOSE, this::toggleProposals));
     }
     if (proposes) {
@@ -239,9 +239,8 @@ final class Asking {
   /** A box that does something, as its key does. */
   Node offer(String key, String words, Runnable action) {
     offered.put(key, action);
-    HBox box = Boxes.choice(key, words, action, "open");
+    HBox box = Boxes.choice("key " + key, words, action, "open", "keyed");
     box.getChildren().get(0).toFront(); // Before the words, a key would read as a step's number.
-    HBox.setHgrow(box.getChildren().get(0), null);
     return box;
   }
 
@@ -262,10 +261,6 @@ final class Asking {
   int ballot(InFlight message) {
     Timeline run = branches.now().shown().timeline();
     return run.matter().ballot(run.indexOf(message.message()));
-  }
-
-  void turnToOlder() {
-    older().ifPresent(this::about);
   }
 
   // ---- words ----
@@ -335,7 +330,7 @@ final class Asking {
       case ESCAPE -> proposes ? this::toggleProposals : null;
       case N -> branches.isByHand() ? this::toggleProposals : null;
       case J -> branches.isByHand() ? branches::passToNextTimeout : null;
-      case E -> branches.isByHand() ? this::turnToOlder : null;
+      case E -> branches.isByHand() ? () -> older().ifPresent(this::about) : null;
       case S -> branches.isByHand() ? branches.tools::ask : null;
       default -> offered.get(key.getCode().getName());
     };

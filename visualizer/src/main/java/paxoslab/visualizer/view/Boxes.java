@@ -51,7 +51,7 @@ final class Boxes extends VBox {
   }
 
   /** One that can be chosen; it shows the key that does the same. */
-  static HBox choice(String key, String text, Runnable action, String state) {
+  static HBox choice(String key, String text, Runnable action, String... state) {
     HBox box = box(Styles.label(key, "digit"), new VBox(Styles.text(text)));
     return Styles.clickable(box, text, action, state);
   }

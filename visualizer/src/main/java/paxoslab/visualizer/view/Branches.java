@@ -23,6 +23,7 @@ import paxoslab.junit.ProjectRoot;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.NoWhatIfException;
@@ -193,7 +194,7 @@ final class Branches {
   void keep(Settings settings) throws IOException {
     if (byHand != null && byHand.shown().number() > 0 && byHand.shown() != saved) {
       Path kept = settings.file("LIVE-unsaved.jsonl");
-      byHand.shown().save(kept);
+      TraceWriter.write(kept, byHand.shown().trace());
       settings.addRecent(kept);
     }
   }
@@ -251,12 +252,8 @@ final class Branches {
 
   /** Delivers all that waits; where messages arrive by themselves, goes to the end of the run. */
   void deliverAll() {
-    Change all = asking.moment().all();
-    if (all != null) {
-      play(all);
-    } else if (!isByHand()) {
-      window.player.goTo(now().shown().lastStep());
-    }
+    Runnable playsOn = () -> window.player.goTo(now().shown().lastStep());
+    Optional.ofNullable(asking.moment().all()).ifPresentOrElse(this::play, playsOn);
   }
 
   void passToNextTimeout() {
@@ -345,7 +342,7 @@ final class Branches {
       return;
     }
     try {
-      now().shown().save(file);
+      TraceWriter.write(file, now().shown().trace());
       saved = now().shown();
       window.say("saved " + file + "; ./lab replay plays it again");
     } catch (IOException e) {

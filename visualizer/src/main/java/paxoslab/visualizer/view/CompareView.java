@@ -200,7 +200,7 @@ final class CompareView extends BorderPane {
       // After a mistake, an older message waits until it has passed the mistake's sign.
       boolean waits = broken && axis.at(message) < place;
       place = Math.max(place + ahead, axis.at(message) + (waits ? BALLOT / 2 : least));
-      free = Math.max(place + 0.5, free + 1.5 + 1.5 * least);
+      free = Math.max(place + (byHand ? 1 : 0.5), free + 1.5 + 1.5 * least);
     }
     double length = Math.max(byHand ? BALLOT : axis.length(), free);
 

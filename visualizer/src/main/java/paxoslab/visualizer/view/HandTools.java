@@ -72,7 +72,7 @@ final class HandTools extends VBox {
     code = Styles.button(null, "Show my code", "The code that is wrong", this::showCode, "framed");
     fillWhenOpened(another, this::underWay);
     propose = button("Propose (N)", PROPOSE, () -> branches.asking.toggleProposals());
-    older = button("", OLDER, () -> branches.asking.turnToOlder());
+    older = button("", OLDER, () -> branches.asking.older().ifPresent(branches.asking::about));
     fillWhenOpened(rules, this::otherRules);
     MenuButton more = Styles.styled(new MenuButton("More"), "framed");
     more.setId("more-by-hand");
@@ -157,8 +157,7 @@ final class HandTools extends VBox {
     int ballot = waits.map(branches.asking::ballot).orElse(-1);
     older.setText(ballot < 0 ? "Older messages (E)" : "Resume ballot " + ballot + " (E)");
     Styles.shown(older, waits.isPresent());
-    String others = waits.isPresent() ? "Others" : "Other messages";
-    another.setText(prepared ? "Choose yourself…" : others + " (" + more + ")…");
+    another.setText(prepared ? "Choose yourself…" : "Other messages (" + more + ")…");
   }
 
   /** The messages that wait: each leads to the question about it. */

@@ -9,7 +9,6 @@ import javafx.scene.Node;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Consequence;
-import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.view.CompareView.Words;
 
 /**
@@ -52,12 +51,9 @@ final class Outcome {
       Consequence its = old ? came : known.get(end);
       boxes.add(its == null ? box : Boxes.tried(box, its, old, here && old == before));
     }
-    String usual = came.fate().isEmpty() ? "the run goes on" : change.words() + " " + came.fate();
     String heading = before ? came.without() : came.heading();
-    String detail =
-        before
-            ? Evidence.asHeadline(usual) + ". The other answers show what else can happen."
-            : came.detail();
+    String others = "The other answers show what else can become of " + change.words() + ".";
+    String detail = before ? others : came.detail();
     RunScreen run = before ? view.compared() : branches.window.run();
     view.tell(new Words(heading, detail), run.timeline().trace().failure().orElse(null), boxes);
     view.headline.stress(before ? "" : change.condition(), came.tale(before).outcome() >= 0);

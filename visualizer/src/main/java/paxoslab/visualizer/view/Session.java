@@ -52,7 +52,7 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     if (two != null || isByHand()) {
       return two == null ? null : RunScreen.of(two.right(shown));
     }
-    Branch before = shown.before();
+    Branch before = shown.parent().orElse(shown);
     boolean same = before.number() == 0 && before.timeline().size() == recorded.size();
     return RunScreen.of(same ? recorded : before.timeline());
   }

@@ -14,6 +14,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
+import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.Change.Kind;
 
 class ByHandTest {
@@ -219,7 +220,7 @@ class ByHandTest {
     run = live.passToNext(run).orElseThrow();
     run = live.play(run, LiveStep.start(0, 4, ""));
     Path file = directory.resolve("live.jsonl.gz");
-    run.save(file);
+    TraceWriter.write(file, run.trace());
     Trace read = TraceReader.read(file).trace();
     assertThat(TraceDiff.first(run.trace(), read)).isEmpty();
     Trace again = Scenario.of(read.header(), REFERENCE).play(read);

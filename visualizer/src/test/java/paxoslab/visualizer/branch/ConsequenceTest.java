@@ -52,7 +52,6 @@ class ConsequenceTest {
     assertThat(came.detail())
         .isEqualTo("p2 waits, and tries again. In both runs, \"first\" is chosen.");
     assertThat(came.without()).isEqualTo("As it ran, p2 learns \"first\"");
-    assertThat(came.fate()).isEqualTo("arrives");
     assertThat(steps(came.before())).containsExactly("After 4 ms, p2 learns \"first\"");
     assertThat(came.inShort(false)).isEqualTo("Same, 530 ms later");
     assertThat(steps(came.after()))
@@ -87,7 +86,8 @@ class ConsequenceTest {
     assertThat(steps(paxos.after()))
         .endsWith("The late message comes: p1 refuses it, as it has promised 5");
     Consequence raft = of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
-    assertThat(raft.heading()).endsWith("is 1 s late, s2 gets \"b\" into its log by a second try");
+    assertThat(raft.heading())
+        .endsWith("is 1 s late, s2 gets \"b\" into its log anyway, 93 ms later");
     assertThat(steps(raft.after()))
         .endsWith("The late message comes: s2 refuses it, as it is in term 2 by now");
   }
@@ -172,7 +172,7 @@ class ConsequenceTest {
     Path file = ROOT.resolve("docs/gallery/03-why-promises.jsonl");
     Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
     assertThat(of(file, "drop prepare 4 from p1 to p0", branch -> noted).detail())
-        .startsWith("As it ran, this message set the mistake up.");
+        .startsWith("As it ran, this message led to the mistake.");
     assertThat(of(file, "drop promise 3 from p2 to p0", branch -> noted).detail())
         .startsWith("The mistake shows only in some orders of messages.");
   }
@@ -237,9 +237,7 @@ class ConsequenceTest {
     Path file = ROOT.resolve("docs/gallery/04-why-the-highest.jsonl");
     Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
     Consequence came = of(file, "drop accept 6 \"v0\" from p0 to p2", branch -> noted);
-    assertThat(came.detail())
-        .startsWith("The mistake comes first: p2 reports")
-        .contains(", but p0 proposes");
+    assertThat(came.detail()).startsWith("The mistake: p2 reports").contains(", but p0 proposes");
     assertThat(steps(came.before()).get(2)).startsWith("But p0 proposes \"v0\"");
     assertThat(came.before().wrong()).hasSameElementsAs(came.before().events().subList(2, 4));
   }

@@ -18,6 +18,7 @@ import paxoslab.junit.ProjectRoot;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceReader;
+import paxoslab.trace.TraceWriter;
 
 class TwoClustersTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
@@ -80,7 +81,7 @@ class TwoClustersTest {
       run = two.next(run).orElseThrow();
     }
     Path file = directory.resolve("run.jsonl");
-    run.save(file);
+    TraceWriter.write(file, run.trace());
     try (CarrierPool pool = new CarrierPool()) {
       var read = TraceReader.read(file).trace();
       assertThat(read.findings()).extracting(Finding::rule).containsOnly(rule.rule());

@@ -22,6 +22,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
+import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.playback.Code;
 
@@ -255,7 +256,7 @@ class WhatIfTest {
     Branch one = whatIf.play(whatIf.original(), Runs.changes(whatIf.original(), 20).get(1));
     Branch two = whatIf.play(one, Runs.changes(one, partsAt(one) + 3).get(0));
     Path file = directory.resolve("branches/two.jsonl");
-    two.save(file);
+    TraceWriter.write(file, two.trace());
     Trace read = TraceReader.read(file).trace();
     assertThat(TraceDiff.first(two.trace(), read)).isEmpty();
     assertThat(read.choices()).extracting(Choice::key).anyMatch(k -> k.startsWith("takes/"));

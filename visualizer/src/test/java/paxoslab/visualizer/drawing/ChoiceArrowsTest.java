@@ -82,8 +82,8 @@ class ChoiceArrowsTest {
   }
 
   @Test
-  void aMessageOfTheOlderBallotIsSaidToWait() {
-    assertThat(word("waits").left().x()).isLessThan(word("prepare 5").left().x());
+  void aMessageOfTheOlderBallotIsSaidToBePaused() {
+    assertThat(word("paused").left().x()).isLessThan(word("prepare 5").left().x());
   }
 
   @Test

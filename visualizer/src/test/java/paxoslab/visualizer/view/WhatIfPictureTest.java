@@ -72,11 +72,11 @@ class WhatIfPictureTest {
   @Test
   void theLegendNamesTheSignsOfTheRunsOwnProtocol() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8", true, KeyCode.DIGIT2))
-        .contains("time passes", "committed")
+        .contains("time passes", "filled: committed")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
         .contains("prepare", "accept")
-        .doesNotContain("term", "committed");
+        .doesNotContain("term", "filled: committed");
   }
 
   @Test
@@ -112,7 +112,7 @@ class WhatIfPictureTest {
     LabPane pane = after("docs/gallery/02-adoption", KeyCode.DIGIT2, KeyCode.DIGIT4);
     assertThat(answers(pane))
         .containsExactly(
-            "It arrives, as it ran: p0 learns \"first\"",
+            "It arrives, as it ran: \"first\" is chosen",
             "It is lost: \"second\" is chosen",
             "It is 1 s late",
             "It comes twice: Same outcome");
