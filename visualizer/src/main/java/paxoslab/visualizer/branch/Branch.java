@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveRun;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
@@ -132,10 +131,5 @@ public final class Branch {
         .filter(one -> one.kind() == Change.Kind.DELAY)
         .map(one -> timeline.indexOf(one.message()))
         .toList();
-  }
-
-  /** True if a link is cut at its end. */
-  public boolean isCut() {
-    return !Cut.after(timeline.size() - 1, timeline).isEmpty();
   }
 }

@@ -3,6 +3,7 @@ package paxoslab.visualizer.branch;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
@@ -53,7 +54,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     // After the runs have parted, an index means another event in each.
     Way old = Way.of(was, parting, sent < parting ? sent : -1, null, instance);
     Way fresh = Way.of(is, parting, sent, change.kind(), instance);
-    String question = question(old, fresh);
+    String question = orLeader(question(old, fresh), old, fresh);
     Way before = old.to(question);
     Way after = fresh.to(question);
     Finding broke = was.trace().failure().orElse(null);
@@ -193,6 +194,15 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         .flatMap(some -> some.map(Milestone::question))
         .findFirst()
         .orElse("");
+  }
+
+  /** If another server takes charge on the way to an answer, that is the greater news. */
+  private static String orLeader(String question, Way was, Way is) {
+    Predicate<Milestone> differs =
+        next ->
+            Stream.ofNullable(was.to(next.question()).goal())
+                .anyMatch(usual -> was.run().lane(usual.index()) != is.run().lane(next.index()));
+    return is.to(question).successor().filter(differs).map(Milestone::question).orElse(question);
   }
 
   private static boolean isAnswer(Milestone one, Timeline run) {

@@ -123,18 +123,16 @@ final class WayWords {
 
   /** The part that the chosen message has in a mistake, of whose proof some steps are to come. */
   String part(Tale proof) {
-    String title = proof.title();
     List<Integer> steps = proof.events().stream().map(run::column).toList();
     int step = chosen == null || !chosen.isHeard() ? -1 : steps.indexOf(run.column(chosen.end()));
-    if (step < 0) {
+    if (chosen == null || step < 0) {
       return "The mistake shows only in some orders of messages.";
     }
-    return step == steps.size() - 1
-        ? title
-            + ", the mistake showed when "
-            + run.laneName(chosen.to())
-            + " handled this message."
-        : title + ", this message led to the mistake.";
+    String shows =
+        "the mistake showed when " + run.laneName(chosen.to()) + " handled this message.";
+    return proof.title()
+        + ", "
+        + (step == steps.size() - 1 ? shows : "this message led to the mistake.");
   }
 
   /** Says how the run gets to its mistake without the message; "" if nothing stands in for it. */

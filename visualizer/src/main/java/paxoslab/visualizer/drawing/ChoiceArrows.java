@@ -94,15 +94,21 @@ final class ChoiceArrows extends Marks {
   private int ink(Arrow arrow) {
     boolean own = isChosen(arrow) || arrow.start() == strip.asked();
     int ink = own ? theme.text() : theme.message(arrow, timeline);
-    // A yes that comes after a majority would else make a knot with what has left meanwhile.
+    // Another loss shall not be taken for the choice.
+    boolean faint = isSpare(arrow) || (arrow.isLost() && look.parts());
+    return faint && !own ? theme.faint(ink, 0.6) : ink;
+  }
+
+  /** True for a yes that has come after a majority. */
+  private boolean isSpare(Arrow arrow) {
     boolean yes = timeline.isPaxosAlone() && !arrow.rejected() && isSeen(arrow.end());
-    boolean spare = yes && Round.isSpare(timeline, arrow.end());
-    // Of two proposers, the one who isn't asked about steps back, unless a proof needs both.
-    boolean asks = look.isByHand() && strip.asked() >= 0 && plan.findings().isEmpty();
-    int ballot = asks ? timeline.matter().ballot(strip.asked()) : -1;
-    boolean other = ballot > 0 && timeline.matter().ballot(arrow.start()) != ballot;
-    other |= arrow.isLost() && look.parts(); // It shall not be taken for the choice.
-    return !own && (spare || other) ? theme.faint(ink, spare ? 0.55 : 0.8) : ink;
+    return yes && Round.isSpare(timeline, arrow.end());
+  }
+
+  /** True by hand for such a yes if its proposer has adopted nothing. */
+  private boolean isUnheeded(Arrow arrow) {
+    Stream<Integer> adopters = strip.steps().turns().keySet().stream().map(timeline::lane);
+    return look.isByHand() && isSpare(arrow) && adopters.noneMatch(lane -> lane == arrow.to());
   }
 
   /** Says how many messages have moved out of sight. */
@@ -152,7 +158,7 @@ final class ChoiceArrows extends Marks {
     } else if (look.isByHand() && !crowds && view.shows(sent) && !polite) {
       name(arrow, point(arrow, from, to, 2, 4), "");
       if (isLate(arrow) || sent < proposals.length()) {
-        say(to, Side.AFTER, isLate(arrow) ? "late" : "paused");
+        say(to, Side.AFTER, isLate(arrow) ? "1 s late" : "on its way");
       }
     }
   }
@@ -208,10 +214,12 @@ final class ChoiceArrows extends Marks {
     Point lane = view.at(arrow.end(), arrow.to());
     Point from = setsOut(arrow, lane.x());
     Point tip = tip(arrow, from, lane, numbered ? FindingMarks.DISC : ChoiceMarks.VOTE);
-    // A value that no proposer has heeded would look like a mistake.
-    boolean unheeded = timeline.bringsValue(arrow.start()) && Round.isSpare(timeline, arrow.end());
-    String fate = unheeded ? ", too late" : isLate(arrow) ? ", late" : "";
-    name(arrow, point(arrow, from, tip, width(arrow), 0), fate);
+    if (isSpare(arrow) && look.isByHand() && !timeline.bringsValue(arrow.start())) {
+      sketch.line(from, tip, 1.5, ink(arrow)); // One more head would make a knot.
+    } else {
+      String fate = isUnheeded(arrow) ? " too late" : isLate(arrow) ? ", late" : "";
+      name(arrow, point(arrow, from, tip, width(arrow), 0), fate);
+    }
     boolean copy = arrow.copy() && isChosen(arrow);
     if ((copy || !arrow.isHeard()) && !numbered && !timeline.isClient(arrow.to())) {
       say(lane, Side.MIDDLE, copy ? "the copy" : "too late");
@@ -282,7 +290,7 @@ final class ChoiceArrows extends Marks {
   private void write(Word word, List<Line> lines) {
     Line way = lines.stream().max(Comparator.comparing(line -> line.end().y())).orElseThrow();
     Point at = way.points().get(0);
-    boolean report = look.isByHand() && word.text().contains(" had ");
+    boolean report = look.isByHand() && word.text().matches("\\w+ (had|reports) .*");
     boolean fan = word.asks() && (look.isByHand() ? !look.parts() : look.parts());
     boolean inner = fan && look.isByHand() && at.y() > view.y(0) && at.y() < way.end().y();
     if (inner) {
@@ -368,7 +376,8 @@ final class ChoiceArrows extends Marks {
     // An answer that is only a value doesn't say what it is.
     String label = plan.label(arrow).replaceFirst("^(?=[\"\\d])", "the reply ");
     // The value that comes with a promise is news, and its word may stand at another lane.
-    String had = timeline.laneName(arrow.from()) + " had $2 at $1";
+    String had =
+        timeline.laneName(arrow.from()) + (isUnheeded(arrow) ? " reports $2" : " had $2 at $1");
     label = label.replaceFirst("promise \\d+, had (\\d+) (.*)", had);
     label = timeline.table().isAck(arrow.start()) ? "ack" : label;
     return arrow.copy() ? "a copy" : label.replaceFirst("^refused,.*", "refused");

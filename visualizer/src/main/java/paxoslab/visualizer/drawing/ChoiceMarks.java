@@ -104,10 +104,10 @@ final class ChoiceMarks extends Marks {
       // Messages come and go on the proposer's side, and between two others only one word has room.
       int lane = timeline.lane(index);
       double away = lane < timeline.lane(timeline.matter().sentAt(index)) ? -1 : 1;
-      Font font = sketch.font(isInner(lane) ? 14 : 17, true);
-      Point word = at.plus(0, away * (sketch.px(RING + 3) + font.size() * 0.7));
+      Font font = sketch.font(isInner(lane) ? 15 : 17, true);
+      Point word = at.plus(sketch.px(3.4 * RING), away * sketch.px(1.5 * RING));
       if (isInner(lane)) {
-        labels.near(List.of(word), "chosen", font, ink, 2 * TURN);
+        labels.over(List.of(word), "chosen", font, ink, 2 * TURN);
       } else {
         Side side = lane == 0 ? Side.MIDDLE : Side.BELOW;
         labels.at(at, sketch.px(RING), side, chosen.words(), font, ink, 2 * TURN);

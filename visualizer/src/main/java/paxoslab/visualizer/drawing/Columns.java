@@ -122,7 +122,7 @@ public final class Columns {
     if (before < 0) {
       // The words of a leader need room before its first step, or they would seem to name that.
       boolean leads = outcome && run.roles().at(step, Math.max(0, run.lane(step))).leads();
-      return leads ? 2 : calls || !run.isPaxos() ? 1 : NEXT;
+      return leads ? 2.4 : calls || !run.isPaxos() ? 1 : NEXT;
     } else if (pauses.stream().anyMatch(pause -> pause.after() == step)) {
       return PAUSE;
     } else if (byHand && calls && numbered.isEmpty()) {

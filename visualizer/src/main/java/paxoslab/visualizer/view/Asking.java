@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -38,7 +39,7 @@ final class Asking {
   private static final String PARTED = "The clusters do different things";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
-  private static final String PAUSED = "The older ballot is paused; E resumes it.";
+  private static final String BACK = "Ballot %d waits.\nGo on with it";
   private static final String PROPOSE = "Let a peer propose a new value";
 
   private final Branches branches;
@@ -120,6 +121,9 @@ final class Asking {
       }
       if (now.isByHand() && message.end(Kind.TWICE).isEmpty()) {
         boxes.add(Styles.styled(Styles.space(), "gap")); // The other answers keep their places.
+      }
+      if (now.isByHand()) {
+        boxes.add(Styles.styled(rival(message), "further"));
       }
     } else if (!next.isEmpty()) {
       String step =
@@ -249,18 +253,16 @@ final class Asking {
     return moment.waiting().stream().filter(message -> message.message() == asked).findFirst();
   }
 
-  /** A message of an earlier proposal: two proposers duel only if somebody turns to those. */
-  Optional<InFlight> older() {
-    Predicate<InFlight> older = branches.now()::isOlder;
-    Stream<InFlight> waiting = moment.waiting().stream().filter(one -> !one.isPolite());
-    Optional<Integer> own = asked().filter(older.negate()).map(this::ballot);
-    return own.flatMap(n -> waiting.filter(older).filter(one -> ballot(one) != n).findFirst());
-  }
-
-  /** -1 for a message that has none. */
-  int ballot(InFlight message) {
+  /** Two proposers duel only if somebody lets a second one begin, and goes back and forth. */
+  private Node rival(InFlight asked) {
     Timeline run = branches.now().shown().timeline();
-    return run.matter().ballot(run.indexOf(message.message()));
+    Function<InFlight, Integer> ballot = one -> run.matter().ballot(run.indexOf(one.message()));
+    int own = ballot.apply(asked);
+    return moment.waiting().stream()
+        .filter(one -> own >= 0 && ballot.apply(one) >= 0 && ballot.apply(one) != own)
+        .max(Comparator.comparing(InFlight::isUrgent))
+        .map(one -> offer("E", BACK.formatted(ballot.apply(one)), () -> about(one)))
+        .orElseGet(() -> offer("N", "Let another peer propose", this::toggleProposals));
   }
 
   // ---- words ----
@@ -291,8 +293,7 @@ final class Asking {
       String told = HandWords.plain(HandWords.news(shown));
       return new Words(message == null ? told : question, two.rule());
     } else if (now.isByHand()) {
-      boolean begins = shown.title().contains(" start(") && older().isPresent();
-      String detail = begins ? PAUSED : String.join(" ", moment.fixed());
+      String detail = String.join(" ", moment.fixed());
       HandWords told = HandWords.of(shown, question);
       String heading = broken != null ? verdict : end ? told.heading() : run.caption();
       return new Words(heading, (told.detail() + " " + detail).strip());
@@ -330,7 +331,6 @@ final class Asking {
       case ESCAPE -> proposes ? this::toggleProposals : null;
       case N -> branches.isByHand() ? this::toggleProposals : null;
       case J -> branches.isByHand() ? branches::passToNextTimeout : null;
-      case E -> branches.isByHand() ? () -> older().ifPresent(this::about) : null;
       case S -> branches.isByHand() ? branches.tools::ask : null;
       default -> offered.get(key.getCode().getName());
     };

@@ -31,6 +31,7 @@ import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.branch.WithoutRule;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -39,8 +40,6 @@ import paxoslab.visualizer.playback.Timeline;
  */
 final class HandTools extends VBox {
   private static final String VALUES = "xyzuvwabc";
-  private static final String PROPOSE = "Another proposal (N; S for any value)";
-  private static final String OLDER = "Turn to the messages of the older ballot (E)";
 
   /** So many peers have a box with which they propose a value. */
   private static final int PROPOSERS = 3;
@@ -50,8 +49,6 @@ final class HandTools extends VBox {
   private final Button undo;
   private final Button code;
   private final MenuButton another = Styles.styled(new MenuButton(), "framed");
-  private final Button propose;
-  private final Button older;
   private final MenuButton rules = Styles.styled(new MenuButton("Another rule…"), "framed");
 
   final CanvasView legend = Styles.growing(new CanvasView("Legend"));
@@ -71,8 +68,6 @@ final class HandTools extends VBox {
     undo = button("Undo", "Undo (Ctrl+Z)", branches::undo);
     code = Styles.button(null, "Show my code", "The code that is wrong", this::showCode, "framed");
     fillWhenOpened(another, this::underWay);
-    propose = button("Propose (N)", PROPOSE, () -> branches.asking.toggleProposals());
-    older = button("", OLDER, () -> branches.asking.older().ifPresent(branches.asking::about));
     fillWhenOpened(rules, this::otherRules);
     MenuButton more = Styles.styled(new MenuButton("More"), "framed");
     more.setId("more-by-hand");
@@ -95,7 +90,7 @@ final class HandTools extends VBox {
     row.getChildren().add(button("Do it", "Do it (Enter)", this::step));
     Keys.on(row, KeyCode.ESCAPE, this::close);
     Styles.shown(row, false);
-    HBox tools = new HBox(back, undo, code, propose, another, older, rules, more, legend);
+    HBox tools = new HBox(back, undo, code, another, rules, more, legend);
     getChildren().addAll(row, tools);
     getStyleClass().addAll("tools", "above");
   }
@@ -152,11 +147,6 @@ final class HandTools extends VBox {
     Styles.shown(another, more > 0);
 
     Styles.shown(row, row.isVisible() && goesOn && run == opened);
-    Styles.shown(propose, goesOn && run.number() > 0);
-    Optional<InFlight> waits = branches.asking.older().filter(any -> goesOn && asked != null);
-    int ballot = waits.map(branches.asking::ballot).orElse(-1);
-    older.setText(ballot < 0 ? "Older messages (E)" : "Resume ballot " + ballot + " (E)");
-    Styles.shown(older, waits.isPresent());
     another.setText(prepared ? "Choose yourself…" : "Other messages (" + more + ")…");
   }
 
@@ -229,7 +219,7 @@ final class HandTools extends VBox {
     List<LiveStep> steps = new ArrayList<>();
     asked.ifPresent(message -> steps.add(LiveStep.cut(message.from(), message.to())));
     living(run).map(LiveStep::cutOff).forEach(steps::add);
-    if (run.isCut()) {
+    if (!Cut.after(run.timeline().size() - 1, run.timeline()).isEmpty()) {
       steps.add(LiveStep.heal());
     }
     living(run).map(LiveStep::kill).forEach(steps::add);

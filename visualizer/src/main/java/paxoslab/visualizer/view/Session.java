@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
@@ -66,24 +67,27 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   InFlight first(List<InFlight> waiting) {
     Timeline run = shown.timeline();
     String next = upcoming();
-    // By hand the oldest since the last proposal comes first, unless it was put off. If a
-    // neighbour comes before a peer that is farther away, their replies don't cross.
+    // By hand the oldest round since the last proposal comes first, unless it was put off: its
+    // requests, then a reported value. If a neighbour comes before another peer, no replies cross.
+    ToIntFunction<InFlight> sent = message -> run.indexOf(message.message());
     Comparator<InFlight> order =
         isByHand()
             ? Comparator.comparing(InFlight::isUrgent)
-                .thenComparing(message -> !isOlder(message))
-                .thenComparing(message -> -run.column(run.indexOf(message.message())))
-                .thenComparing(message -> -Math.abs(message.from() - message.to()))
+                .thenComparing(one -> !isOlder(one))
+                .thenComparing(one -> -run.column(run.matter().sentAt(sent.applyAsInt(one))))
+                .thenComparing(one -> run.event(sent.applyAsInt(one)) instanceof TraceEvent.Send)
+                .thenComparing(one -> run.bringsValue(sent.applyAsInt(one)))
+                .thenComparing(one -> -Math.abs(one.from() - one.to()))
             : Comparator.<InFlight, Boolean>comparing(message -> matters(run, message))
                 .thenComparing(message -> message.ends().get(0).asItRan())
                 .thenComparing(shown::needs)
-                .thenComparingInt(one -> run.column(run.indexOf(one.message())));
+                .thenComparingInt(one -> run.column(sent.applyAsInt(one)));
     Optional<InFlight> prepared = waiting.stream().filter(message -> message.has(next)).findFirst();
     return prepared.orElseGet(() -> Collections.max(waiting, order));
   }
 
   /** True for a message that has left before the last proposal. */
-  boolean isOlder(InFlight message) {
+  private boolean isOlder(InFlight message) {
     Timeline run = shown.timeline();
     return run.indexOf(message.message()) < run.where(TraceEvent.Call.class::isInstance).length();
   }

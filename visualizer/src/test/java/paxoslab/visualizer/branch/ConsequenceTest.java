@@ -178,6 +178,12 @@ class ConsequenceTest {
   }
 
   @Test
+  void anotherLeaderIsGreaterNewsThanALateEntry() throws Exception {
+    Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s1");
+    assertThat(came.heading()).endsWith("is lost, s2 leads term 3 instead");
+  }
+
+  @Test
   void aSplitVoteIsNamed() throws Exception {
     String request = "drop \"vote in term 2?\" from s1 to s2";
     assertThat(of("labs/raft/gallery/05-who-may-lead", request).detail())

@@ -77,13 +77,13 @@ class ChoiceArrowsTest {
   void whatWasChosenAndWhatCameOfItHaveWords() {
     assertThat(words(12))
         .extracting(Mark.Words::text)
-        .contains("lost", "late", "adopts \"x\"")
+        .contains("lost", "1 s late", "adopts \"x\"")
         .anyMatch(text -> text.endsWith("had \"x\" at 3"));
   }
 
   @Test
-  void aMessageOfTheOlderBallotIsSaidToBePaused() {
-    assertThat(word("paused").left().x()).isLessThan(word("prepare 5").left().x());
+  void aMessageOfTheOlderBallotIsSaidToBeStillOnItsWay() {
+    assertThat(word("on its way").left().x()).isLessThan(word("prepare 5").left().x());
   }
 
   @Test
@@ -92,12 +92,12 @@ class ChoiceArrowsTest {
     choose(Kind.DELIVER, "prepare 5 from p2 to p1");
     choose(Kind.DELIVER, "promise 5 from p1 to p2");
     choose(Kind.DELIVER, "promise 5, had 3 \"x\" from p0 to p2");
-    assertThat(words(12)).extracting(Mark.Words::text).contains("p0 had \"x\" at 3, too late");
+    assertThat(words(12)).extracting(Mark.Words::text).contains("p0 reports \"x\" too late");
   }
 
   @Test
   void aLateMessageStaysWhereItWasSent() {
-    assertThat(word("late").left().x()).isLessThan(word("prepare 5").left().x());
+    assertThat(word("1 s late").left().x()).isLessThan(word("prepare 5").left().x());
   }
 
   private List<Point> votes(int ink) {
