@@ -10,10 +10,12 @@ import java.util.Optional;
  * @param message the id of its Send or Reply
  * @param from the sender's index
  * @param to the receiver's index
+ * @param ballot -1 if it has none
  * @param due if somebody has put it off, the virtual time at which it comes; else 0
  * @param ends it arrives now, is lost, comes later, or twice: each at most once, in this order
  */
-public record InFlight(String text, int message, int from, int to, long due, List<Change> ends) {
+public record InFlight(
+    String text, int message, int from, int to, int ballot, long due, List<Change> ends) {
   /** True if one of its ends has these words. */
   public boolean has(String step) {
     return ends.stream().anyMatch(end -> end.text().equals(step));

@@ -189,7 +189,9 @@ final class Offers {
       }
       long takes = byHand ? choices.getOrDefault(loss(arrow).timeKey(), 0L) : 0;
       long comes = takes < Arrow.DELAY ? 0 : sent + takes;
-      return new InFlight(words, loss(arrow).event(), arrow.from(), arrow.to(), comes, ends);
+      int ballot = timeline.matter().ballot(arrow.start());
+      return new InFlight(
+          words, loss(arrow).event(), arrow.from(), arrow.to(), ballot, comes, ends);
     }
 
     /** One end of a message; without edits if it ran so. */

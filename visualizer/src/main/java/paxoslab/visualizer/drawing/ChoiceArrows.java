@@ -311,14 +311,8 @@ final class ChoiceArrows extends Marks {
   private void say(Point at, Side side, String fate) {
     // By hand, a word that covers another message would be taken for its fate.
     double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS + 1;
-    labels.at(
-        at,
-        sketch.px(1.3 * CROSS),
-        side,
-        fate,
-        look.isByHand() ? font : strong,
-        theme.text(),
-        rank);
+    Font letters = look.isByHand() ? font : strong;
+    labels.at(at, sketch.px(1.3 * CROSS), side, fate, letters, theme.text(), rank);
   }
 
   /** The word of a message that has waited stands at its wait, near its sender. */

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -16,6 +16,7 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
+import paxoslab.explore.LiveStep;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
@@ -29,7 +30,6 @@ import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Slide;
-import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.CompareView.Words;
 
 /** Asks what becomes of one message under way, and says what came of that. */
@@ -74,7 +74,7 @@ final class Asking {
   Asking(Branches branches, CompareView view) {
     this.branches = branches;
     this.view = view;
-    this.outcome = new Outcome(this, branches);
+    this.outcome = new Outcome(this, branches, new WeakHashMap<>());
   }
 
   Moment moment() {
@@ -190,14 +190,10 @@ final class Asking {
   private List<Node> idle(Branch run) {
     List<Node> boxes = new ArrayList<>();
     if (proposes || run.number() == 0) {
-      HandTools.proposals(run)
-          .forEach(
-              (lane, step) ->
-                  boxes.add(
-                      offer(
-                          "" + (lane + 1),
-                          HandWords.plain(step.text()),
-                          () -> branches.play(step))));
+      for (int lane : HandTools.proposers(run).toList()) {
+        LiveStep step = LiveStep.start(lane, 0, HandTools.nextValue(run));
+        boxes.add(offer("" + (lane + 1), HandWords.plain(step.text()), () -> branches.play(step)));
+      }
     } else {
       rest().ifPresent(late -> boxes.add(offer("D", arrives(late), () -> branches.play(late))));
       boxes.add(offer("J", "Time passes", branches::passToNextTimeout));
@@ -255,13 +251,10 @@ final class Asking {
 
   /** Two proposers duel only if somebody lets a second one begin, and goes back and forth. */
   private Node rival(InFlight asked) {
-    Timeline run = branches.now().shown().timeline();
-    Function<InFlight, Integer> ballot = one -> run.matter().ballot(run.indexOf(one.message()));
-    int own = ballot.apply(asked);
     return moment.waiting().stream()
-        .filter(one -> own >= 0 && ballot.apply(one) >= 0 && ballot.apply(one) != own)
+        .filter(one -> asked.ballot() >= 0 && one.ballot() >= 0 && one.ballot() != asked.ballot())
         .max(Comparator.comparing(InFlight::isUrgent))
-        .map(one -> offer("E", BACK.formatted(ballot.apply(one)), () -> about(one)))
+        .map(one -> offer("E", BACK.formatted(one.ballot()), () -> about(one)))
         .orElseGet(() -> offer("N", "Let another peer propose", this::toggleProposals));
   }
 

@@ -2,11 +2,9 @@ package paxoslab.visualizer.view;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.geometry.Side;
@@ -163,14 +161,12 @@ final class HandTools extends VBox {
     return items;
   }
 
-  /** By their lanes, a new value for each of the first living peers that haven't proposed one. */
-  static Map<Integer, LiveStep> proposals(Branch run) {
-    Timeline timeline = run.timeline();
+  /** The lanes of the first living peers, except those that have proposed a value. */
+  static Stream<Integer> proposers(Branch run) {
+    Timeline played = run.timeline();
     Predicate<TraceEvent> starts = e -> e instanceof TraceEvent.Call call && call.value() != null;
-    return living(run)
-        .limit(PROPOSERS)
-        .filter(lane -> timeline.where(starts).stream().noneMatch(i -> timeline.lane(i) == lane))
-        .collect(Collectors.toMap(lane -> lane, lane -> LiveStep.start(lane, 0, nextValue(run))));
+    Stream<Integer> first = living(run).limit(PROPOSERS);
+    return first.filter(lane -> played.last(played.size() - 1, lane, starts).isEmpty());
   }
 
   private static Stream<Integer> living(Branch run) {
@@ -178,7 +174,7 @@ final class HandTools extends VBox {
     return timeline.peerLanes().stream().filter(lane -> timeline.killedAt(lane) == timeline.size());
   }
 
-  private static String nextValue(Branch run) {
+  static String nextValue(Branch run) {
     long started = run.trace().choices().stream().filter(c -> c.key().contains("/start/")).count();
     return String.valueOf(VALUES.charAt((int) (started % VALUES.length())));
   }

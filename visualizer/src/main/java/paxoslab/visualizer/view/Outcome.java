@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.WeakHashMap;
 import javafx.scene.Node;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
@@ -14,19 +13,10 @@ import paxoslab.visualizer.view.CompareView.Words;
 /**
  * The screen after a what-if's choice. It shows one run at a time, as large as a lecture does; the
  * answers of the question stay above it, say what came of each that was tried, and lead there.
+ *
+ * @param tried by the run that was asked about, what came of each answer
  */
-final class Outcome {
-  private final Asking asking;
-  private final Branches branches;
-
-  /** By the run that was asked about, what came of each answer. */
-  private final Map<Branch, Map<Change, Consequence>> tried = new WeakHashMap<>();
-
-  Outcome(Asking asking, Branches branches) {
-    this.asking = asking;
-    this.branches = branches;
-  }
-
+record Outcome(Asking asking, Branches branches, Map<Branch, Map<Change, Consequence>> tried) {
   /** Shows the run that a choice leads to, or the one before that choice. */
   void show(Branch shown, Change change, boolean before) {
     CompareView view = branches.view;

@@ -67,13 +67,14 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   InFlight first(List<InFlight> waiting) {
     Timeline run = shown.timeline();
     String next = upcoming();
+    int proposed = run.where(TraceEvent.Call.class::isInstance).length();
     // By hand the oldest round since the last proposal comes first, unless it was put off: its
     // requests, then a reported value. If a neighbour comes before another peer, no replies cross.
     ToIntFunction<InFlight> sent = message -> run.indexOf(message.message());
     Comparator<InFlight> order =
         isByHand()
             ? Comparator.comparing(InFlight::isUrgent)
-                .thenComparing(one -> !isOlder(one))
+                .thenComparing(one -> sent.applyAsInt(one) >= proposed)
                 .thenComparing(one -> -run.column(run.matter().sentAt(sent.applyAsInt(one))))
                 .thenComparing(one -> run.event(sent.applyAsInt(one)) instanceof TraceEvent.Send)
                 .thenComparing(one -> run.bringsValue(sent.applyAsInt(one)))
@@ -84,12 +85,6 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
                 .thenComparingInt(one -> run.column(sent.applyAsInt(one)));
     Optional<InFlight> prepared = waiting.stream().filter(message -> message.has(next)).findFirst();
     return prepared.orElseGet(() -> Collections.max(waiting, order));
-  }
-
-  /** True for a message that has left before the last proposal. */
-  private boolean isOlder(InFlight message) {
-    Timeline run = shown.timeline();
-    return run.indexOf(message.message()) < run.where(TraceEvent.Call.class::isInstance).length();
   }
 
   /** True for what was heard, and was more than a polite answer; of a lab, what has an effect. */
