@@ -113,7 +113,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     String end = tale(without).verdict();
     String who = end.matches("[ps]\\d+ .*") ? end.split(" ")[0] : "";
     if (tale(without).broken() && before.verdict().startsWith(TWO)) {
-      return end.startsWith(TWO) ? TWO + " chosen" : "No second value";
+      return end.startsWith(TWO) ? TWO + " chosen" : "One value, rule broken";
     } else if (!without && end.equals(before.verdict())) {
       return after.broken() ? "Same mistake" : when.isEmpty() ? "Same outcome" : "Same, " + when;
     } else if (tale(without).broken()) {

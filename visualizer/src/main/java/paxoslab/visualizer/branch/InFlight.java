@@ -11,11 +11,19 @@ import java.util.Optional;
  * @param from the sender's index
  * @param to the receiver's index
  * @param ballot -1 if it has none
+ * @param isPolite true for a reply on which nothing depends
  * @param due if somebody has put it off, the virtual time at which it comes; else 0
  * @param ends it arrives now, is lost, comes later, or twice: each at most once, in this order
  */
 public record InFlight(
-    String text, int message, int from, int to, int ballot, long due, List<Change> ends) {
+    String text,
+    int message,
+    int from,
+    int to,
+    int ballot,
+    boolean isPolite,
+    long due,
+    List<Change> ends) {
   /** True if one of its ends has these words. */
   public boolean has(String step) {
     return ends.stream().anyMatch(end -> end.text().equals(step));
@@ -23,12 +31,7 @@ public record InFlight(
 
   /** False if somebody has put it off, or if nothing depends on it. */
   public boolean isUrgent() {
-    return due == 0 && !isPolite();
-  }
-
-  /** True for a reply that only says that its request has arrived. */
-  public boolean isPolite() {
-    return text.startsWith("the reply \"ok\"");
+    return due == 0 && !isPolite;
   }
 
   public Optional<Change> end(Change.Kind kind) {

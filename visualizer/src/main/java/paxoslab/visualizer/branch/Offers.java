@@ -18,6 +18,7 @@ import paxoslab.visualizer.playback.Arrow.Outcome;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 
@@ -62,6 +63,7 @@ final class Offers {
     // In a sentence, "vote in term 1?" would read as its end, and "chosen" as its verb.
     boolean odd = label.matches("[^(]*[?:].*");
     String request = odd ? quoted : label.replaceFirst("^chosen ", "the decision ");
+    request = request.replaceFirst("^heartbeat.*", "the heartbeat");
     if (run.table().isAck(sent) && run.matter().asked(sent) instanceof Record asked) {
       return "the ack of " + run.label(asked).split(" \\(")[0];
     }
@@ -189,9 +191,11 @@ final class Offers {
       }
       long takes = byHand ? choices.getOrDefault(loss(arrow).timeKey(), 0L) : 0;
       long comes = takes < Arrow.DELAY ? 0 : sent + takes;
+      boolean polite = words.startsWith("the reply \"ok\"");
+      polite |= byHand && Round.isNeedless(timeline, arrow);
       int ballot = timeline.matter().ballot(arrow.start());
       return new InFlight(
-          words, loss(arrow).event(), arrow.from(), arrow.to(), ballot, comes, ends);
+          words, loss(arrow).event(), arrow.from(), arrow.to(), ballot, polite, comes, ends);
     }
 
     /** One end of a message; without edits if it ran so. */

@@ -128,11 +128,9 @@ final class WayWords {
     if (chosen == null || step < 0) {
       return "The mistake shows only in some orders of messages.";
     }
-    String shows =
-        "the mistake showed when " + run.laneName(chosen.to()) + " handled this message.";
-    return proof.title()
-        + ", "
-        + (step == steps.size() - 1 ? shows : "this message led to the mistake.");
+    String how = "this message led to the mistake.";
+    String last = "the mistake showed when " + run.laneName(chosen.to()) + " handled this message.";
+    return proof.title() + ", " + (step == steps.size() - 1 ? last : how);
   }
 
   /** Says how the run gets to its mistake without the message; "" if nothing stands in for it. */
@@ -265,13 +263,15 @@ final class WayWords {
         .or(() -> new WayWords(other, way).winner().flatMap(its -> way.proposalOf(its.proposer())))
         .ifPresent(one -> add(steps, one.index(), one.words()));
     way.sibling(other).ifPresent(sibling -> addSibling(steps, sibling));
-    // An entry that a server has missed may cost it an election.
+    // An entry that a server has missed may cost it an election, or its leader a search.
     int end = way.choice() == null || goal == null ? 0 : goal.index();
     for (Arrow asks : run.arrows()) {
       boolean meanwhile = asks.start() >= way.parting() && asks.isHeard() && asks.end() < end;
-      if (meanwhile && way.refusal(asks).isPresent() && since(asks).contains(" lacks ")) {
+      String why = meanwhile && way.refusal(asks).isPresent() ? since(asks) : "";
+      boolean searches = chosen != null && asks.from() == Way.asker(chosen);
+      if (why.contains(" lacks ") || (searches && why.contains(" differs "))) {
         String refuses = run.laneName(asks.to()) + " refuses " + Offers.label(asks, run);
-        add(steps, asks.end(), refuses + since(asks));
+        add(steps, asks.end(), refuses + why);
         break;
       }
     }

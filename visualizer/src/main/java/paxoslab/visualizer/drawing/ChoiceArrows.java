@@ -94,21 +94,10 @@ final class ChoiceArrows extends Marks {
   private int ink(Arrow arrow) {
     boolean own = isChosen(arrow) || arrow.start() == strip.asked();
     int ink = own ? theme.text() : theme.message(arrow, timeline);
-    // Another loss shall not be taken for the choice.
-    boolean faint = isSpare(arrow) || (arrow.isLost() && look.parts());
-    return faint && !own ? theme.faint(ink, 0.6) : ink;
-  }
-
-  /** True for a yes that has come after a majority. */
-  private boolean isSpare(Arrow arrow) {
+    // A yes after a majority would make a knot, and another loss would be taken for the choice.
     boolean yes = timeline.isPaxosAlone() && !arrow.rejected() && isSeen(arrow.end());
-    return yes && Round.isSpare(timeline, arrow.end());
-  }
-
-  /** True by hand for such a yes if its proposer has adopted nothing. */
-  private boolean isUnheeded(Arrow arrow) {
-    Stream<Integer> adopters = strip.steps().turns().keySet().stream().map(timeline::lane);
-    return look.isByHand() && isSpare(arrow) && adopters.noneMatch(lane -> lane == arrow.to());
+    boolean spare = yes && Round.isSpare(timeline, arrow.end());
+    return !own && (spare || (arrow.isLost() && look.parts())) ? theme.faint(ink, 0.6) : ink;
   }
 
   /** Says how many messages have moved out of sight. */
@@ -149,13 +138,17 @@ final class ChoiceArrows extends Marks {
     int sent = arrow.start();
     Point from = view.at(sent, arrow.from());
     boolean crowds = look.parts() || !plan.findings().isEmpty();
+    boolean waits = look.isByHand() && !crowds && view.shows(sent) && !polite;
     boolean tells = timeline.table().asksForVote(sent) || timeline.bringsValue(sent);
     Point to = shortOf(arrow, from, from.x() + view.columnWidth());
     if (isChosen(arrow) && !arrow.copy()) {
       late(arrow);
     } else if (!look.isByHand() && !look.parts() && tells) {
       name(arrow, point(arrow, from, to, 2, 4), ""); // The run may go on with it.
-    } else if (look.isByHand() && !crowds && view.shows(sent) && !polite) {
+    } else if (waits && !isLate(arrow) && Round.isNeedless(timeline, arrow)) {
+      Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
+      sketch.dashed(from, tip, 1.5, 3, theme.faint(ink(arrow), 0.7)); // Nobody is asked about it.
+    } else if (waits) {
       name(arrow, point(arrow, from, to, 2, 4), "");
       if (isLate(arrow) || sent < proposals.length()) {
         say(to, Side.AFTER, isLate(arrow) ? "1 s late" : "on its way");
@@ -170,6 +163,7 @@ final class ChoiceArrows extends Marks {
     Wait wait = waits(arrow, end.x() - sketch.px(2 * TRACK));
     if (look.steps().endsLate()) {
       point(arrow, wait.end(), Sketch.back(end, wait.end().angleTo(end), disc), width(arrow), 0);
+      PauseMarks.sign(sketch, wait.end().plus(-sketch.px(TRACK), 0));
       String number = "" + (plan.evidence().size() + 1);
       FindingMarks.disc(sketch, end, number, FindingMarks.DISC, theme.text());
       labels.reserve(Box.around(end, 2 * disc, 2 * disc));
@@ -214,12 +208,7 @@ final class ChoiceArrows extends Marks {
     Point lane = view.at(arrow.end(), arrow.to());
     Point from = setsOut(arrow, lane.x());
     Point tip = tip(arrow, from, lane, numbered ? FindingMarks.DISC : ChoiceMarks.VOTE);
-    if (isSpare(arrow) && look.isByHand() && !timeline.bringsValue(arrow.start())) {
-      sketch.line(from, tip, 1.5, ink(arrow)); // One more head would make a knot.
-    } else {
-      String fate = isUnheeded(arrow) ? " too late" : isLate(arrow) ? ", late" : "";
-      name(arrow, point(arrow, from, tip, width(arrow), 0), fate);
-    }
+    name(arrow, point(arrow, from, tip, width(arrow), 0), isLate(arrow) ? ", late" : "");
     boolean copy = arrow.copy() && isChosen(arrow);
     if ((copy || !arrow.isHeard()) && !numbered && !timeline.isClient(arrow.to())) {
       say(lane, Side.MIDDLE, copy ? "the copy" : "too late");
@@ -290,7 +279,7 @@ final class ChoiceArrows extends Marks {
   private void write(Word word, List<Line> lines) {
     Line way = lines.stream().max(Comparator.comparing(line -> line.end().y())).orElseThrow();
     Point at = way.points().get(0);
-    boolean report = look.isByHand() && word.text().matches("\\w+ (had|reports) .*");
+    boolean report = look.isByHand() && word.text().contains(" had ");
     boolean fan = word.asks() && (look.isByHand() ? !look.parts() : look.parts());
     boolean inner = fan && look.isByHand() && at.y() > view.y(0) && at.y() < way.end().y();
     if (inner) {
@@ -370,10 +359,9 @@ final class ChoiceArrows extends Marks {
     // An answer that is only a value doesn't say what it is.
     String label = plan.label(arrow).replaceFirst("^(?=[\"\\d])", "the reply ");
     // The value that comes with a promise is news, and its word may stand at another lane.
-    String had =
-        timeline.laneName(arrow.from()) + (isUnheeded(arrow) ? " reports $2" : " had $2 at $1");
+    String had = timeline.laneName(arrow.from()) + " had $2 at $1";
     label = label.replaceFirst("promise \\d+, had (\\d+) (.*)", had);
     label = timeline.table().isAck(arrow.start()) ? "ack" : label;
-    return arrow.copy() ? "a copy" : label.replaceFirst("^refused,.*", "refused");
+    return arrow.copy() ? "a copy" : label.replaceFirst("(?<=^refused),.*|(?<=^heartbeat) .*", "");
   }
 }

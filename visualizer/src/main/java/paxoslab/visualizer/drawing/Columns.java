@@ -194,12 +194,8 @@ public final class Columns {
   private double arrival(Arrow message) {
     double sent = at(message.start());
     double apart = message.kind() == Arrow.Kind.REPLY ? SECOND_REPLY : NEXT;
-    // A leader's new tries after two refusals would cross if they left at two places; and by hand
-    // a further yes would cross what has left after the first.
-    boolean plain =
-        byHand && apart < NEXT && message.end() >= 0 && !run.bringsValue(message.start());
-    boolean meets = message.rejected() ? !run.isPaxos() : plain;
-    double free = past(last, message.to(), meets ? 0 : apart);
+    // A leader's new tries after two refusals would cross if they left at two places.
+    double free = past(last, message.to(), message.rejected() && !run.isPaxos() ? 0 : apart);
     boolean late = choice != null && choice.late().contains(message.start()) && message.end() >= 0;
     double soonest = Math.max(sent + (late ? PROMPT + NEXT : 1), Math.max(floor, free));
     return soonest - sent > PROMPT ? Math.max(soonest, end + 1) : soonest;

@@ -39,7 +39,7 @@ final class Asking {
   private static final String PARTED = "The clusters do different things";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
-  private static final String BACK = "Ballot %d waits.\nGo on with it";
+  private static final String BACK = "Back to the waiting ";
   private static final String PROPOSE = "Let a peer propose a new value";
 
   private final Branches branches;
@@ -252,9 +252,16 @@ final class Asking {
   /** Two proposers duel only if somebody lets a second one begin, and goes back and forth. */
   private Node rival(InFlight asked) {
     return moment.waiting().stream()
-        .filter(one -> asked.ballot() >= 0 && one.ballot() >= 0 && one.ballot() != asked.ballot())
+        .filter(
+            one -> Math.min(one.ballot(), asked.ballot()) >= 0 && one.ballot() != asked.ballot())
+        .filter(one -> !one.isPolite())
         .max(Comparator.comparing(InFlight::isUrgent))
-        .map(one -> offer("E", BACK.formatted(one.ballot()), () -> about(one)))
+        .map(
+            one ->
+                offer(
+                    "E",
+                    BACK + one.text().replaceAll("the reply |,.*| from .*", ""),
+                    () -> about(one)))
         .orElseGet(() -> offer("N", "Let another peer propose", this::toggleProposals));
   }
 

@@ -180,9 +180,10 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
 
   /** In Paxos, neither the table after an event nor a refusal names a ballot that isn't drawn. */
   private void addBallots(BitSet kept, int now) {
-    Stream<Arrow> since = run.arrows().stream().filter(a -> a.start() >= parting && a.end() <= now);
+    Stream<Arrow> since = run.arrows().stream().filter(a -> a.end() >= parting && a.end() <= now);
     List<Integer> held = since.filter(a -> isHeld(a, a.to(), now)).map(Arrow::end).toList();
     Origins.of(run, held).stream().filter(i -> i >= parting).forEach(kept::set);
+    held.forEach(i -> kept.set(run.sent(i)));
     Arrow no = run.arrows().leaving(message).findFirst().flatMap(a -> a.refusal(run)).orElse(null);
     if (no != null) {
       Predicate<Arrow> promised = a -> a.phase() == Phase.PREPARE && a.to() != no.to();

@@ -184,6 +184,12 @@ class ConsequenceTest {
   }
 
   @Test
+  void aFollowerThatIsRepairedSaysWhyItRefuses() throws Exception {
+    assertThat(steps(of("labs/raft/gallery/06-repair", "drop the heartbeat from s2 to s1").after()))
+        .contains("s1 refuses the heartbeat, as its log differs from s2's");
+  }
+
+  @Test
   void aSplitVoteIsNamed() throws Exception {
     String request = "drop \"vote in term 2?\" from s1 to s2";
     assertThat(of("labs/raft/gallery/05-who-may-lead", request).detail())

@@ -87,15 +87,6 @@ class ChoiceArrowsTest {
   }
 
   @Test
-  void aValueThatIsReportedAfterTheMajorityIsSaidToComeTooLate() {
-    run = run.parent().orElseThrow();
-    choose(Kind.DELIVER, "prepare 5 from p2 to p1");
-    choose(Kind.DELIVER, "promise 5 from p1 to p2");
-    choose(Kind.DELIVER, "promise 5, had 3 \"x\" from p0 to p2");
-    assertThat(words(12)).extracting(Mark.Words::text).contains("p0 reports \"x\" too late");
-  }
-
-  @Test
   void aLateMessageStaysWhereItWasSent() {
     assertThat(word("1 s late").left().x()).isLessThan(word("prepare 5").left().x());
   }
