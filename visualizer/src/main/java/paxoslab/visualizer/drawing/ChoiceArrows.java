@@ -147,7 +147,7 @@ final class ChoiceArrows extends Marks {
       name(arrow, point(arrow, from, to, 2, 4), ""); // The run may go on with it.
     } else if (waits && !isLate(arrow) && Round.isNeedless(timeline, arrow)) {
       Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
-      sketch.dashed(from, tip, 1.5, 3, theme.faint(ink(arrow), 0.7)); // Nobody is asked about it.
+      sketch.dashed(from, tip, 2, 2, theme.faint(ink(arrow), 0.7)); // Nobody is asked about it.
     } else if (waits) {
       name(arrow, point(arrow, from, to, 2, 4), "");
       if (isLate(arrow) || sent < proposals.length()) {
@@ -328,14 +328,15 @@ final class ChoiceArrows extends Marks {
   private boolean isSaid(Arrow arrow, String text) {
     int sent = arrow.start();
     int own = look.isByHand() ? strip.asked() : strip.message();
-    boolean alike =
-        plan.isWith(own, sent) && Objects.equals(timeline.carries(own), timeline.carries(sent));
+    boolean beside = plan.isWith(own, sent) || (look.isByHand() && own >= 0 && arrow.end() < 0);
+    boolean alike = beside && Objects.equals(timeline.carries(own), timeline.carries(sent));
     boolean told = plan.says(sent, text) || plan.says(sent, Plan.AGAIN);
     // With a second proposer, a dot says enough of a vote.
     boolean plain = arrow.kind() == Kind.REPLY && !timeline.bringsValue(sent);
     boolean crowded = !look.isByHand() || (!look.parts() && proposals.cardinality() > 1);
     boolean polite = plain && crowded && timeline.isPaxosAlone();
-    polite |= look.isByHand() && arrow.phase() == Phase.DECIDE && arrow.isHeard();
+    boolean adopts = strip.steps().turns().keySet().stream().anyMatch(i -> plan.isWith(i, sent));
+    polite |= look.isByHand() && (adopts || (arrow.phase() == Phase.DECIDE && arrow.isHeard()));
     return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
   }
 

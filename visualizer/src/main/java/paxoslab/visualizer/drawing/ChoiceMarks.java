@@ -54,11 +54,11 @@ final class ChoiceMarks extends Marks {
       }
       Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
       Font font = sketch.font(loud ? 16 : 14, loud);
-      int ink = loud ? theme.text() : theme.second();
       boolean adopts = loud && !words.equals(REFUSES);
+      int ink = adopts ? theme.words(theme.accept()) : loud ? theme.text() : theme.second();
       if (adopts && isInner(timeline.lane(index))) {
         // Messages leave a middle lane to both sides: only close to the lane is there room.
-        Point ahead = at.plus(sketch.width(words, font) / 2 + sketch.px(2 * RING), -font.size());
+        Point ahead = at.plus(sketch.width(words, font) / 2 + sketch.px(1.5 * RING), -font.size());
         labels.near(List.of(ahead, ahead.plus(0, 2 * font.size())), words, font, ink, 2 * TURN);
       } else {
         labels.at(at, sketch.px(RING), side, words, font, ink, adopts ? 2 * TURN : TURN);
@@ -105,9 +105,10 @@ final class ChoiceMarks extends Marks {
       int lane = timeline.lane(index);
       double away = lane < timeline.lane(timeline.matter().sentAt(index)) ? -1 : 1;
       Font font = sketch.font(isInner(lane) ? 15 : 17, true);
-      Point word = at.plus(sketch.px(3.4 * RING), away * sketch.px(1.5 * RING));
+      Point word = at.plus(0, away * sketch.px(2.4 * RING));
       if (isInner(lane)) {
-        labels.over(List.of(word), "chosen", font, ink, 2 * TURN);
+        Point right = at.plus(sketch.px(3.4 * RING), away * sketch.px(1.5 * RING));
+        labels.over(List.of(word, right), "chosen", font, ink, 2 * TURN);
       } else {
         Side side = lane == 0 ? Side.MIDDLE : Side.BELOW;
         labels.at(at, sketch.px(RING), side, chosen.words(), font, ink, 2 * TURN);

@@ -56,6 +56,7 @@ final class Legend extends Marks {
       // There each message has its word, and so has its loss.
       sign("learn", at -> sketch.diamond(at, 8 * unit, theme.decided()));
       line("on its way", theme.second(), 4);
+      line("reply no longer needed", theme.faint(theme.second(), 0.5), 2);
       return;
     } else if (decided && !dots) {
       line(look.strip() == null ? "decided" : "decision", theme.decided(), 0);

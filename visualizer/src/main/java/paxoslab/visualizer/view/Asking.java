@@ -39,7 +39,7 @@ final class Asking {
   private static final String PARTED = "The clusters do different things";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
-  private static final String BACK = "Back to the waiting ";
+  private static final String BACK = "Switch to ballot %d's messages";
   private static final String PROPOSE = "Let a peer propose a new value";
 
   private final Branches branches;
@@ -120,7 +120,7 @@ final class Asking {
         boxes.add(offer(change.key(), shown.answer(change), () -> choose(change)));
       }
       if (now.isByHand() && message.end(Kind.TWICE).isEmpty()) {
-        boxes.add(Styles.styled(Styles.space(), "gap")); // The other answers keep their places.
+        boxes.add(Boxes.choice("", "Only a request can come twice", () -> {}, "open", "none"));
       }
       if (now.isByHand()) {
         boxes.add(Styles.styled(rival(message), "further"));
@@ -256,12 +256,7 @@ final class Asking {
             one -> Math.min(one.ballot(), asked.ballot()) >= 0 && one.ballot() != asked.ballot())
         .filter(one -> !one.isPolite())
         .max(Comparator.comparing(InFlight::isUrgent))
-        .map(
-            one ->
-                offer(
-                    "E",
-                    BACK + one.text().replaceAll("the reply |,.*| from .*", ""),
-                    () -> about(one)))
+        .map(one -> offer("E", BACK.formatted(one.ballot()), () -> about(one)))
         .orElseGet(() -> offer("N", "Let another peer propose", this::toggleProposals));
   }
 

@@ -197,6 +197,7 @@ final class CompareView extends BorderPane {
       // After a long run, the question still needs room for its words.
       double least = byHand ? 0 : Math.min(1.6, place / 6);
       double ahead = timeline.arrows().leaving(message).findFirst().map(columns::ahead).orElse(0.0);
+      ahead += byHand && axis.at(message) + 2 < place ? 1 : 0; // It passes what has just left.
       // After a mistake, an older message waits until it has passed the mistake's sign.
       boolean waits = broken && axis.at(message) < place;
       place = Math.max(place + ahead, axis.at(message) + (waits ? BALLOT / 2 : least));
