@@ -29,7 +29,6 @@ final class Offers {
 
   private final Timeline timeline;
   private final Map<Integer, Losses.Loss> losses = new HashMap<>();
-
   private final Map<String, Long> choices;
 
   Offers(Timeline timeline) {

@@ -3,10 +3,8 @@ package paxoslab.visualizer.branch;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.drawing.Times;
 import paxoslab.visualizer.playback.Arrow;
@@ -146,9 +144,8 @@ record Way(
 
   /** True if the server that asks with the chosen message stops before the milestone. */
   boolean askerStops() {
-    IntStream meanwhile = IntStream.range(parting, goal == null ? parting : goal.index());
-    IntStream stops = meanwhile.filter(i -> run.event(i) instanceof TraceEvent.Kill);
-    return chosen != null && stops.anyMatch(i -> run.lane(i) == asker(chosen));
+    int stops = chosen == null ? -1 : run.killedAt(asker(chosen));
+    return goal != null && stops >= parting && stops < goal.index();
   }
 
   /** The last server that takes charge on the way. */

@@ -30,6 +30,8 @@ import paxoslab.visualizer.playback.Timeline;
 /** Tells a way by what sets it apart from the way of the other run. */
 final class WayWords {
   private static final String TRIES_AGAIN = " waits, and tries again.";
+  private static final String HANDLES_COPY = " handles the copy as usual, and no harm is done.";
+  private static final String LOGS_COPY = " logs the copy, too; only one entry may take effect.";
 
   private final Way way;
   private final Way other;
@@ -53,7 +55,9 @@ final class WayWords {
     } else if (chosen == null || goal == null) {
       return "";
     } else if (way.choice() == Kind.TWICE && way.endsLike(other)) {
-      return run.laneName(chosen.to()) + " handles the copy like any message, and no harm is done.";
+      boolean logs = run.isClient(chosen.from()) && !run.table().log().isEmpty();
+      boolean adds = logs && ends().anyMatch(one -> one.copy() && one.isHeard() && changes(one));
+      return run.laneName(chosen.to()) + (adds ? LOGS_COPY : HANDLES_COPY);
     } else if (winner != null) {
       String who = run.laneName(winner.proposer());
       String lost = other.proposal().map(Proposal::value).orElse("The other value");
@@ -251,6 +255,7 @@ final class WayWords {
   /** By their events: the milestone, and what leads there in the chosen message's place. */
   private Map<Integer, String> toGoal() {
     Map<Integer, String> steps = new HashMap<>();
+    int sent = chosen == null ? way.parting() : chosen.start();
     if (goal != null) {
       boolean timed = way.delay(other) != 0 && way.retry(other).isEmpty(); // A retry has the time.
       steps.put(goal.index(), (timed ? after(goal.index()) : "") + goal.step());
@@ -261,6 +266,7 @@ final class WayWords {
         .ifPresent(one -> add(steps, one.index(), one.stillReported(way.parting())));
     winner()
         .or(() -> new WayWords(other, way).winner().flatMap(its -> way.proposalOf(its.proposer())))
+        .or(() -> way.proposal().filter(p -> p.adopts() && p.index() > sent))
         .ifPresent(one -> add(steps, one.index(), one.words()));
     way.sibling(other).ifPresent(sibling -> addSibling(steps, sibling));
     // An entry that a server has missed may cost it an election, or its leader a search.

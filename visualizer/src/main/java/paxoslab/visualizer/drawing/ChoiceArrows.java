@@ -97,7 +97,7 @@ final class ChoiceArrows extends Marks {
     // A yes after a majority would make a knot, and another loss would be taken for the choice.
     boolean yes = timeline.isPaxosAlone() && !arrow.rejected() && isSeen(arrow.end());
     boolean spare = yes && Round.isSpare(timeline, arrow.end());
-    return !own && (spare || (arrow.isLost() && look.parts())) ? theme.faint(ink, 0.6) : ink;
+    return !own && (spare || (arrow.isLost() && look.parts())) ? theme.faint(ink, 0.7) : ink;
   }
 
   /** Says how many messages have moved out of sight. */

@@ -29,8 +29,10 @@ final class Legend extends Marks {
   Legend(Plan plan) {
     super(plan);
     if (timeline.parts().isPresent() && look.strip() == null) {
-      String part = timeline.parts().get().declared().word();
-      line("another " + part, theme.faint(theme.muted(), 0.3), 0);
+      line(
+          "another " + timeline.parts().get().declared().word(),
+          theme.faint(theme.muted(), 0.3),
+          0);
       return;
     }
     Stream<Arrow> kept = timeline.arrows().stream().limit(FIRST).filter(plan::isDrawn);

@@ -36,7 +36,6 @@ import paxoslab.visualizer.view.CompareView.Words;
 final class Asking {
   private static final String OPENING =
       "Page Down shows what goes wrong, and then compares that with peers that keep the rule.";
-  private static final String PARTED = "The clusters do different things";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
   private static final String BACK = "Switch to ballot %d's messages";
@@ -277,7 +276,7 @@ final class Asking {
     } else if (two != null && two.part(shown) && message == null && (over || breaks(now))) {
       Tale without = two.without(shown);
       String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
-      heading = without.broken() ? heading : PARTED;
+      heading = without.broken() ? heading : "The clusters do different things";
       // Until the prepared steps are over, a class follows one picture.
       return over
           ? new Words(heading, two.rule(), compares ? two.with(shown) : Tale.NONE, without)

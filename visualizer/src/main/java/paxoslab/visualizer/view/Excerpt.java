@@ -138,7 +138,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     told().forEach(step -> addRequest(kept, step));
     Predicate<Arrow> heard = a -> a.isHeard() && a.end() < end;
     addBallots(kept, end - 1);
-    kept.or(run.arrows().events(heard.and(a -> timeout(a) >= 0 && kept.get(timeout(a)))));
+    Predicate<Arrow> rival = a -> kept.get(timeout(a)) || (a.end() > message && a.end() < parting);
+    kept.or(run.arrows().events(heard.and(a -> timeout(a) >= 0).and(rival)));
     kept.or(run.arrows().events(heard.and(this::isFellow)));
     addReplies(kept, withClients ? first : run.size());
     Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && told().contains(a.start());

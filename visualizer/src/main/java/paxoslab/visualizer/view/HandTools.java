@@ -62,8 +62,8 @@ final class HandTools extends VBox {
 
   HandTools(Branches branches) {
     this.branches = branches;
-    back = button("Back to the run", "Back to the run (Esc)", branches::toggle);
-    undo = button("Undo", "Undo (Ctrl+Z)", branches::undo);
+    back = button("Back to the run", "Esc", branches::toggle);
+    undo = button("Undo", "Ctrl+Z", branches::undo);
     code = Styles.button(null, "Show my code", "The code that is wrong", this::showCode, "framed");
     fillWhenOpened(another, this::underWay);
     fillWhenOpened(rules, this::otherRules);
@@ -85,7 +85,7 @@ final class HandTools extends VBox {
     value.setPrefColumnCount(8);
     value.setOnAction(e -> step());
     row = new HBox(peer, call, new Label("instance"), instance, new Label("value"), value);
-    row.getChildren().add(button("Do it", "Do it (Enter)", this::step));
+    row.getChildren().add(button("Do it", "Enter", this::step));
     Keys.on(row, KeyCode.ESCAPE, this::close);
     Styles.shown(row, false);
     HBox tools = new HBox(back, undo, code, another, rules, more, legend);
@@ -119,8 +119,8 @@ final class HandTools extends VBox {
         .toList();
   }
 
-  private static Button button(String text, String tip, Runnable action) {
-    Button button = Styles.button(null, text, tip, action, "framed");
+  private static Button button(String text, String key, Runnable action) {
+    Button button = Styles.button(null, text, text + " (" + key + ")", action, "framed");
     button.setFocusTraversable(false);
     return button;
   }

@@ -52,10 +52,13 @@ class ConsequenceTest {
     assertThat(came.detail())
         .isEqualTo("p2 waits, and tries again. In both runs, \"first\" is chosen.");
     assertThat(came.without()).isEqualTo("As it ran, p2 learns \"first\"");
-    assertThat(steps(came.before())).containsExactly("After 4 ms, p2 learns \"first\"");
+    assertThat(steps(came.before())).endsWith("After 4 ms, p2 learns \"first\"");
     assertThat(came.inShort(false)).isEqualTo("Same, 530 ms later");
     assertThat(steps(came.after()))
-        .containsExactly("After 530 ms, p2 sends prepare 8", "p2 learns \"first\"");
+        .containsExactly(
+            "After 530 ms, p2 sends prepare 8",
+            "p1's promise has reported \"first\", so p2 gives up its own \"second\"",
+            "p2 learns \"first\"");
   }
 
   @Test
@@ -187,6 +190,19 @@ class ConsequenceTest {
   void aFollowerThatIsRepairedSaysWhyItRefuses() throws Exception {
     assertThat(steps(of("labs/raft/gallery/06-repair", "drop the heartbeat from s2 to s1").after()))
         .contains("s1 refuses the heartbeat, as its log differs from s2's");
+  }
+
+  @Test
+  void aCopyThatALeaderLogsIsNotCalledHarmless() throws Exception {
+    String twice = "deliver write \"a\" from c0 to s0 twice";
+    assertThat(of("labs/raft/gallery/03-next-leader", twice).detail())
+        .isEqualTo("s0 logs the copy, too; only one entry may take effect.");
+  }
+
+  @Test
+  void anAdoptionThatKeepsTheValueIsAStep() throws Exception {
+    assertThat(steps(of("docs/gallery/05-duel", "drop accept 3 \"left\" from p0 to p1").after()))
+        .startsWith("p0's promise has reported \"left\", so p1 gives up its own \"right\"");
   }
 
   @Test

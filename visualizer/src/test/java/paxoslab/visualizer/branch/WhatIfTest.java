@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.LessonRunner;
 import paxoslab.junit.ProjectRoot;
+import paxoslab.sim.Choices;
 import paxoslab.solution.Solution;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Choice;
@@ -221,6 +223,17 @@ class WhatIfTest {
     assertThat(branch.trace().events()).anyMatch(e -> isArrival(e, message));
     assertThat(branch.trace().events())
         .noneMatch(e -> e instanceof TraceEvent.Drop gone && gone.send() == message);
+  }
+
+  @Test
+  void aSavedRunInWhichAllMessagesWaitStillOpensAndPlaysAgain() throws Exception {
+    Trace held = reference("A01").again(Map.of(Choices.HELD, 1L));
+    assertThat(held.events())
+        .noneMatch(e -> e instanceof TraceEvent.Deliver d && d.from() != d.to());
+    Path file = directory.resolve("held.jsonl");
+    TraceWriter.write(file, held);
+    assertThat(WhatIf.of(TraceReader.read(file).trace(), REFERENCE).original().trace())
+        .isEqualTo(held);
   }
 
   // ---- what comes of it ----
