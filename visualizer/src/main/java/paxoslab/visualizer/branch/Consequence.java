@@ -93,7 +93,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      detail = untouched.part(upper) + " The code is still wrong" + where(broke, code) + ".";
+      detail = hidden(lower) + " The code is still wrong" + where(broke, code) + ".";
     } else {
       result = first.same() ? "nothing changes" : result(before, after);
       detail = told.reason() + (after.endsLike(before) ? "" : unharmed(before, after, question));
@@ -128,6 +128,13 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   public String without() {
     String end = before.verdict();
     return before.title() + ", " + Character.toLowerCase(end.charAt(0)) + end.substring(1);
+  }
+
+  /** Why faulty peers break no rule. */
+  private static String hidden(Tale tale) {
+    Optional<Integer> made = tale.wrong().stream().sorted().findFirst().map(tale.events()::indexOf);
+    return made.map(i -> "Step " + (i + 1) + " is still a mistake, but now no message exposes it.")
+        .orElse("In this order of messages, the mistake happens to do no harm.");
   }
 
   /** Names the server that breaks the same rule, if the verdict does. */

@@ -125,18 +125,6 @@ final class WayWords {
         .orElse("");
   }
 
-  /** The part that the chosen message has in a mistake, of whose proof some steps are to come. */
-  String part(Tale proof) {
-    List<Integer> steps = proof.events().stream().map(run::column).toList();
-    int step = chosen == null || !chosen.isHeard() ? -1 : steps.indexOf(run.column(chosen.end()));
-    if (chosen == null || step < 0) {
-      return "The mistake shows only in some orders of messages.";
-    }
-    String how = "this message led to the mistake.";
-    String last = "the mistake showed when " + run.laneName(chosen.to()) + " handled this message.";
-    return proof.title() + ", " + (step == steps.size() - 1 ? last : how);
-  }
-
   /** Says how the run gets to its mistake without the message; "" if nothing stands in for it. */
   String despite() {
     boolean late = way.choice() == Kind.DELAY && chosen != null && chosen.end() < 0;

@@ -128,8 +128,9 @@ final class ChoiceArrows extends Marks {
     labels.reserve(Box.around(sign, 2 * disc, 2 * disc));
     Font large = sketch.font(18, true);
     double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS; // By hand, it would hide its own head.
-    labels.atOrBeside(
-        sign, disc, Side.AFTER, List.of(line), name(arrow), large, theme.text(), rank);
+    double apart = look.isByHand() ? disc : 1.8 * disc;
+    List<Line> way = List.of(line);
+    labels.atOrBeside(sign, apart, Side.AFTER, way, name(arrow), large, theme.text(), rank);
   }
 
   /** By hand it points to its receiver, unless it only confirms a decision, or crowds a proof. */
@@ -150,8 +151,8 @@ final class ChoiceArrows extends Marks {
       sketch.dashed(from, tip, 2, 2, theme.faint(ink(arrow), 0.7)); // Nobody is asked about it.
     } else if (waits) {
       name(arrow, point(arrow, from, to, 2, 4), "");
-      if (isLate(arrow) || sent < proposals.length()) {
-        say(to, Side.AFTER, isLate(arrow) ? "1 s late" : "on its way");
+      if (isLate(arrow)) {
+        say(to, Side.AFTER, "1 s late");
       }
     }
   }

@@ -36,7 +36,7 @@ public final class Columns {
   private static final double NUMBERED = 1.5;
 
   /** By hand, the messages of the last ballot that are still under way lie before a proposal. */
-  private static final double NEW_BALLOT = 2.4;
+  private static final double NEW_BALLOT = 2.7;
 
   /** The sign of a pause stands in the middle of so many columns. */
   static final double PAUSE = 1.4;

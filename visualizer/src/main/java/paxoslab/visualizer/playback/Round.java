@@ -30,11 +30,10 @@ public record Round(TraceEvent.Send asked, List<Arrow> yes) {
     return run.isIdle(index) && 2 * others > run.peerLanes().size();
   }
 
-  /** True in Paxos for a plain yes whose receiver has gone on to another phase without it. */
+  /** True in Paxos for a yes whose receiver has gone on to another phase without it. */
   public static boolean isNeedless(Timeline run, Arrow reply) {
     int sent = reply.start();
-    boolean plain = Messages.isYes(run.carries(sent)) && !run.bringsValue(sent);
-    return plain
+    return Messages.isYes(run.carries(sent))
         && run.arrows().stream()
             .filter(a -> a.kind() == Arrow.Kind.REQUEST && a.start() > run.matter().sentAt(sent))
             .anyMatch(a -> a.from() == reply.to() && a.phase() != reply.phase());

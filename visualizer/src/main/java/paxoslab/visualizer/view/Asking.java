@@ -119,7 +119,7 @@ final class Asking {
         boxes.add(offer(change.key(), shown.answer(change), () -> choose(change)));
       }
       if (now.isByHand() && message.end(Kind.TWICE).isEmpty()) {
-        boxes.add(Boxes.choice("", "Only a request can come twice", () -> {}, "open", "none"));
+        boxes.add(Boxes.choice("", "This network copies only requests", () -> {}, "open", "none"));
       }
       if (now.isByHand()) {
         boxes.add(Styles.styled(rival(message), "further"));
@@ -150,7 +150,7 @@ final class Asking {
       boolean turns = now.two() == null && HandWords.turn(shown).isPresent() && !proposes;
       view.headline.leadWithDetail(turns);
       String chosen = end && !both ? HandWords.chosen(run.timeline()) : "";
-      view.headline.recall(turns || words.heading().contains(chosen) ? "" : chosen);
+      view.headline.recall((words.heading() + words.detail()).contains(chosen) ? "" : chosen);
     }
     if (over && end && broken == null && now.two() == null && message == null) {
       view.headline.stress("", true);

@@ -164,20 +164,15 @@ class ConsequenceTest {
   }
 
   @Test
-  void aHiddenMistakeSaysWhichPartTheMessageHadInIt() throws Exception {
+  void aHiddenMistakeSaysWhetherItIsStillMade() throws Exception {
     String run = "labs/raft/gallery/forgotten-vote";
     Consequence came = of(run, "drop \"vote in term 1?\" from s0 to s1");
     assertThat(came.detail())
-        .startsWith("As it ran, the mistake showed when s1 handled this message.");
+        .startsWith("Step 2 is still a mistake, but now no message exposes it.");
     assertThat(came.inShort(false)).isEqualTo("Mistake hidden");
     assertThat(came.inShort(true)).isEqualTo("s1's mistake shows");
-
-    Path file = ROOT.resolve("docs/gallery/03-why-promises.jsonl");
-    Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
-    assertThat(of(file, "drop prepare 4 from p1 to p0", branch -> noted).detail())
-        .startsWith("As it ran, this message led to the mistake.");
-    assertThat(of(file, "drop promise 3 from p2 to p0", branch -> noted).detail())
-        .startsWith("The mistake shows only in some orders of messages.");
+    assertThat(of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0").detail())
+        .startsWith("In this order of messages, the mistake happens to do no harm.");
   }
 
   @Test

@@ -82,11 +82,6 @@ class ChoiceArrowsTest {
   }
 
   @Test
-  void aMessageOfTheOlderBallotIsSaidToBeStillOnItsWay() {
-    assertThat(word("on its way").left().x()).isLessThan(word("prepare 5").left().x());
-  }
-
-  @Test
   void aLateMessageStaysWhereItWasSent() {
     assertThat(word("1 s late").left().x()).isLessThan(word("prepare 5").left().x());
   }
