@@ -37,7 +37,7 @@ public record HandWords(String heading, String detail) {
     // At the end, an adoption says why another proposal has lost.
     boolean ends = isOver(run.timeline()) && !isOver(run.parent().orElseThrow().timeline());
     Integer adopted = ends ? turns(run.timeline()).floorKey(run.lastStep()) : null;
-    String detail = adopted == null ? news(run) : "Why: " + adopts(run.timeline(), adopted);
+    String detail = adopted == null ? news(run) : "Earlier: " + adopts(run.timeline(), adopted);
     return new HandWords(question.isEmpty() ? idle : question, detail);
   }
 
