@@ -44,9 +44,11 @@ public final class Branch {
 
   /** All ends of the message that a change of this run is about; the change alone without one. */
   public List<Change> ends(Change one) {
-    Stream<InFlight> waiting = at(one.after()).waiting().stream();
-    Optional<InFlight> same = waiting.filter(its -> its.message() == one.message()).findFirst();
-    return same.map(InFlight::ends).orElse(List.of(one));
+    return message(one).map(InFlight::ends).orElse(List.of(one));
+  }
+
+  public Optional<InFlight> message(Change one) {
+    return at(one.after()).waiting().stream().filter(m -> m.message() == one.message()).findFirst();
   }
 
   /** One of these ends as an answer to the question about its message. */

@@ -121,7 +121,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       String shows = who.isEmpty() ? "A rule breaks" : who + "'s mistake shows";
       return alike ? "Same mistake, by " + who : shows;
     }
-    return end.equals(Tale.HIDDEN) ? "Mistake hidden" : end.replaceFirst(", whose .*", "");
+    return tale(without).isHidden() ? "Mistake hidden" : end.replaceFirst(", whose .*", "");
   }
 
   /** The headline of the run without the choice. */
@@ -183,7 +183,9 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       return leads ? again : is.words() + (was == null ? "" : " instead");
     }
     String when = after.when(before);
-    return is.words() + (when.isEmpty() ? " all the same" : " anyway, " + when);
+    String how =
+        after.choice() == Change.Kind.DELAY && !after.needsChosen() ? "without it" : "anyway";
+    return is.words() + (when.isEmpty() ? " all the same" : " " + how + ", " + when);
   }
 
   /**

@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.api.AcceptArgs;
-import paxoslab.api.AcceptReply;
 import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
@@ -20,7 +19,6 @@ import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.wire.Messages;
 
 /** The words above a run by hand: what its last step has done, and what is asked now. */
 public record HandWords(String heading, String detail) {
@@ -34,11 +32,20 @@ public record HandWords(String heading, String detail) {
     Optional<String> chosen = Milestone.chosen(run.timeline());
     String idle =
         chosen.map(one -> learned(run.timeline(), one)).orElse("No message is due. What next?");
-    // At the end, an adoption says why another proposal has lost.
-    boolean ends = isOver(run.timeline()) && !isOver(run.parent().orElseThrow().timeline());
-    Integer adopted = ends ? turns(run.timeline()).floorKey(run.lastStep()) : null;
-    String detail = adopted == null ? news(run) : "Earlier: " + adopts(run.timeline(), adopted);
-    return new HandWords(question.isEmpty() ? idle : question, detail);
+    return new HandWords(question.isEmpty() ? idle : question, news(run) + hint(run));
+  }
+
+  /** After a proposal, what a newcomer may wonder about. */
+  private static String hint(Branch run) {
+    long ballots =
+        run.timeline().peerLanes().stream()
+            .flatMap(p -> Ballot.last(run.timeline(), p).stream())
+            .count();
+    String hint =
+        ballots > 1
+            ? " To go on with another ballot, click its card below."
+            : " Its ballot is a number that no other peer uses.";
+    return run.title().contains(" start(") && !isOver(run.timeline()) && ballots > 0 ? hint : "";
   }
 
   /** The news of the last step, if a value is chosen or adopted there. */
@@ -50,13 +57,6 @@ public record HandWords(String heading, String detail) {
     Stream<String> adopted =
         IntStream.range(first, timeline.size()).mapToObj(i -> adopts(timeline, i));
     return Stream.concat(chosen, adopted).filter(words -> !words.isEmpty()).findFirst();
-  }
-
-  /** Such as {@code "a" is chosen}, if a majority has accepted that, whatever peers say; or "". */
-  public static String chosen(Timeline run) {
-    Stream<Milestone> all = Milestone.decisions(run, 0).stream();
-    Stream<Milestone> voted = all.filter(one -> run.carries(one.index()) instanceof AcceptReply);
-    return voted.map(Milestone::words).reduce("", (earlier, later) -> later);
   }
 
   /** True once all peers have learned a value. */
@@ -101,7 +101,7 @@ public record HandWords(String heading, String detail) {
     fate += change.kind() == Change.Kind.DELAY ? ", and waits. Tab asks about it again" : "";
     return IntStream.range(first, timeline.size())
         .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))
-        .mapToObj(i -> heard(timeline, i) + told(captions.at(i)) + count(timeline, i))
+        .mapToObj(i -> heard(timeline, i) + told(captions.at(i)))
         .findFirst()
         .orElse(Evidence.asHeadline(plain(change.words()) + " " + fate).strip() + ".");
   }
@@ -121,16 +121,6 @@ public record HandWords(String heading, String detail) {
     List<String> peers = yes.stream().map(one -> run.laneName(one.from())).sorted().toList();
     boolean asks = run.carries(index) instanceof AcceptArgs && peers.size() > 1;
     return asks ? "With the promises of " + Names.listed(peers) + ", " : "";
-  }
-
-  /** How many have said yes, if a peer does so at an event. */
-  private static String count(Timeline run, int index) {
-    List<String> yes = Messages.isYes(run.carries(index)) ? Round.agreed(index, run) : List.of();
-    String deed = run.carries(index) instanceof AcceptReply ? "accepted" : "promised";
-    int all = run.peerLanes().size();
-    String count = " Now %d of %d %s %s: %s.";
-    String have = yes.size() == 1 ? "has" : "have";
-    return yes.isEmpty() ? "" : count.formatted(yes.size(), all, have, deed, Names.listed(yes));
   }
 
   /** That a peer gives up its own value, if it asks for another one at an event. */

@@ -10,20 +10,20 @@ import java.util.Optional;
  * @param message the id of its Send or Reply
  * @param from the sender's index
  * @param to the receiver's index
- * @param ballot -1 if it has none
  * @param isPolite true for a reply on which nothing depends
  * @param due if somebody has put it off, the virtual time at which it comes; else 0
  * @param ends it arrives now, is lost, comes later, or twice: each at most once, in this order
+ * @param noCopy why it can't come twice; empty if it can
  */
 public record InFlight(
     String text,
     int message,
     int from,
     int to,
-    int ballot,
     boolean isPolite,
     long due,
-    List<Change> ends) {
+    List<Change> ends,
+    String noCopy) {
   /** True if one of its ends has these words. */
   public boolean has(String step) {
     return ends.stream().anyMatch(end -> end.text().equals(step));

@@ -179,11 +179,8 @@ final class Offers {
         late.put(Choices.LASTS, Math.max(due + Arrow.DELAY + ANSWER, lasts));
       }
       ends.add(change(Kind.DELAY, words, arrow, false, late));
-      // The run ends where a rule breaks, so there no copy would arrive.
-      int breaks = timeline.trace().failure().map(timeline::indexOf).orElse(-1);
-      boolean fatal =
-          heard && breaks >= 0 && timeline.column(breaks) == timeline.column(arrow.end());
-      if (arrow.kind() == Arrow.Kind.REQUEST && arrives && !isLostHere(arrow) && !fatal) {
+      String noCopy = noCopy(arrow, arrives);
+      if (noCopy.isEmpty()) {
         Map<String, Long> twice = new LinkedHashMap<>(next);
         twice.put(loss(arrow).twiceKey(), 1L);
         ends.add(change(Kind.TWICE, words, arrow, false, twice));
@@ -192,9 +189,19 @@ final class Offers {
       long comes = takes < Arrow.DELAY ? 0 : sent + takes;
       boolean polite = words.startsWith("the reply \"ok\"");
       polite |= byHand && Round.isNeedless(timeline, arrow);
-      int ballot = timeline.matter().ballot(arrow.start());
-      return new InFlight(
-          words, loss(arrow).event(), arrow.from(), arrow.to(), ballot, polite, comes, ends);
+      int id = loss(arrow).event();
+      return new InFlight(words, id, arrow.from(), arrow.to(), polite, comes, ends, noCopy);
+    }
+
+    private String noCopy(Arrow arrow, boolean arrives) {
+      int breaks = timeline.trace().failure().map(timeline::indexOf).orElse(-1);
+      boolean ends = arrow.isHeard() && breaks >= 0;
+      if (arrow.kind() == Arrow.Kind.REPLY) {
+        return "this network copies only requests";
+      } else if (ends && timeline.column(breaks) == timeline.column(arrow.end())) {
+        return "the run ends as soon as it arrives";
+      }
+      return arrives && !isLostHere(arrow) ? "" : "it doesn't get through";
     }
 
     /** One end of a message; without edits if it ran so. */

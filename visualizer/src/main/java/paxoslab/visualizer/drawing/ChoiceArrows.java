@@ -69,7 +69,7 @@ final class ChoiceArrows extends Marks {
       } else if (arrow.isHeard() || (isChosen(arrow) && !arrow.isLost())) {
         arrives(arrow);
       } else {
-        lost(arrow);
+        stops(arrow);
       }
     }
     // The sign of the question keeps off all other messages, so it comes last.
@@ -141,65 +141,65 @@ final class ChoiceArrows extends Marks {
     boolean crowds = look.parts() || !plan.findings().isEmpty();
     boolean waits = look.isByHand() && !crowds && view.shows(sent) && !polite;
     boolean tells = timeline.table().asksForVote(sent) || timeline.bringsValue(sent);
-    Point to = shortOf(arrow, from, from.x() + view.columnWidth());
-    if (isChosen(arrow) && !arrow.copy()) {
+    // A reply from far away keeps off that of a nearer peer.
+    boolean far = arrow.kind() == Kind.REPLY && Math.abs(arrow.from() - arrow.to()) > 1;
+    Point to = shortOf(arrow, from, from.x() + (far ? 1.5 : 1) * view.columnWidth());
+    if (isChosen(arrow) && !arrow.copy() && look.steps().endsLate()) {
       late(arrow);
+    } else if (isChosen(arrow) ? !arrow.copy() : waits && isLate(arrow)) {
+      stops(arrow);
     } else if (!look.isByHand() && !look.parts() && tells) {
       name(arrow, point(arrow, from, to, 2, 4), ""); // The run may go on with it.
-    } else if (waits && !isLate(arrow) && Round.isNeedless(timeline, arrow)) {
+    } else if (waits && Round.isNeedless(timeline, arrow)) {
       Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
       sketch.dashed(from, tip, 2, 2, theme.faint(ink(arrow), 0.7)); // Nobody is asked about it.
     } else if (waits) {
       name(arrow, point(arrow, from, to, 2, 4), "");
-      if (isLate(arrow)) {
-        say(to, Side.AFTER, "1 s late");
-      }
     }
   }
 
-  /** The chosen message comes after all that is drawn; only a step of its own shows it arrive. */
+  /** The chosen message arrives after all that is drawn, in a step of its own. */
   private void late(Arrow arrow) {
     double disc = sketch.px(FindingMarks.DISC);
     Point end = new Point(view.area().right() - disc, view.y(arrow.to()));
     Wait wait = waits(arrow, end.x() - sketch.px(2 * TRACK));
-    if (look.steps().endsLate()) {
-      point(arrow, wait.end(), Sketch.back(end, wait.end().angleTo(end), disc), width(arrow), 0);
-      PauseMarks.sign(sketch, wait.end().plus(-sketch.px(TRACK), 0));
-      String number = "" + (plan.evidence().size() + 1);
-      FindingMarks.disc(sketch, end, number, FindingMarks.DISC, theme.text());
-      labels.reserve(Box.around(end, 2 * disc, 2 * disc));
-      String fate = arrow.refusal(timeline).isPresent() ? "1 s late, refused" : "1 s late";
-      Side side = arrow.to() > arrow.from() ? Side.BELOW : Side.MIDDLE;
-      labels.at(end, disc, side, fate, strong, theme.text(), 2 * TELLS);
-    } else {
-      point(arrow, wait.end(), shortOf(arrow, wait.end(), view.area().right()), 3, 4);
-      String fate = (plan.isNumbered(arrow.start()) ? name(arrow) + ", " : "") + "1 s late";
-      labels.on(List.of(wait.line()), fate, strong, theme.text(), 2 * TELLS);
-    }
-    if (!plan.isNumbered(arrow.start())) {
-      nameChosen(arrow, wait.line());
-    }
+    point(arrow, wait.end(), Sketch.back(end, wait.end().angleTo(end), disc), width(arrow), 0);
+    PauseMarks.clock(sketch, wait.end(), sketch.px(1.5 * CROSS));
+    String number = "" + (plan.evidence().size() + 1);
+    FindingMarks.disc(sketch, end, number, FindingMarks.DISC, theme.text());
+    labels.reserve(Box.around(end, 2 * disc, 2 * disc));
+    String fate = arrow.refusal(timeline).isPresent() ? "1 s late, refused" : "1 s late";
+    Side side = arrow.to() > arrow.from() ? Side.BELOW : Side.MIDDLE;
+    labels.at(end, disc, side, fate, strong, theme.text(), 2 * TELLS);
+    nameChosen(arrow, wait.line());
   }
 
-  private void lost(Arrow arrow) {
+  /** A message that is lost ends at a cross, and one that is still late at a clock. */
+  private void stops(Arrow arrow) {
     // Unless it is played by hand, its way parts from those of the messages that arrive.
     boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
     boolean outer = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
     double own = next && (outer || !timeline.isPaxosAlone()) ? 1.6 : 0.4;
     double share = look.isByHand() ? 1 : isChosen(arrow) ? own : next ? 1.2 : 0.5;
-    double column =
-        Math.max(view.x(arrow.end()), view.x(arrow.start()) + share * view.columnWidth());
-    boolean cut = Route.isCut(arrow, timeline);
-    Point from = setsOut(arrow, cut ? 0 : column);
+    boolean late = !isSeen(arrow.end());
+    double column = view.x(arrow.start()) + share * view.columnWidth();
+    column = late ? column : Math.max(view.x(arrow.end()), column);
+    boolean cut = !late && Route.isCut(arrow, timeline);
+    Point from = setsOut(arrow, cut || late ? 0 : column);
     Point to = cut ? Route.of(arrow, view).end() : shortOf(arrow, from, column);
     boolean told = look.isByHand() || isChosen(arrow);
-    double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS : CROSS);
-    sketch.line(from, to, width(arrow), ink(arrow));
-    sketch.add(new Mark.Cross(to, size, 0.4 * size, told ? theme.text() : ink(arrow)));
+    double size = sketch.px(late ? 1.5 * CROSS : isChosen(arrow) ? 1.3 * CROSS : CROSS);
+    sketch.dashed(from, to, width(arrow), late ? 4 : 0, ink(arrow));
+    if (late) {
+      PauseMarks.clock(sketch, to, size);
+    } else {
+      sketch.add(new Mark.Cross(to, size, 0.4 * size, told ? theme.text() : ink(arrow)));
+    }
     labels.reserve(Box.around(to, 2 * size, 2 * size));
     Line line = labels.line(List.of(from, to));
     if (told) {
-      say(to, Side.AFTER, arrow.isLost() ? "lost" : "unheard");
+      String fate = late ? "late (to " + timeline.laneName(arrow.to()) + ")" : "unheard";
+      say(to, Side.AFTER, arrow.isLost() && !late ? "lost" : fate);
       name(arrow, line, "");
     }
   }
@@ -302,7 +302,7 @@ final class ChoiceArrows extends Marks {
     // By hand, a word that covers another message would be taken for its fate.
     double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS + 1;
     Font letters = look.isByHand() ? font : strong;
-    labels.at(at, sketch.px(1.3 * CROSS), side, fate, letters, theme.text(), rank);
+    labels.at(at, sketch.px(1.5 * CROSS), side, fate, letters, theme.text(), rank);
   }
 
   /** The word of a message that has waited stands at its wait, near its sender. */

@@ -86,7 +86,18 @@ final class ChoiceMarks extends Marks {
       boolean starts = timeline.event(first) instanceof TraceEvent.Call && plan.isKept(first);
       Point at = view.at(index, reply.from()).plus(starts ? sketch.px(2.4 * VOTE) : 0, 0);
       sketch.add(new Mark.Disc(at, sketch.px(VOTE), theme.phase(reply.phase())));
+      boolean alone = own && look.parts() && reply.phase() == Phase.ACCEPT && !sendsAt(index);
+      if (alone && !plan.isNumbered(index)) {
+        String words = "accepts " + timeline.matter().ballot(index);
+        int ink = theme.words(theme.accept());
+        labels.at(at, sketch.px(RING), Side.BELOW, words, sketch.font(14, false), ink, TURN);
+      }
     }
+  }
+
+  private boolean sendsAt(int index) {
+    return timeline.arrows().stream()
+        .anyMatch(a -> plan.isWith(index, a.start()) && plan.isDrawn(a) && !a.loopback());
   }
 
   /** The acceptances that make a majority: no peer knows of that yet, so no sign says it. */

@@ -76,6 +76,15 @@ final class PauseMarks extends Marks {
     }
   }
 
+  /** The sign of a message that is late. */
+  static void clock(Sketch sketch, Point at, double radius) {
+    int ink = sketch.theme().text();
+    sketch.add(new Mark.Disc(at, radius, sketch.theme().ground()));
+    sketch.add(new Mark.Ring(at, radius, sketch.px(2), ink));
+    List<Point> hands = List.of(at.plus(0, -0.6 * radius), at, at.plus(0.5 * radius, 0));
+    sketch.add(new Mark.Path(hands, sketch.px(2), 0, ink));
+  }
+
   /** Below and above a break, the nearest first, also a little aside. */
   private List<Point> beside(Point middle, Font font) {
     List<Point> places = new ArrayList<>();

@@ -16,7 +16,6 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
-import paxoslab.explore.LiveStep;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
@@ -38,15 +37,16 @@ final class Asking {
       "Page Down shows what goes wrong, and then compares that with peers that keep the rule.";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
-  private static final String BACK = "Switch to ballot %d's messages";
-  private static final String PROPOSE = "Let a peer propose a new value";
+
+  /** The first key of the ballots' cards; the lower ones belong to the ends of a message. */
+  private static final int CARDS = 5;
 
   private final Branches branches;
   private final Outcome outcome;
   private final CompareView view;
 
   /** The actions of the boxes, by their keys. */
-  private final Map<String, Runnable> offered = new HashMap<>();
+  final Map<String, Runnable> offered = new HashMap<>();
 
   private Moment moment = Moment.NOTHING;
 
@@ -60,9 +60,6 @@ final class Asking {
 
   /** True if somebody wants to choose, although a next step is prepared. */
   private boolean decides;
-
-  /** True if somebody wants to let a peer propose, although a message waits. */
-  private boolean proposes;
 
   /** True while somebody looks at the run with the rule, or at that without their choice. */
   boolean compares;
@@ -89,7 +86,6 @@ final class Asking {
       asked = now.first(moment.waiting()).message();
     }
     decides &= of == shown;
-    proposes &= of == shown;
     compares = of == shown ? compares : unchanged;
     unchanged &= of == shown;
     of = shown;
@@ -103,27 +99,23 @@ final class Asking {
     }
 
     Finding broken = end ? shown.trace().failure().orElse(null) : null;
-    String next = decides || proposes || broken != null ? "" : now.upcoming();
+    String next = decides || broken != null ? "" : now.upcoming();
     // By hand nobody wants to be asked about a reply that changes nothing, or asked again.
-    boolean over = now.isByHand() && !proposes && HandWords.isOver(run.timeline());
+    boolean over = now.isByHand() && HandWords.isOver(run.timeline());
     Predicate<InFlight> due = one -> decides || !now.isByHand() || (one.isUrgent() && !over);
-    InFlight message = asked().filter(due).filter(any -> next.isEmpty() && !proposes).orElse(null);
+    InFlight message = asked().filter(due).filter(any -> next.isEmpty()).orElse(null);
     Words words = words(now, run, message, broken);
     boolean both = !words.lower().equals(Tale.NONE);
+    BallotCards cards = new BallotCards(branches, shown, message);
     List<Node> boxes = new ArrayList<>();
     if (message != null) {
       if (!now.isByHand() && message.ends().stream().noneMatch(Change::asItRan)) {
         boxes.add(offer("R", shown.unchanged(), () -> showUnchanged(message)));
       }
       for (Change change : message.ends()) {
-        boxes.add(offer(change.key(), shown.answer(change), () -> choose(change)));
+        boxes.add(answer(shown, change, () -> choose(change)));
       }
-      if (now.isByHand() && message.end(Kind.TWICE).isEmpty()) {
-        boxes.add(Boxes.choice("", "This network copies only requests", () -> {}, "open", "none"));
-      }
-      if (now.isByHand()) {
-        boxes.add(Styles.styled(rival(message), "further"));
-      }
+      noCopy(message).forEach(boxes::add);
     } else if (!next.isEmpty()) {
       String step =
           Objects.requireNonNull(now.two()).progress(shown) + ": " + HandWords.plain(next);
@@ -134,23 +126,16 @@ final class Asking {
     } else if (broken != null && !both) {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));
       boxes.addAll(Boxes.of(slide, branches.window, false));
-    } else if (end && broken == null && over) {
-      // These have letters: the digit that delivers each message shall stop here.
-      rest().ifPresent(one -> boxes.add(offer("D", arrives(one), () -> branches.play(one))));
-      boxes.add(offer("N", PROPOSE, this::toggleProposals));
-      boxes.add(offer("R", "Start again", branches::restart));
     } else if (end && broken == null && now.isByHand()) {
-      boxes.addAll(idle(shown));
+      boxes.addAll(shown.number() == 0 ? cards.all(1) : idle(over));
     }
     // A rule that only one of two clusters breaks doesn't end the run.
     boolean shows = words.lower().broken() || (message == null && breaks(now));
     Finding wrong = shows ? shown.trace().findings().get(0) : broken;
     view.tell(words, wrong, boxes);
     if (now.isByHand() && shown.number() > 0) {
-      boolean turns = now.two() == null && HandWords.turn(shown).isPresent() && !proposes;
-      view.headline.leadWithDetail(turns);
-      String chosen = end && !both ? HandWords.chosen(run.timeline()) : "";
-      view.headline.recall((words.heading() + words.detail()).contains(chosen) ? "" : chosen);
+      view.headline.leadWithDetail(now.two() == null && HandWords.turn(shown).isPresent());
+      view.steps.show(both ? List.of() : cards.all(CARDS));
     }
     if (over && end && broken == null && now.two() == null && message == null) {
       view.headline.stress("", true);
@@ -185,22 +170,15 @@ final class Asking {
     branches.tools.legend.paint(view.lower::legend);
   }
 
-  /** The actions that a run by hand offers while the window asks about no message. */
-  private List<Node> idle(Branch run) {
+  /**
+   * The actions that a run by hand offers while the window asks about no message. They have
+   * letters: the digit that delivers each message shall stop here.
+   */
+  private List<Node> idle(boolean over) {
     List<Node> boxes = new ArrayList<>();
-    if (proposes || run.number() == 0) {
-      for (int lane : HandTools.proposers(run).toList()) {
-        LiveStep step = LiveStep.start(lane, 0, HandTools.nextValue(run));
-        boxes.add(offer("" + (lane + 1), HandWords.plain(step.text()), () -> branches.play(step)));
-      }
-    } else {
-      rest().ifPresent(late -> boxes.add(offer("D", arrives(late), () -> branches.play(late))));
-      boxes.add(offer("J", "Time passes", branches::passToNextTimeout));
-      boxes.add(offer("N", PROPOSE, this::toggleProposals));
-    }
-    if (proposes) {
-      boxes.add(offer("S", "Something else…", branches.tools::ask));
-    }
+    rest().ifPresent(late -> boxes.add(offer("D", arrives(late), () -> branches.play(late))));
+    Node waits = offer("J", "Time passes", branches::passToNextTimeout);
+    boxes.add(over ? offer("R", "Start again", branches::restart) : waits);
     return boxes;
   }
 
@@ -212,12 +190,6 @@ final class Asking {
 
   private static String arrives(Change delivery) {
     return Evidence.asHeadline(HandWords.plain(delivery.text()).replaceFirst(" from \\w+", ""));
-  }
-
-  /** Offers proposals in the place of a message's ends, or those ends again. */
-  void toggleProposals() {
-    proposes = !proposes;
-    branches.moved();
   }
 
   private void choose(Change change) {
@@ -236,27 +208,28 @@ final class Asking {
   }
 
   /** A box that does something, as its key does. */
-  Node offer(String key, String words, Runnable action) {
+  HBox offer(String key, String words, Runnable action) {
     offered.put(key, action);
     HBox box = Boxes.choice("key " + key, words, action, "open", "keyed");
     box.getChildren().get(0).toFront(); // Before the words, a key would read as a step's number.
     return box;
   }
 
+  /** The box for an end of a message, with the sign that the picture gives it. */
+  HBox answer(Branch run, Change end, Runnable action) {
+    Icon sign = List.of(Icon.ARRIVES, Icon.CLOSE, Icon.LATE, Icon.TWICE).get(end.kind().ordinal());
+    return Boxes.signed(offer(end.key(), run.answer(end), action), sign);
+  }
+
+  /** Holds the place of the last answer where a message can't come twice, and says why. */
+  static Stream<Node> noCopy(InFlight message) {
+    Stream<String> why = Stream.of(message.noCopy()).filter(words -> !words.isEmpty());
+    return why.map(words -> Boxes.passive("It can't come twice: " + words));
+  }
+
   /** The message that is asked about. */
   Optional<InFlight> asked() {
     return moment.waiting().stream().filter(message -> message.message() == asked).findFirst();
-  }
-
-  /** Two proposers duel only if somebody lets a second one begin, and goes back and forth. */
-  private Node rival(InFlight asked) {
-    return moment.waiting().stream()
-        .filter(
-            one -> Math.min(one.ballot(), asked.ballot()) >= 0 && one.ballot() != asked.ballot())
-        .filter(one -> !one.isPolite())
-        .max(Comparator.comparing(InFlight::isUrgent))
-        .map(one -> offer("E", BACK.formatted(one.ballot()), () -> about(one)))
-        .orElseGet(() -> offer("N", "Let another peer propose", this::toggleProposals));
   }
 
   // ---- words ----
@@ -271,9 +244,7 @@ final class Asking {
         message == null ? "" : "What becomes of " + HandWords.plain(message.text()) + late + "?";
     String verdict = broken == null ? "" : Evidence.of(broken, run.timeline()).verdict();
     boolean over = broken != null || now.upcoming().isEmpty();
-    if (proposes) {
-      return new Words("Which peer proposes a value?", "Until you choose, no message moves.");
-    } else if (two != null && two.part(shown) && message == null && (over || breaks(now))) {
+    if (two != null && two.part(shown) && message == null && (over || breaks(now))) {
       Tale without = two.without(shown);
       String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
       heading = without.broken() ? heading : "The clusters do different things";
@@ -322,8 +293,6 @@ final class Asking {
       case RIGHT -> branches.isByHand() ? null : () -> move(1);
       case TAB -> outcomeOf == null ? () -> next(key.isShiftDown() ? -1 : 1) : this::further;
       case ENTER, A -> key.getTarget() instanceof ButtonBase ? null : branches::deliverAll;
-      case ESCAPE -> proposes ? this::toggleProposals : null;
-      case N -> branches.isByHand() ? this::toggleProposals : null;
       case J -> branches.isByHand() ? branches::passToNextTimeout : null;
       case S -> branches.isByHand() ? branches.tools::ask : null;
       default -> offered.get(key.getCode().getName());
@@ -354,7 +323,6 @@ final class Asking {
 
   void about(InFlight message) {
     decides = true;
-    proposes = false;
     asked = message.message();
     branches.moved();
     branches.window.focus();

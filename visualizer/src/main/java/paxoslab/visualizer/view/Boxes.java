@@ -35,7 +35,7 @@ final class Boxes extends VBox {
     int wide = (boxes.size() + rows - 1) / rows;
     getChildren().clear();
     for (int from = 0; from < boxes.size(); from += wide) {
-      HBox row = Styles.styled(new HBox(), "choices");
+      HBox row = Styles.styled(new HBox(), "choices", wide == ROW ? "full" : "roomy");
       row.getChildren().addAll(boxes.subList(from, Math.min(boxes.size(), from + wide)));
       getChildren().add(row);
     }
@@ -56,11 +56,25 @@ final class Boxes extends VBox {
     return Styles.clickable(box, text, action, state);
   }
 
+  /** One that can't be chosen. */
+  static HBox passive(String text) {
+    return Styles.styled(box(new Region(), new VBox(Styles.text(text))), "open", "none");
+  }
+
+  private static VBox words(HBox box) {
+    return (VBox) box.getChildren().filtered(VBox.class::isInstance).get(0);
+  }
+
+  static HBox signed(HBox box, Icon sign) {
+    ((Label) words(box).getChildren().get(0)).setGraphic(sign.node());
+    return box;
+  }
+
   /** Lets an answer say how the run ends with a choice, or without it. */
-  static Node tried(Node answer, Consequence came, boolean without, boolean shown) {
+  static Node tried(HBox answer, Consequence came, boolean without, boolean shown) {
     Tale tale = came.tale(without);
     Label verdict = TaleView.verdict(tale, came.inShort(without));
-    ((VBox) answer.lookup("VBox")).getChildren().add(verdict);
+    words(answer).getChildren().add(verdict);
     answer.setAccessibleText(answer.getAccessibleText() + ": " + verdict.getText());
     answer.getStyleClass().add(tale.broken() ? "fails" : tale.isHidden() ? "hides" : "holds");
     Styles.toggle(answer, "shown", shown);

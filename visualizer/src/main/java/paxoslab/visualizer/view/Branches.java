@@ -308,7 +308,7 @@ final class Branches {
     Session now = now();
     List<MenuItem> items = new ArrayList<>();
     if (now.isByHand()) {
-      items.add(Styles.item("Let a peer propose (N)", asking::toggleProposals));
+      items.add(Styles.item("Start any value or instance (S)", tools::ask));
       items.add(Styles.item("Let time pass (J)", this::passToNextTimeout));
       items.addAll(tools.network(now.shown(), asking.asked()));
     } else if (now.shown().number() > 0 && !asking.compares) {

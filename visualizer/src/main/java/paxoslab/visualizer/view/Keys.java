@@ -40,7 +40,7 @@ final class Keys {
       L                 play by hand: start a run, or go on with it
       1 2 3 4  Tab      choose a message's end; ask about the next message
       Enter             deliver all messages, or play on to the end
-      N  S  J           by hand: propose; start any value; next timeout
+      5 6 7  S  J       by hand: a peer's ballot; any value; next timeout
       Ctrl+Z Y S        undo, redo, save
 
       Window

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javafx.scene.Node;
+import javafx.scene.layout.HBox;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Consequence;
@@ -30,17 +31,18 @@ record Outcome(Asking asking, Branches branches, Map<Branch, Map<Change, Consequ
     List<Node> boxes = new ArrayList<>();
     List<Change> ends = asked.ends(change);
     if (ends.stream().noneMatch(Change::asItRan)) {
-      Node box = asking.offer("R", asked.unchanged(), () -> asking.compare(true));
+      HBox box = asking.offer("R", asked.unchanged(), () -> asking.compare(true));
       boxes.add(Boxes.tried(box, came, true, before));
     }
     for (Change end : ends) {
       boolean old = end.asItRan();
       boolean here = old || end.kind() == change.kind();
       Runnable leads = here ? () -> asking.compare(old) : () -> branches.instead(end);
-      Node box = asking.offer(end.key(), asked.answer(end), leads);
+      HBox box = asking.answer(asked, end, leads);
       Consequence its = old ? came : known.get(end);
       boxes.add(its == null ? box : Boxes.tried(box, its, old, here && old == before));
     }
+    asked.message(change).stream().flatMap(Asking::noCopy).forEach(boxes::add);
     String heading = before ? came.without() : came.heading();
     String detail = before ? "The other answers show what else can happen." : came.detail();
     RunScreen run = before ? view.compared() : branches.window.run();

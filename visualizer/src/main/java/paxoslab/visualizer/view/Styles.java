@@ -59,6 +59,8 @@ final class Styles {
         + colour("-third", theme.muted())
         + colour("-broken", theme.violation())
         + colour("-kept", theme.decided())
+        + colour("-promised", theme.prepare())
+        + colour("-accepted", theme.accept())
         + colour("-warns", theme.words(theme.accept()))
         + colour("-good", theme.words(theme.decided()));
   }

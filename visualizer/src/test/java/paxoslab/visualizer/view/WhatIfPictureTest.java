@@ -88,6 +88,21 @@ class WhatIfPictureTest {
   }
 
   @Test
+  void theTableOfAnOutcomeSaysWhichMomentItShows() throws Exception {
+    assertThat(drawn("docs/gallery/02-adoption", false, KeyCode.DIGIT2)).contains("At the end:");
+    assertThat(drawn("docs/gallery/02-adoption", false)).doesNotContain("At the end:");
+  }
+
+  @Test
+  void aVoteFromWhichNoArrowLeavesHasAWord() throws Exception {
+    LabPane pane = after("docs/gallery/05-duel", SECOND_STOP, KeyCode.LEFT, KeyCode.DIGIT3);
+    assertThat(lower(pane).marks(Mark.Words.class))
+        .extracting(Mark.Words::text)
+        .contains("accepts 4")
+        .doesNotContain("accepts 6");
+  }
+
+  @Test
   void theAnswersStayAndLeadToTheRunAsItWasRecordedAndBack() throws Exception {
     String lecture = "labs/raft/gallery/01-election";
     LabPane pane = after(lecture, KeyCode.DIGIT2, KeyCode.DIGIT1);

@@ -1,0 +1,63 @@
+package paxoslab.visualizer.branch;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import paxoslab.api.PrepareArgs;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.wire.Messages;
+
+/** How far a ballot of Paxos has come at the end of a run, as its messages tell. */
+public record Ballot(Timeline run, int proposer, PrepareArgs prepare) {
+  /** The last one that a peer has begun. */
+  public static Optional<Ballot> last(Timeline run, int peer) {
+    return run.last(run.size() - 1, peer, Ballot::prepares)
+        .map(sent -> new Ballot(run, peer, (PrepareArgs) ((TraceEvent.Send) sent).msg()));
+  }
+
+  private static boolean prepares(TraceEvent event) {
+    return event instanceof TraceEvent.Send send && send.msg() instanceof PrepareArgs;
+  }
+
+  /** True for the event at which one of its requests leaves, or a reply to that. */
+  public boolean has(int sent) {
+    return run.matter().ballot(sent) == prepare.n() && run.matter().instance(sent) == prepare.seq();
+  }
+
+  /** The lanes of the peers that have said yes in a phase, or else of those that have refused. */
+  public List<Integer> voters(Phase phase, boolean yes) {
+    return run.arrows().stream()
+        .filter(one -> one.kind() == Arrow.Kind.REPLY && one.phase() == phase && has(one.start()))
+        .filter(one -> Messages.isYes(run.carries(one.start())) == yes)
+        .map(Arrow::from)
+        .distinct()
+        .toList();
+  }
+
+  public boolean isChosen() {
+    return 2 * voters(Phase.ACCEPT, true).size() > run.peerLanes().size();
+  }
+
+  /** True if no majority can accept it any more, because of promises for higher ballots. */
+  public boolean isOutbid() {
+    List<Integer> yes = voters(Phase.ACCEPT, true);
+    long gone = run.peerLanes().stream().filter(p -> !yes.contains(p) && isAbove(p)).count();
+    return 2 * gone >= run.peerLanes().size();
+  }
+
+  private boolean isAbove(int peer) {
+    return run.acceptors().at(run.size() - 1, prepare.seq(), peer).np() > prepare.n();
+  }
+
+  /** Such as {@code Ballot 4: p1 adopts "x", not "y"}. */
+  public String words() {
+    String instance = prepare.seq() == 0 ? "" : " of instance " + prepare.seq();
+    IntStream own = IntStream.range(0, run.size()).filter(this::has);
+    Optional<Proposal> asks = own.boxed().flatMap(i -> Proposal.at(i, run).stream()).findFirst();
+    String deed = asks.map(Proposal::inShort).orElse("asks for promises");
+    return "Ballot " + prepare.n() + instance + ": " + run.laneName(proposer) + " " + deed;
+  }
+}

@@ -1,0 +1,80 @@
+package paxoslab.visualizer.view;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+import paxoslab.explore.LiveStep;
+import paxoslab.visualizer.branch.Ballot;
+import paxoslab.visualizer.branch.Branch;
+import paxoslab.visualizer.branch.InFlight;
+import paxoslab.visualizer.playback.Phase;
+
+/**
+ * Below a run by hand, a card for each proposer: the votes for its last ballot, or else an offer to
+ * begin one. Two proposers duel if somebody goes back and forth between their cards.
+ *
+ * @param asked the message that the window asks about; null for none
+ */
+record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
+  /** The cards, with the keys from some digit on. */
+  List<Node> all(int firstKey) {
+    List<Node> cards = new ArrayList<>();
+    for (int peer : shown.timeline().peerLanes()) {
+      String key = "" + (firstKey + cards.size());
+      Ballot ballot = Ballot.last(shown.timeline(), peer).orElse(null);
+      if (ballot != null) {
+        cards.add(card(ballot, key));
+      } else if (isFree() && HandTools.proposers(shown).anyMatch(lane -> lane == peer)) {
+        String value = HandTools.nextValue(shown);
+        String words = "Let %s propose \"%s\"".formatted(shown.timeline().laneName(peer), value);
+        Runnable starts = () -> branches.play(LiveStep.start(peer, 0, value));
+        cards.add(Boxes.signed(branches.asking.offer(key, words, starts), Icon.ADD));
+      }
+    }
+    return cards;
+  }
+
+  /** False after a mistake, and while the class follows prepared steps. */
+  private boolean isFree() {
+    return asked != null
+        || (shown.trace().failure().isEmpty() && branches.now().upcoming().isEmpty());
+  }
+
+  private Node card(Ballot ballot, String key) {
+    String fate = ballot.isChosen() ? "chosen" : ballot.isOutbid() ? "outbid" : "";
+    HBox title = new HBox(Styles.text(ballot.words(), "name"), Styles.label(fate, "fate", fate));
+    Node promised = votes(ballot, Phase.PREPARE, "promised");
+    VBox card = new VBox(title, new FlowPane(promised, votes(ballot, Phase.ACCEPT, "accepted")));
+    Predicate<InFlight> own = one -> ballot.has(shown.timeline().indexOf(one.message()));
+    Stream<InFlight> waiting = branches.asking.moment().waiting().stream().filter(own);
+    InFlight next = waiting.max(Comparator.comparing(InFlight::isUrgent)).orElse(null);
+    if (asked != null && own.test(asked)) {
+      card.getStyleClass().add("here");
+    } else if (next != null && !next.isPolite() && isFree()) {
+      Runnable turns = () -> branches.asking.about(next);
+      branches.asking.offered.put(key, turns);
+      title.getChildren().addAll(Styles.space(), Styles.label("key " + key, "key"));
+      Styles.clickable(card, ballot.words(), turns, "waits");
+    }
+    return Styles.growing(Styles.styled(card, "ballot"));
+  }
+
+  /** A sign for each peer, which is filled if it has said yes, and struck out if it has refused. */
+  private HBox votes(Ballot ballot, Phase phase, String deed) {
+    HBox row = Styles.styled(new HBox(Styles.label(deed)), deed);
+    List<Integer> yes = ballot.voters(phase, true);
+    List<Integer> no = ballot.voters(phase, false);
+    for (int peer : shown.timeline().peerLanes()) {
+      String vote = yes.contains(peer) ? "yes" : no.contains(peer) ? "no" : "silent";
+      row.getChildren().add(Styles.label(shown.timeline().laneName(peer), "vote", vote));
+    }
+    return row;
+  }
+}
