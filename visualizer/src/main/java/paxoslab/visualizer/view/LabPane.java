@@ -19,7 +19,7 @@ import paxoslab.visualizer.drawing.Theme;
  * The window's content: one of its screens (desk, class, two runs), the controls below, and a line
  * for what went wrong.
  */
-final class LabPane extends BorderPane implements Opener.Window {
+final class LabPane extends BorderPane {
   private static final double SMALL_WIDTH = 1000;
   private static final double SMALL_HEIGHT = 660;
 
@@ -46,8 +46,7 @@ final class LabPane extends BorderPane implements Opener.Window {
     this.gallery = gallery;
     this.settings = settings;
     controls = new Controls(this, new RunFiles(this, settings, gallery));
-    Background reader = new Background("trace reader");
-    opener = new Opener(this, settings, reader, Platform::runLater);
+    opener = new Opener(this, new Background("trace reader"), Platform::runLater);
     branches = new Branches(solutions, this);
     screens = new Screens(this, settings);
     top = new TopBar(this, course);
@@ -85,8 +84,8 @@ final class LabPane extends BorderPane implements Opener.Window {
     return file == null ? Optional.empty() : Chapters.after(file, gallery);
   }
 
-  @Override
-  public void opened(Path path, boolean anywhere) {
+  /** The run that was shown last is this file's; {@code anywhere} if nobody said where to begin. */
+  void opened(Path path, boolean anywhere) {
     file = path;
     lecture.open(path);
     // A lecture begins at its beginning, a search for a mistake where it shows.
@@ -97,10 +96,15 @@ final class LabPane extends BorderPane implements Opener.Window {
     if (!lecture.isEmpty() && Chapters.holds(path, gallery)) {
       screens.lecture();
     }
+    try {
+      settings.addRecent(path);
+    } catch (IOException e) {
+      say("the list of runs opened last can't be kept: " + FileTrouble.inWords(e));
+    }
   }
 
-  @Override
-  public void show(RunScreen opened) {
+  /** Shows a run, at the event where its playhead is. */
+  void show(RunScreen opened) {
     file = null;
     branches.opened();
     screens.opened();
@@ -216,8 +220,7 @@ final class LabPane extends BorderPane implements Opener.Window {
     return run != RunScreen.NONE && !starts();
   }
 
-  @Override
-  public void beside(RunScreen other) {
+  void beside(RunScreen other) {
     player.pause();
     recorded = run;
     branches.opened();
@@ -236,8 +239,7 @@ final class LabPane extends BorderPane implements Opener.Window {
   }
 
   /** Tells how far something is, or what went wrong; nothing if the text is empty. */
-  @Override
-  public void say(String text) {
+  void say(String text) {
     notice.say(text);
   }
 

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import paxoslab.cli.FileTrouble;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Notes;
@@ -23,35 +22,16 @@ final class Opener {
   /** A larger file takes so long that the window would seem to hang. */
   private static final long LONG_BYTES = 200_000;
 
-  private final Window window;
-  private final Settings settings;
+  private final LabPane window;
   private final Executor background;
   private final Executor foreground;
 
   /** The file that is being read; its thread looks whether it is still wanted. */
-  private volatile @Nullable Reading reading;
-
-  interface Window {
-    /** Tells how far it has got, or what is wrong; nothing if the text is empty. */
-    void say(String text);
-
-    /** Shows a run, at the event where its playhead is. */
-    void show(RunScreen run);
-
-    /**
-     * The run that was shown last is this file's.
-     *
-     * @param anywhere true if nobody has said where to begin
-     */
-    void opened(Path path, boolean anywhere);
-
-    void beside(RunScreen other);
-  }
+  private volatile @Nullable Reading wanted;
 
   /** Long files are read in the background. */
-  Opener(Window window, Settings settings, Executor background, Executor foreground) {
+  Opener(LabPane window, Executor background, Executor foreground) {
     this.window = window;
-    this.settings = settings;
     this.background = background;
     this.foreground = foreground;
   }
@@ -63,7 +43,7 @@ final class Opener {
    *     lecture, or else for where it fails
    */
   void open(Path path, int at) {
-    start(new Reading(path, at, false));
+    start(path, at, false);
   }
 
   /**
@@ -71,129 +51,117 @@ final class Opener {
    * says why, and nothing else is shown. {@link #stop} and {@link #open} end that, too.
    */
   void openBeside(Path path) {
-    if (reading != null && !reading.beside) {
-      window.say("Still reading " + reading.path + ": compare when it is there.");
+    if (wanted != null && !wanted.beside) {
+      window.say("Still reading " + wanted.path + ": compare when it is there.");
     } else {
-      start(new Reading(path, TraceEvent.NONE, true));
+      start(path, TraceEvent.NONE, true);
     }
   }
 
-  private void start(Reading started) {
+  private void start(Path path, int at, boolean beside) {
     stop();
-    reading = started;
+    // Of a file that isn't there reading it tells more.
+    Reading started = new Reading(path, path.toFile().length(), at, beside);
+    wanted = started;
     if (started.isLong()) {
       window.say(started.progress(0, 0));
-      background.execute(started::run);
+      background.execute(() -> read(started));
     } else {
-      started.run();
+      read(started);
     }
   }
 
   /** Reads no more of a long file; false if none was being read. */
   boolean stop() {
-    Reading stopped = reading;
-    reading = null;
+    Reading stopped = wanted;
+    wanted = null;
     if (stopped != null) {
       window.say("Stopped reading " + stopped.path + "; shown is what was open before.");
     }
     return stopped != null;
   }
 
-  private final class Reading {
-    private final Path path;
-    private final long bytes;
-    private final int at;
-    private final boolean beside;
-
-    Reading(Path path, int at, boolean beside) {
-      this.path = path;
-      // Of a file that isn't there reading it tells more.
-      this.bytes = path.toFile().length();
-      this.at = at;
-      this.beside = beside;
-    }
-
+  private record Reading(Path path, long bytes, int at, boolean beside) {
     boolean isLong() {
       return bytes >= LONG_BYTES;
     }
 
-    void run() {
-      try {
-        TraceFile file = isLong() ? TraceFile.open(path, this::read) : TraceFile.open(path);
-        RunScreen screen = RunScreen.of(new Timeline(file.trace(), notes()));
-        later(() -> whole(file, screen));
-      } catch (CancellationException e) {
-        // stop() has said so.
-      } catch (IOException e) {
-        later(() -> failed(e.getMessage() == null ? "can't read " + path : e.getMessage()));
-      } catch (OutOfMemoryError e) {
-        later(() -> failed(path + " doesn't fit into memory; LAB_JAVA_ARGS=-Xmx8g gives more"));
-      } catch (RuntimeException | Error e) {
-        later(() -> failed("reading " + path + " failed: " + e));
-        throw e;
-      }
-    }
-
-    /** The notes on the run; if they can't be read, the lecture tells why when it opens them. */
-    private @Nullable Notes notes() {
-      try {
-        return Notes.of(path.toAbsolutePath());
-      } catch (IOException e) {
-        return null;
-      }
-    }
-
-    private void later(Runnable work) {
-      Executor window = isLong() ? foreground : Runnable::run;
-      window.execute(
-          () -> {
-            if (reading == this) {
-              work.run();
-            }
-          });
-    }
-
-    private boolean read(int events, long done) {
-      later(() -> window.say(progress(events, done)));
-      return reading == this;
-    }
-
-    private String progress(int events, long done) {
+    String progress(int events, long done) {
       long percent = 100 * done / Math.max(1, bytes);
       String far =
           events == 0 ? "" : String.format(Locale.ROOT, ": %,d events, %d %%", events, percent);
       return "Reading " + path + far + ". Esc stops.";
     }
+  }
 
-    private void whole(TraceFile file, RunScreen screen) {
-      reading = null;
-      if (beside) {
-        window.beside(screen);
-        window.say(String.join("\n", file.problems()));
-        return;
-      }
-      boolean anywhere = at == TraceEvent.NONE;
-      Timeline run = screen.timeline();
-      int broken = Evidence.main(run.trace()).map(run::indexOf).orElse(0);
-      screen.playhead().seek(anywhere ? broken : run.indexAtOrBefore(at));
-      window.show(screen);
-      List<String> problems = new ArrayList<>(file.problems());
-      int shown = screen.playhead().event().map(TraceEvent::id).orElse(at);
-      if (!anywhere && shown != at) {
-        problems.add("there is no event %d in %s; shown is %d".formatted(at, path, shown));
-      }
-      window.say(String.join("\n", problems));
-      window.opened(path, anywhere);
-      try {
-        settings.addRecent(path);
-      } catch (IOException e) {
-        window.say("the list of runs opened last can't be kept: " + FileTrouble.inWords(e));
-      }
+  private void read(Reading reading) {
+    Path path = reading.path;
+    try {
+      TraceFile file = TraceFile.open(path, (events, done) -> goesOn(reading, events, done));
+      RunScreen screen = RunScreen.of(new Timeline(file.trace(), notes(path)));
+      later(reading, () -> whole(reading, file, screen));
+    } catch (CancellationException e) {
+      // stop() has said so.
+    } catch (IOException e) {
+      String why = e.getMessage() == null ? "can't read " + path : e.getMessage();
+      later(reading, () -> failed(why));
+    } catch (OutOfMemoryError e) {
+      String why = path + " doesn't fit into memory; LAB_JAVA_ARGS=-Xmx8g gives more";
+      later(reading, () -> failed(why));
+    } catch (RuntimeException | Error e) {
+      later(reading, () -> failed("reading " + path + " failed: " + e));
+      throw e;
     }
+  }
 
-    private void failed(String why) {
-      reading = null;
-      window.say(why);
+  /** The notes on a run; if they can't be read, the lecture tells why when it opens them. */
+  private static @Nullable Notes notes(Path trace) {
+    try {
+      return Notes.of(trace.toAbsolutePath());
+    } catch (IOException e) {
+      return null;
     }
+  }
+
+  private void later(Reading reading, Runnable work) {
+    Executor thread = reading.isLong() ? foreground : Runnable::run;
+    thread.execute(
+        () -> {
+          if (wanted == reading) {
+            work.run();
+          }
+        });
+  }
+
+  private boolean goesOn(Reading reading, int events, long done) {
+    later(reading, () -> window.say(reading.progress(events, done)));
+    return wanted == reading;
+  }
+
+  private void whole(Reading reading, TraceFile file, RunScreen screen) {
+    wanted = null;
+    if (reading.beside) {
+      window.beside(screen);
+      window.say(String.join("\n", file.problems()));
+      return;
+    }
+    int at = reading.at;
+    boolean anywhere = at == TraceEvent.NONE;
+    Timeline run = screen.timeline();
+    int broken = Evidence.main(run.trace()).map(run::indexOf).orElse(0);
+    screen.playhead().seek(anywhere ? broken : run.indexAtOrBefore(at));
+    window.show(screen);
+    List<String> problems = new ArrayList<>(file.problems());
+    int shown = screen.playhead().event().map(TraceEvent::id).orElse(at);
+    if (!anywhere && shown != at) {
+      problems.add("there is no event %d in %s; shown is %d".formatted(at, reading.path, shown));
+    }
+    window.say(String.join("\n", problems));
+    window.opened(reading.path, anywhere);
+  }
+
+  private void failed(String why) {
+    wanted = null;
+    window.say(why);
   }
 }

@@ -2,7 +2,6 @@ package paxoslab.visualizer.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -22,52 +21,45 @@ class OpenerTest {
 
   @TempDir private Path directory;
 
-  private final List<RunScreen> shown = new ArrayList<>();
-  private final List<RunScreen> beside = new ArrayList<>();
   private final List<String> said = new ArrayList<>();
-  private final List<Path> opened = new ArrayList<>();
   private final Deque<Runnable> background = new ArrayDeque<>();
   private final Deque<Runnable> foreground = new ArrayDeque<>();
   private Path trace;
+  private LabPane pane;
+  private RunScreen before;
   private Opener opener;
 
   @BeforeEach
-  void writeTrace() throws IOException {
+  void writeTraceAndShowAnother() throws Exception {
     trace = directory.resolve("long.jsonl");
     TraceWriter.write(trace, LongSample.of(EVENTS));
-    opener = opener();
+    Toolkit.inWindow(
+        directory,
+        window -> {
+          pane = window;
+          Toolkit.show(pane, LongSample.of(100));
+          before = pane.run();
+          pane.notice.label.textProperty().addListener((o, was, is) -> said.add(is));
+          opener = new Opener(pane, background::add, foreground::add);
+        });
   }
 
-  private Opener opener() {
-    Opener.Window window =
-        new Opener.Window() {
-          @Override
-          public void say(String text) {
-            said.add(text);
-          }
-
-          @Override
-          public void show(RunScreen run) {
-            shown.add(run);
-          }
-
-          @Override
-          public void opened(Path path, boolean anywhere) {
-            opened.add(path);
-          }
-
-          @Override
-          public void beside(RunScreen other) {
-            beside.add(other);
-          }
-        };
-    Settings settings = new Settings(directory);
-    return new Opener(window, settings, background::add, foreground::add);
+  private void open(Path file, int at) throws Exception {
+    Toolkit.onScreen(() -> opener.open(file, at));
   }
 
-  private static void run(Deque<Runnable> queue) {
+  private void openBeside(Path file) throws Exception {
+    Toolkit.onScreen(() -> opener.openBeside(file));
+  }
+
+  /** All files that were opened, the latest first. */
+  private List<Path> opened() {
+    return new Settings(directory).recent();
+  }
+
+  private static void run(Deque<Runnable> queue) throws Exception {
     while (!queue.isEmpty()) {
-      queue.remove().run();
+      Toolkit.onScreen(queue.remove()::run);
     }
   }
 
@@ -76,169 +68,171 @@ class OpenerTest {
   }
 
   @Test
-  void progressTellsEventsAndShare() {
-    opener.open(trace, TraceEvent.NONE);
+  void progressTellsEventsAndShare() throws Exception {
+    open(trace, TraceEvent.NONE);
     run(background);
     run(foreground);
     assertThat(said).anyMatch(line -> line.matches(".*long.jsonl: 16,384 events, \\d\\d %.*"));
   }
 
   @Test
-  void aLongRunIsShownOnceItHasBeenRead() {
-    opener.open(trace, 15_000);
+  void aLongRunIsShownOnceItHasBeenRead() throws Exception {
+    open(trace, 15_000);
     run(background);
     run(foreground);
-    assertThat(shown).hasSize(1);
-    assertThat(shown.get(0).index()).isEqualTo(15_000);
+    assertThat(opened()).containsExactly(trace);
+    assertThat(pane.index()).isEqualTo(15_000);
   }
 
   @Test
-  void stoppedReadingLeavesWhatWasOpen() {
-    opener.open(trace, TraceEvent.NONE);
+  void stoppedReadingLeavesWhatWasOpen() throws Exception {
+    open(trace, TraceEvent.NONE);
     run(background);
-    foreground.remove().run();
-    assertThat(opener.stop()).isTrue();
+    Toolkit.onScreen(foreground.remove()::run);
+    Toolkit.onScreen(() -> assertThat(opener.stop()).isTrue());
     run(foreground);
 
-    assertThat(shown).isEmpty();
-    assertThat(opened).isEmpty();
+    assertThat(pane.run()).isSameAs(before);
+    assertThat(opened()).isEmpty();
     assertThat(said.get(said.size() - 1)).contains("Stopped reading").contains("open before");
-    assertThat(opener.stop()).isFalse();
+    Toolkit.onScreen(() -> assertThat(opener.stop()).isFalse());
   }
 
   @Test
-  void readerEndsWhenItIsStopped() {
-    opener.open(trace, TraceEvent.NONE);
-    opener.stop();
+  void readerEndsWhenItIsStopped() throws Exception {
+    open(trace, TraceEvent.NONE);
+    Toolkit.onScreen(opener::stop);
     run(background);
     assertThat(foreground).as("what it says after the first question").hasSizeLessThan(2);
     run(foreground);
-    assertThat(shown).isEmpty();
+    assertThat(pane.run()).isSameAs(before);
   }
 
   @Test
-  void anotherFileTakesTheFirstOnesPlace() throws IOException {
+  void anotherFileTakesTheFirstOnesPlace() throws Exception {
     Path other = directory.resolve("other.jsonl");
     TraceWriter.write(other, LongSample.of(5_000));
-    opener.open(trace, TraceEvent.NONE);
-    opener.open(other, TraceEvent.NONE);
+    open(trace, TraceEvent.NONE);
+    open(other, TraceEvent.NONE);
     run(background);
     run(foreground);
-    assertThat(opened).containsExactly(other);
-    assertThat(size(shown.get(shown.size() - 1))).isEqualTo(5_000);
+    assertThat(opened()).containsExactly(other);
+    assertThat(size(pane.run())).isEqualTo(5_000);
   }
 
   @Test
-  void shortFileIsShownAtOnce() throws IOException {
+  void shortFileIsShownAtOnce() throws Exception {
     TraceWriter.write(trace, LongSample.of(200));
-    opener.open(trace, 12);
+    open(trace, 12);
     assertThat(background).isEmpty();
-    assertThat(shown).hasSize(1);
-    assertThat(shown.get(0).index()).isEqualTo(12);
-    assertThat(opened).containsExactly(trace);
+    assertThat(size(pane.run())).isEqualTo(200);
+    assertThat(pane.index()).isEqualTo(12);
+    assertThat(opened()).containsExactly(trace);
   }
 
   @Test
-  void anEventThatIsNotThereIsSaid() {
-    opener.open(trace, 99_999);
+  void anEventThatIsNotThereIsSaid() throws Exception {
+    open(trace, 99_999);
     run(background);
     run(foreground);
-    assertThat(shown.get(0).index()).isEqualTo(EVENTS - 1);
+    assertThat(pane.index()).isEqualTo(EVENTS - 1);
     assertThat(said).endsWith("there is no event 99999 in " + trace + "; shown is 19999");
   }
 
   @Test
-  void whatCannotBeReadIsSaidAndShowsNothing() throws IOException {
+  void whatCannotBeReadIsSaidAndShowsNothing() throws Exception {
     Path broken = directory.resolve("broken.jsonl");
     Files.writeString(broken, "no trace\n");
-    opener.open(broken, TraceEvent.NONE);
+    open(broken, TraceEvent.NONE);
     run(background);
     run(foreground);
-    assertThat(shown).isEmpty();
+    assertThat(pane.run()).isSameAs(before);
     assertThat(said.get(said.size() - 1)).contains("broken.jsonl").contains("line 1");
   }
 
   @Test
-  void brokenFurtherDownIsShownUpToThere() throws IOException {
+  void brokenFurtherDownIsShownUpToThere() throws Exception {
     List<String> lines = new ArrayList<>(Files.readAllLines(trace));
     lines.add(5_000, "{");
     Files.write(trace, lines);
-    opener.open(trace, TraceEvent.NONE);
+    open(trace, TraceEvent.NONE);
     run(background);
     run(foreground);
-    assertThat(size(shown.get(0))).isEqualTo(4_999);
+    assertThat(size(pane.run())).isEqualTo(4_999);
     assertThat(said.get(said.size() - 1)).contains("shown is what comes before");
   }
 
   // ---- a run to compare with ----
 
   @Test
-  void aRunToCompareWithIsReadInTheBackgroundAndShownWhole() {
-    opener.openBeside(trace);
+  void aRunToCompareWithIsReadInTheBackgroundAndShownWhole() throws Exception {
+    openBeside(trace);
     assertThat(said).containsExactly("Reading " + trace + ". Esc stops.");
-    assertThat(beside).isEmpty();
+    assertThat(pane.screens.compares()).isFalse();
     run(background);
     run(foreground);
     assertThat(said).anyMatch(line -> line.matches(".*16,384 events, \\d\\d %.*"));
-    assertThat(beside).hasSize(1);
-    assertThat(size(beside.get(0))).isEqualTo(EVENTS);
+    assertThat(pane.screens.compares()).isTrue();
+    assertThat(size(pane.screens.compare.compared())).isEqualTo(EVENTS);
     assertThat(said.get(said.size() - 1)).isEmpty();
-    assertThat(shown).as("what is open stays").isEmpty();
-    assertThat(opened).as("it is not the file that is open").isEmpty();
+    assertThat(pane.run()).as("what is open stays").isSameAs(before);
+    assertThat(opened()).as("it is not the file that is open").isEmpty();
   }
 
   @Test
-  void openingAnotherEndsReadingTheRunToCompareWith() throws IOException {
+  void openingAnotherEndsReadingTheRunToCompareWith() throws Exception {
     Path other = directory.resolve("other.jsonl");
     TraceWriter.write(other, LongSample.of(5_000));
-    opener.openBeside(trace);
-    opener.open(other, TraceEvent.NONE);
+    openBeside(trace);
+    open(other, TraceEvent.NONE);
     run(background);
     run(foreground);
-    assertThat(beside).isEmpty();
-    assertThat(opened).containsExactly(other);
+    assertThat(pane.screens.compares()).isFalse();
+    assertThat(size(pane.screens.compare.compared())).as("it was never shown").isZero();
+    assertThat(opened()).containsExactly(other);
   }
 
   @Test
-  void anotherRunToCompareWithTakesTheFirstOnesPlace() throws IOException {
+  void anotherRunToCompareWithTakesTheFirstOnesPlace() throws Exception {
     Path other = directory.resolve("other.jsonl");
     TraceWriter.write(other, LongSample.of(5_000));
-    opener.openBeside(trace);
-    opener.openBeside(other);
+    openBeside(trace);
+    openBeside(other);
     run(background);
     run(foreground);
-    assertThat(beside).extracting(OpenerTest::size).containsExactly(5_000);
+    assertThat(size(pane.screens.compare.compared())).isEqualTo(5_000);
   }
 
   @Test
-  void readingARunToCompareWithCanBeStopped() {
-    opener.openBeside(trace);
-    assertThat(opener.stop()).isTrue();
+  void readingARunToCompareWithCanBeStopped() throws Exception {
+    openBeside(trace);
+    Toolkit.onScreen(() -> assertThat(opener.stop()).isTrue());
     run(background);
     run(foreground);
-    assertThat(beside).isEmpty();
+    assertThat(pane.screens.compares()).isFalse();
     assertThat(said.get(said.size() - 1)).contains("Stopped reading").contains("open before");
   }
 
   @Test
-  void aRunToCompareWithThatCannotBeReadIsSaid() throws IOException {
+  void aRunToCompareWithThatCannotBeReadIsSaid() throws Exception {
     Path broken = directory.resolve("broken.jsonl");
     Files.writeString(broken, "no trace\n");
-    opener.openBeside(broken);
+    openBeside(broken);
     run(background);
     run(foreground);
-    assertThat(beside).isEmpty();
+    assertThat(pane.screens.compares()).isFalse();
     assertThat(said.get(said.size() - 1)).contains("broken.jsonl").contains("line 1");
   }
 
   @Test
-  void nothingIsComparedWithARunThatIsStillBeingRead() {
-    opener.open(trace, TraceEvent.NONE);
-    opener.openBeside(trace);
+  void nothingIsComparedWithARunThatIsStillBeingRead() throws Exception {
+    open(trace, TraceEvent.NONE);
+    openBeside(trace);
     assertThat(said.get(said.size() - 1)).contains("Still reading").contains("compare when");
     run(background);
     run(foreground);
-    assertThat(opened).containsExactly(trace);
-    assertThat(beside).isEmpty();
+    assertThat(opened()).containsExactly(trace);
+    assertThat(pane.screens.compares()).isFalse();
+    assertThat(size(pane.screens.compare.compared())).as("it was never shown").isZero();
   }
 }
