@@ -128,7 +128,7 @@ final class Keys {
       case W -> controls::toggleWhatIf;
       case P, PERIOD -> screens::togglePresent;
       case Q -> screens::toggleQuiz;
-      case X -> screens::toggleSpacing;
+      case X -> window::toggleSpacing;
       default -> anywhere(key, window);
     };
   }

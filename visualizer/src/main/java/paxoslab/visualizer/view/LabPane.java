@@ -238,6 +238,16 @@ final class LabPane extends BorderPane {
     lookupAll(".picture").forEach(picture -> ((CanvasView) picture).repaint());
   }
 
+  /** True if the desk spaces events by virtual time, and not by their order. */
+  boolean byTime() {
+    return settings.flag("time", false);
+  }
+
+  void toggleSpacing() {
+    settings.set("time", !byTime());
+    screens.desk.lanes.repaint();
+  }
+
   /** Tells how far something is, or what went wrong; nothing if the text is empty. */
   void say(String text) {
     notice.say(text);

@@ -9,7 +9,6 @@ import paxoslab.visualizer.playback.Quiz;
 
 /** The screens, one of which is shown: desk, class, two runs, or what there is to open. */
 final class Screens extends StackPane {
-  private final Settings settings;
   final DeskView desk;
   final SlideView slide;
   final CompareView compare;
@@ -28,7 +27,6 @@ final class Screens extends StackPane {
     this.desk = new DeskView(window, settings);
     this.compare = window.branches.view;
     this.controls = new SlideControls(window, this::togglePresent);
-    this.settings = settings;
     this.spotlight = new Spotlight(window, desk.lanes, slide);
     getChildren().setAll(desk, controls, help);
     addEventFilter(
@@ -40,7 +38,6 @@ final class Screens extends StackPane {
         });
     // Letters for a class follow the screen's size.
     layoutBoundsProperty().addListener((o, was, is) -> Platform.runLater(window::moved));
-    desk.lanes.byTime(settings.flag("time", false));
   }
 
   /** Another file is open: the screen for a class was for the last one, if that was a lecture. */
@@ -148,12 +145,6 @@ final class Screens extends StackPane {
     } else {
       desk.lanes.zoom(by);
     }
-  }
-
-  void toggleSpacing() {
-    boolean byTime = !settings.flag("time", false);
-    desk.lanes.byTime(byTime);
-    settings.set("time", byTime);
   }
 
   void moved() {

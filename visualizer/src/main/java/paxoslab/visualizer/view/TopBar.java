@@ -63,7 +63,7 @@ final class TopBar extends HBox {
             new SeparatorMenuItem(),
             Styles.item("Next broken rule (V)", () -> window.player.move(at -> at.toFinding(true))),
             Styles.item("Search the events (/)", screens::search),
-            Styles.item("By order or by virtual time (X)", screens::toggleSpacing),
+            Styles.item("By order or by virtual time (X)", window::toggleSpacing),
             new SeparatorMenuItem(),
             quiz,
             Styles.item("Save as a picture or page (Ctrl+E)", controls.files()::export),
