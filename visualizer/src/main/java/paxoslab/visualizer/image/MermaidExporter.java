@@ -1,6 +1,8 @@
 package paxoslab.visualizer.image;
 
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deliver;
@@ -16,16 +18,9 @@ import paxoslab.visualizer.playback.Wording;
  * Tells a run as a sequence diagram in Mermaid's language, which many wikis draw. Such a diagram
  * knows no crossing messages: each stands where it arrives, or where it is lost.
  */
-final class MermaidExporter {
+record MermaidExporter(Timeline timeline) {
   /** Mermaid takes a semicolon for the end of a line, and a hash for the begin of a character. */
   private static final Pattern SIGNS = Pattern.compile("[#;<>]");
-
-  private final Timeline timeline;
-  private final StringBuilder out = new StringBuilder("sequenceDiagram\n");
-
-  MermaidExporter(Timeline timeline) {
-    this.timeline = timeline;
-  }
 
   /**
    * The diagram's text.
@@ -33,24 +28,22 @@ final class MermaidExporter {
    * @param shown the events that it tells
    */
   String text(Excerpt shown) {
+    StringJoiner lines = new StringJoiner("\n  ", "", "\n").add("sequenceDiagram");
     for (int node = 0; node < timeline.laneNames().size(); node++) {
       String who = timeline.isClient(node) ? "actor" : "participant";
-      line("%s n%d as %s".formatted(who, node, safe(timeline.laneName(node))));
+      lines.add("%s n%d as %s".formatted(who, node, safe(timeline.laneName(node))));
     }
     for (int i = shown.first(); i < shown.end(); i++) {
-      tell(i, timeline.event(i));
-      int id = timeline.event(i).id();
-      timeline.trace().findings().stream().filter(f -> f.at() == id).forEach(this::finding);
+      TraceEvent event = timeline.event(i);
+      if (event instanceof Deliver || event instanceof DeliverReply || event instanceof Drop) {
+        timeline.arrows().ending(i).map(this::message).forEach(lines::add);
+      } else if (timeline.carries(i) == null && !saysLittle(event)) {
+        lines.add(note(timeline.lane(i), new Captions(timeline).at(i)));
+      }
+      Stream<Finding> findings = timeline.trace().findings().stream();
+      findings.filter(one -> one.at() == event.id()).map(this::finding).forEach(lines::add);
     }
-    return out.toString();
-  }
-
-  private void tell(int index, TraceEvent event) {
-    if (event instanceof Deliver || event instanceof DeliverReply || event instanceof Drop) {
-      timeline.arrows().ending(index).forEach(this::message);
-    } else if (timeline.carries(index) == null && !saysLittle(event)) {
-      note(timeline.lane(index), new Captions(timeline).at(index));
-    }
+    return lines.toString();
   }
 
   /** True for a peer's answer to the application that is no decision. */
@@ -58,25 +51,21 @@ final class MermaidExporter {
     return event instanceof TraceEvent.Result result && !result.isChosen() && !result.isStores();
   }
 
-  private void message(Arrow arrow) {
+  private String message(Arrow arrow) {
     String sign = (arrow.kind() == Arrow.Kind.REPLY ? "--" : "-") + (arrow.isHeard() ? ">>" : "x");
     String label = safe(Wording.label(arrow, timeline));
-    line("n%d%sn%d: %s".formatted(arrow.from(), sign, arrow.to(), label));
+    return "n%d%sn%d: %s".formatted(arrow.from(), sign, arrow.to(), label);
   }
 
-  private void finding(Finding finding) {
-    note(finding.peer(), "BROKEN " + finding.rule() + ": " + finding.text());
+  private String finding(Finding finding) {
+    return note(finding.peer(), "BROKEN " + finding.rule() + ": " + finding.text());
   }
 
   /** A note over a lane, or for -1 over all. */
-  private void note(int lane, String text) {
+  private String note(int lane, String text) {
     int last = timeline.laneNames().size() - 1;
     String over = lane >= 0 ? "n" + lane : last == 0 ? "n0" : "n0,n" + last;
-    line("Note over %s: %s".formatted(over, safe(text)));
-  }
-
-  private void line(String text) {
-    out.append("  ").append(text).append('\n');
+    return "Note over %s: %s".formatted(over, safe(text));
   }
 
   private static String safe(String text) {
