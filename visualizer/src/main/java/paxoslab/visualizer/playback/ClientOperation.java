@@ -5,7 +5,6 @@ import java.util.List;
 /**
  * One operation that a client of a store was asked for. Events are given by index.
  *
- * @param number which of this client's operations, from 0
  * @param op {@code get}, {@code put} or {@code append}
  * @param objects all that it touches: its key, or several
  * @param written what is put or appended; "" for a get
@@ -16,7 +15,6 @@ import java.util.List;
  */
 public record ClientOperation(
     int client,
-    int number,
     String op,
     String key,
     List<String> objects,

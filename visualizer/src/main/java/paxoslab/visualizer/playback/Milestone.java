@@ -70,11 +70,10 @@ public record Milestone(String question, String words, String step, String never
     String who = run.laneName(Math.max(0, run.lane(index)));
     TraceEvent event = run.event(index);
     if (event instanceof Result result && result.isStores()) {
-      int number = run.operations().at(index).map(ClientOperation::number).orElse(index);
       Value value = result.value();
       String answer = value == null ? "its answer" : "the answer " + run.words(value, VALUE);
       String words = who + " gets " + answer;
-      return new Milestone(who + "/" + number, words, words, who + " has no answer", index);
+      return new Milestone(who + "/" + result.seq(), words, words, who + " has no answer", index);
     } else if (event instanceof Result result && result.isChosen() && run.isPaxosAlone()) {
       String where = instance(result.seq(), usual);
       String words = who + " learns " + run.words(result.value(), VALUE) + where;

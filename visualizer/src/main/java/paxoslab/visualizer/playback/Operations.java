@@ -85,7 +85,6 @@ public final class Operations {
     ClientOperation operation =
         new ClientOperation(
             call.peer(),
-            call.seq(),
             call.op(),
             objects.get(0),
             objects,
