@@ -1,9 +1,10 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Silence;
@@ -107,13 +108,10 @@ public final class Axis {
   /** Steps stand as far apart as they are in virtual time, except that none covers another. */
   static Axis byTime(Timeline timeline) {
     double[] middles = new double[timeline.columnCount()];
-    long[] times = new long[timeline.columnCount()];
-    for (int i = timeline.size() - 1; i >= 0; i--) {
-      times[timeline.column(i)] = timeline.time(i);
-    }
-    double unit = unit(times);
-    for (int c = 0; c < middles.length; c++) {
-      double byTime = 0.5 + (times[c] - times[0]) / unit;
+    double unit = unit(timeline);
+    for (int step = 0; step < timeline.size(); step = timeline.lastOfStep(step) + 1) {
+      int c = timeline.column(step);
+      double byTime = 0.5 + (timeline.time(step) - timeline.time(0)) / unit;
       middles[c] = c == 0 ? 0.5 : Math.max(middles[c - 1] + LEAST, byTime);
     }
     double length = middles.length == 0 ? 0 : middles[middles.length - 1] + 0.5;
@@ -121,10 +119,9 @@ public final class Axis {
   }
 
   /** The time that is as wide as a column: such that half of all steps find more room. */
-  private static double unit(long[] times) {
-    long[] gaps = new long[Math.max(0, times.length - 1)];
-    Arrays.setAll(gaps, c -> times[c + 1] - times[c]);
-    long[] sorted = Arrays.stream(gaps).filter(gap -> gap > 0).sorted().toArray();
+  private static double unit(Timeline run) {
+    LongStream gaps = IntStream.range(1, run.size()).mapToLong(i -> run.time(i) - run.time(i - 1));
+    long[] sorted = gaps.filter(gap -> gap > 0).sorted().toArray();
     return sorted.length == 0 ? 1 : sorted[sorted.length / 2];
   }
 

@@ -28,6 +28,7 @@ public final class Timeline {
   private final TraceIndex lookUp;
   private final int[] lanes;
   private final int[] columns;
+  private final BitSet beginsStep = new BitSet();
   private final List<String> laneNames;
   private final Arrows arrows;
   private final List<Cut> cuts;
@@ -59,7 +60,8 @@ public final class Timeline {
     for (int i = 0; i < lanes.length; i++) {
       TraceEvent event = event(i);
       lanes[i] = laneOf(event);
-      columns[i] = i == 0 ? 0 : columns[i - 1] + (continuesStep(i, event) ? 0 : 1);
+      beginsStep.set(i, i == 0 || !continuesStep(i, event));
+      columns[i] = i == 0 ? 0 : columns[i - 1] + (beginsStep.get(i) ? 1 : 0);
       if (event instanceof TraceEvent.Kill) {
         kills.putIfAbsent(lanes[i], i);
       } else if (event instanceof TraceEvent.Restart) {
@@ -309,20 +311,13 @@ public final class Timeline {
 
   /** The last event of the step that an event belongs to: both have one column. */
   public int lastOfStep(int index) {
-    int last = index;
-    while (last + 1 < size() && column(last + 1) == column(index)) {
-      last++;
-    }
-    return last;
+    int next = beginsStep.nextSetBit(index + 1);
+    return next < 0 ? Math.max(index, size() - 1) : next - 1;
   }
 
   /** The first event of the step that an event belongs to. */
   public int firstOfStep(int index) {
-    int first = index;
-    while (first > 0 && column(first - 1) == column(index)) {
-      first--;
-    }
-    return first;
+    return size() == 0 ? index : beginsStep.previousSetBit(index);
   }
 
   public int columnCount() {
