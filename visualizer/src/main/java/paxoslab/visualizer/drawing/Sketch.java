@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.wire.Brief;
@@ -176,17 +177,9 @@ record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks, boole
     if (width(text, font) <= room) {
       return text;
     }
-    int low = 0;
-    int high = text.length();
-    while (low < high) {
-      int middle = (low + high + 1) >>> 1;
-      if (width(part.apply(middle), font) <= room) {
-        low = middle;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return low == 0 ? "" : part.apply(low);
+    IntStream counts = IntStream.rangeClosed(1, text.length());
+    int most = (int) counts.takeWhile(n -> width(part.apply(n), font) <= room).count();
+    return most == 0 ? "" : part.apply(most);
   }
 
   /** The text in as many lines as it takes. */

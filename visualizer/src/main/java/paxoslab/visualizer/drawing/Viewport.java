@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -200,18 +201,10 @@ record Viewport(
       boolean inside = x >= area.x() && x <= area.right() && y >= area.y();
       return inside && there >= 0 ? OptionalInt.of(there) : OptionalInt.empty();
     }
-    double least = NEAR * scale;
-    OptionalInt nearest = OptionalInt.empty();
-    for (int i = first(); i < end(); i++) {
-      if (timeline().lane(i) >= 0) {
-        double distance = at(i, timeline().lane(i)).distance(new Point(x, y));
-        if (distance <= least) {
-          least = distance;
-          nearest = OptionalInt.of(i);
-        }
-      }
-    }
-    return nearest;
+    IntToDoubleFunction away = i -> at(i, timeline().lane(i)).distance(new Point(x, y));
+    return IntStream.range(first(), end())
+        .filter(i -> timeline().lane(i) >= 0 && away.applyAsDouble(i) <= NEAR * scale)
+        .reduce((best, i) -> away.applyAsDouble(i) <= away.applyAsDouble(best) ? i : best);
   }
 
   /** The index of the first event in sight. */
