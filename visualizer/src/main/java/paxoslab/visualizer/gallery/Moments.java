@@ -1,5 +1,6 @@
 package paxoslab.visualizer.gallery;
 
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -85,24 +86,20 @@ final class Moments {
 
   /** The last such sentence up to an index, or else the first after it. */
   private int near(int index, String words) {
-    String wanted = plain(words);
-    for (int i = index; i >= 0; i--) {
-      if (sentences.get(i).contains(wanted)) {
-        return i;
-      }
-    }
-    return Math.max(0, after(index, words));
+    int before = having(words).previousSetBit(index);
+    return before >= 0 ? before : Math.max(0, after(index, words));
   }
 
   private int after(int index, String words) {
+    int next = having(words).nextSetBit(index + 1);
+    missing = missing == null && next < 0 ? words : missing;
+    return missing == null ? next : index;
+  }
+
+  /** The indexes of the events whose sentences have some words. */
+  private BitSet having(String words) {
     String wanted = plain(words);
-    for (int i = index + 1; missing == null && i < sentences.size(); i++) {
-      if (sentences.get(i).contains(wanted)) {
-        return i;
-      }
-    }
-    missing = missing == null ? words : missing;
-    return index;
+    return run.where(event -> sentences.get(run.indexOf(event.id())).contains(wanted));
   }
 
   /** Where a rule breaks, or else the end. */
