@@ -43,13 +43,11 @@ final class Playing {
   }
 
   private void goOn() {
-    if (!work.isDone()) {
-      work.thenRunAsync(this::goOn, Platform::runLater);
-    } else if (!waiting.isEmpty()) {
+    while (work.isDone() && !waiting.isEmpty()) {
       waiting.remove().run();
-      if (!waiting.isEmpty()) {
-        goOn();
-      }
+    }
+    if (!waiting.isEmpty()) {
+      work.thenRunAsync(this::goOn, Platform::runLater);
     }
   }
 
