@@ -7,8 +7,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Code.Line;
+import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
@@ -93,7 +95,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      detail = hidden(lower) + " The code is still wrong" + where(broke, code) + ".";
+      detail = hidden(lower, before, upper) + " The code is still wrong" + where(broke, code) + ".";
     } else {
       result = first.same() ? "nothing changes" : result(before, after);
       detail = told.reason() + (after.endsLike(before) ? "" : unharmed(before, after, question));
@@ -131,10 +133,24 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   }
 
   /** Why faulty peers break no rule. */
-  private static String hidden(Tale tale) {
+  private static String hidden(Tale tale, Way before, Tale proof) {
     Optional<Integer> made = tale.wrong().stream().sorted().findFirst().map(tale.events()::indexOf);
     return made.map(i -> "Step " + (i + 1) + " is still a mistake, but now no message exposes it.")
+        .or(() -> needed(before, proof))
         .orElse("In this order of messages, the mistake happens to do no harm.");
+  }
+
+  /** A sentence on the step of a proof that the chosen message brings about. */
+  private static Optional<String> needed(Way way, Tale proof) {
+    Timeline run = way.run();
+    Arrow chosen = way.chosen();
+    return proof.events().stream()
+        .filter(
+            i -> chosen != null && chosen.isHeard() && run.column(i) == run.column(chosen.end()))
+        .map(i -> run.laneName(run.lane(i)) + " " + EventWords.inShort(run.event(i), run))
+        .filter(deed -> !deed.endsWith(" "))
+        .map("The mistake needs that message to show (%s)."::formatted)
+        .findFirst();
   }
 
   /** Names the server that breaks the same rule, if the verdict does. */

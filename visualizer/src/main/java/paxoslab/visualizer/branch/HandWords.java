@@ -96,7 +96,8 @@ public record HandWords(String heading, String detail) {
       return plain(change.words()) + ", but knows the decision, and sends nothing.";
     }
     Captions captions = new Captions(timeline);
-    boolean spare = first < timeline.size() && Round.isSpare(timeline, first);
+    boolean spare =
+        timeline.arrows().ending(first).anyMatch(a -> a.isHeard() && Round.isSpare(timeline, a));
     String fate = change.fate() + (spare ? ", but a majority has answered already" : "");
     fate += change.kind() == Change.Kind.DELAY ? ", and waits. Tab asks about it again" : "";
     return IntStream.range(first, timeline.size())

@@ -188,7 +188,7 @@ final class Offers {
       long takes = byHand ? choices.getOrDefault(loss(arrow).timeKey(), 0L) : 0;
       long comes = takes < Arrow.DELAY ? 0 : sent + takes;
       boolean polite = words.startsWith("the reply \"ok\"");
-      polite |= byHand && Round.isNeedless(timeline, arrow);
+      polite |= byHand && Round.isSpare(timeline, arrow);
       int id = loss(arrow).event();
       return new InFlight(words, id, arrow.from(), arrow.to(), polite, comes, ends, noCopy);
     }

@@ -88,8 +88,8 @@ final class WayWords {
       return "";
     }
     if (other.refusal(chosen).isEmpty()) {
-      int got = other.chosen() == null ? -1 : other.chosen().end();
-      if (got >= 0 && Round.isSpare(other.run(), got)) {
+      Arrow usual = other.chosen();
+      if (usual != null && usual.isHeard() && Round.isSpare(other.run(), usual)) {
         return asker + " has a majority without it.";
       }
       return chosen.rejected()

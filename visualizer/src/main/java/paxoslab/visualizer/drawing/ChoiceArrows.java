@@ -96,7 +96,7 @@ final class ChoiceArrows extends Marks {
     int ink = own ? theme.text() : theme.message(arrow, timeline);
     // A yes after a majority would make a knot, and another loss would be taken for the choice.
     boolean yes = timeline.isPaxosAlone() && !arrow.rejected() && isSeen(arrow.end());
-    boolean spare = yes && Round.isSpare(timeline, arrow.end());
+    boolean spare = yes && Round.isSpare(timeline, arrow);
     return !own && (spare || (arrow.isLost() && look.parts())) ? theme.faint(ink, 0.7) : ink;
   }
 
@@ -141,16 +141,18 @@ final class ChoiceArrows extends Marks {
     boolean crowds = look.parts() || !plan.findings().isEmpty();
     boolean waits = look.isByHand() && !crowds && view.shows(sent) && !polite;
     boolean tells = timeline.table().asksForVote(sent) || timeline.bringsValue(sent);
-    // A reply from far away keeps off that of a nearer peer.
-    boolean far = arrow.kind() == Kind.REPLY && Math.abs(arrow.from() - arrow.to()) > 1;
-    Point to = shortOf(arrow, from, from.x() + (far ? 1.5 : 1) * view.columnWidth());
+    Point to = shortOf(arrow, from, from.x() + view.columnWidth());
+    if (look.isByHand() && arrow.kind() == Kind.REPLY) {
+      // Everybody knows where a reply goes, so it keeps off those of nearer peers.
+      to = from.toward(to, (1 - AHEAD) * view.laneHeight() / Math.abs(to.y() - from.y()));
+    }
     if (isChosen(arrow) && !arrow.copy() && look.steps().endsLate()) {
       late(arrow);
     } else if (isChosen(arrow) ? !arrow.copy() : waits && isLate(arrow)) {
       stops(arrow);
     } else if (!look.isByHand() && !look.parts() && tells) {
       name(arrow, point(arrow, from, to, 2, 4), ""); // The run may go on with it.
-    } else if (waits && Round.isNeedless(timeline, arrow)) {
+    } else if (waits && Round.isSpare(timeline, arrow)) {
       Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
       sketch.dashed(from, tip, 2, 2, theme.faint(ink(arrow), 0.7)); // Nobody is asked about it.
     } else if (waits) {
@@ -282,17 +284,14 @@ final class ChoiceArrows extends Marks {
     Point at = way.points().get(0);
     boolean report = look.isByHand() && word.text().contains(" had ");
     boolean fan = word.asks() && (look.isByHand() ? !look.parts() : look.parts());
-    boolean inner = fan && look.isByHand() && at.y() > view.y(0) && at.y() < way.end().y();
-    if (inner) {
-      // From a middle lane messages leave to both sides, and the word stands between them.
-      at = at.plus(sketch.width(word.text(), font) / 2 + sketch.px(1.7 * TRACK), 0);
-    } else if (fan && word.text().startsWith("prepare") && look.isByHand()) {
-      at = at.plus(sketch.px(2 * TRACK), 0); // The word of the call stands on its left.
-    }
-    if (report || fan) {
-      Side side = inner || way.end().y() < at.y() ? Side.BELOW : Side.MIDDLE;
-      labels.atOrBeside(
-          at, inner ? 0 : radius, side, lines, word.text(), font, word.ink(), word.rank());
+    if (fan && look.isByHand() && at.y() > view.y(0) && at.y() < way.end().y()) {
+      labels.ahead(at, word.text(), font, word.ink(), word.rank());
+    } else if (report || fan) {
+      // The word of the call stands on the left of a ballot's first messages.
+      boolean first = fan && word.text().startsWith("prepare") && look.isByHand();
+      Side side = way.end().y() < at.y() ? Side.BELOW : Side.MIDDLE;
+      at = at.plus(first ? sketch.px(2 * TRACK) : 0, 0);
+      labels.atOrBeside(at, radius, side, lines, word.text(), font, word.ink(), word.rank());
     } else {
       labels.on(lines, word.text(), font, word.ink(), word.rank());
     }

@@ -57,9 +57,7 @@ final class ChoiceMarks extends Marks {
       boolean adopts = loud && !words.equals(REFUSES);
       int ink = adopts ? theme.words(theme.accept()) : loud ? theme.text() : theme.second();
       if (adopts && isInner(timeline.lane(index))) {
-        // Messages leave a middle lane to both sides: only close to the lane is there room.
-        Point ahead = at.plus(sketch.width(words, font) / 2 + sketch.px(2 * RING), -font.size());
-        labels.near(List.of(ahead, ahead.plus(0, 2 * font.size())), words, font, ink, 2 * TURN);
+        labels.ahead(at, words, font, ink, 2 * TURN);
       } else {
         labels.at(at, sketch.px(RING), side, words, font, ink, adopts ? 2 * TURN : TURN);
       }

@@ -23,20 +23,14 @@ public record Round(TraceEvent.Send asked, List<Arrow> yes) {
     return asked.map(its -> new Round(its, yes(its, index, timeline, marks)));
   }
 
-  /** True where a reply arrives after a majority has said yes without it. */
-  public static boolean isSpare(Timeline run, int index) {
-    List<Arrow> yes = heard(index, run, List.of()).map(Round::yes).orElse(List.of());
-    long others = yes.stream().filter(one -> one.end() < index).count();
-    return run.isIdle(index) && 2 * others > run.peerLanes().size();
-  }
-
-  /** True in Paxos for a yes whose receiver has gone on to another phase without it. */
-  public static boolean isNeedless(Timeline run, Arrow reply) {
-    int sent = reply.start();
-    return Messages.isYes(run.carries(sent))
-        && run.arrows().stream()
-            .filter(a -> a.kind() == Arrow.Kind.REQUEST && a.start() > run.matter().sentAt(sent))
-            .anyMatch(a -> a.from() == reply.to() && a.phase() != reply.phase());
+  /** True for a reply that changes nothing, as a majority has said yes before it arrives. */
+  public static boolean isSpare(Timeline run, Arrow reply) {
+    boolean arrives = reply.isHeard();
+    int before = arrives ? reply.end() - 1 : run.size() - 1;
+    Optional<TraceEvent.Send> asked = run.matter().request(reply.start());
+    int yes = asked.map(its -> yes(its, before, run, List.of()).size()).orElse(0);
+    boolean idle = arrives ? run.isIdle(reply.end()) : Messages.isYes(run.carries(reply.start()));
+    return reply.kind() == Arrow.Kind.REPLY && idle && 2 * yes > run.peerLanes().size();
   }
 
   /** The peers of Paxos that have said yes to a request, by the step in which one answers it. */

@@ -176,20 +176,18 @@ final class Asking {
    */
   private List<Node> idle(boolean over) {
     List<Node> boxes = new ArrayList<>();
-    rest().ifPresent(late -> boxes.add(offer("D", arrives(late), () -> branches.play(late))));
+    Stream<InFlight> waiting = moment.waiting().stream().filter(one -> !one.isPolite());
+    waiting.max(Comparator.comparing(InFlight::due)).map(this::delivery).ifPresent(boxes::add);
     Node waits = offer("J", "Time passes", branches::passToNextTimeout);
     boxes.add(over ? offer("R", "Start again", branches::restart) : waits);
     return boxes;
   }
 
-  /** The arrival of a message that waits, and is more than polite; a late one comes first. */
-  private Optional<Change> rest() {
-    Stream<InFlight> waiting = moment.waiting().stream().filter(one -> !one.isPolite());
-    return waiting.max(Comparator.comparing(InFlight::due)).flatMap(one -> one.end(Kind.DELIVER));
-  }
-
-  private static String arrives(Change delivery) {
-    return Evidence.asHeadline(HandWords.plain(delivery.text()).replaceFirst(" from \\w+", ""));
+  private Node delivery(InFlight message) {
+    Change arrives = message.end(Kind.DELIVER).orElseThrow();
+    String what = HandWords.plain(message.text()).replaceFirst(" from \\w+", "");
+    what = message.due() > 0 ? "the late " + what.replaceFirst("^the ", "") : what;
+    return offer("D", "Deliver " + what, () -> branches.play(arrives));
   }
 
   private void choose(Change change) {
