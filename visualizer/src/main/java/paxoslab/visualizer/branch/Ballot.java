@@ -52,7 +52,7 @@ public record Ballot(Timeline run, int proposer, PrepareArgs prepare) {
     return run.acceptors().at(run.size() - 1, prepare.seq(), peer).np() > prepare.n();
   }
 
-  /** Such as {@code Ballot 4: p1 adopts "x", not "y"}. */
+  /** Such as {@code Ballot 4: p1 adopts "x"}. */
   public String words() {
     String instance = prepare.seq() == 0 ? "" : " of instance " + prepare.seq();
     IntStream own = IntStream.range(0, run.size()).filter(this::has);

@@ -7,13 +7,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Snippet;
 import paxoslab.visualizer.playback.Stops;
@@ -143,10 +143,10 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   /** A sentence on the step of a proof that the chosen message brings about. */
   private static Optional<String> needed(Way way, Tale proof) {
     Timeline run = way.run();
-    Arrow chosen = way.chosen();
+    int got = way.chosen() != null && way.chosen().isHeard() ? way.chosen().end() : -1;
     return proof.events().stream()
         .filter(
-            i -> chosen != null && chosen.isHeard() && run.column(i) == run.column(chosen.end()))
+            i -> got >= 0 && (run.column(i) == run.column(got) || Origins.trigger(run, i) == got))
         .map(i -> run.laneName(run.lane(i)) + " " + EventWords.inShort(run.event(i), run))
         .filter(deed -> !deed.endsWith(" "))
         .map("The mistake needs that message to show (%s)."::formatted)

@@ -1,10 +1,15 @@
 package paxoslab.visualizer.branch;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
+import paxoslab.api.AcceptReply;
 import paxoslab.api.PrepareReply;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
@@ -31,6 +36,32 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
             .filter(a -> run.matter().instance(a.start()) == accept.seq())
             .toList();
     return Optional.of(new Proposal(run, index, accept, reports));
+  }
+
+  /** By their events, where a peer ignores the highest report, or accepts below its promise. */
+  static SortedMap<Integer, String> breaches(Timeline run) {
+    SortedMap<Integer, String> breaches = new TreeMap<>();
+    for (Arrow message : run.arrows()) {
+      int i = message.start();
+      String who = run.laneName(message.from());
+      int ballot = run.matter().ballot(i);
+      int promised = run.acceptors().at(i, run.matter().instance(i), message.from()).np();
+      if (run.carries(i) instanceof AcceptReply reply && reply.ok() && promised > ballot) {
+        breaches.put(i, "%s promised %d, but accepts %d".formatted(who, promised, ballot));
+      }
+      at(i, run)
+          .ifPresent(one -> one.ignores().ifPresent(words -> breaches.put(one.index, who + words)));
+    }
+    return breaches;
+  }
+
+  private Optional<String> ignores() {
+    return reports.stream()
+        .map(promise -> (PrepareReply) Objects.requireNonNull(run.carries(promise.start())))
+        .max(Comparator.comparing(PrepareReply::na))
+        .filter(highest -> !accept.v().equals(highest.va()))
+        .map(highest -> run.words(highest.va(), Wording.LABEL_VALUE) + " at " + highest.na())
+        .map(reported -> " hears of " + reported + ", but proposes " + value());
   }
 
   int proposer() {
@@ -70,8 +101,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
 
   /** Such as {@code proposes "x"}. */
   String inShort() {
-    String instead = "adopts " + value() + ", not " + run.words(own(), Wording.LABEL_VALUE);
-    return adopts() ? instead : "proposes " + value();
+    return (adopts() ? "adopts " : "proposes ") + value();
   }
 
   String words() {

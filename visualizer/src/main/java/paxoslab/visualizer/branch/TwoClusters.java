@@ -106,7 +106,9 @@ public final class TwoClusters {
     FirstDifference parting = parting(run);
     TreeMap<Integer, String> steps = proof(run);
     if (steps.isEmpty()) {
-      steps.put(parting.index(), HandWords.told(parting.left()));
+      String told = HandWords.told(parting.left());
+      steps.put(
+          parting.index(), Proposal.breaches(run.timeline()).getOrDefault(parting.index(), told));
     }
     Optional<Finding> broken = run.trace().failure().or(() -> broken(run));
     Timeline own = run.timeline();

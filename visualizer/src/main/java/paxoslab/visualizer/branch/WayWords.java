@@ -99,8 +99,11 @@ final class WayWords {
     Optional<Proposal> again = other.proposal().filter(last -> last.index() > way.parting());
     int tries = again.map(Proposal::proposer).filter(i -> asker.equals(run.laneName(i))).orElse(-1);
     Optional<Proposal> wins = way.proposal().filter(one -> tries >= 0 && one.proposer() != tries);
-    String missed = asker + " waits for the answer instead of trying again, so ballot %d wins.";
-    return wins.map(one -> missed.formatted(one.accept().n())).orElse(refused());
+    String missed =
+        asker + " waits for the answer instead of trying again, so %s %s in ballot %d, and wins.";
+    return wins.map(
+            one -> missed.formatted(run.laneName(one.proposer()), one.inShort(), one.accept().n()))
+        .orElse(refused());
   }
 
   /** Says why a server that tries later gets to lead. */
@@ -169,6 +172,7 @@ final class WayWords {
     if (twice && run.notes() == null) {
       verdict = "Two values were chosen"; // Two rules tell this, each in its own steps.
       cause.forEach(step -> steps.put(step.index(), step.words()));
+      Proposal.breaches(run).forEach((index, words) -> add(steps, index, words));
     } else if (broken != null) {
       for (ProofPoint step : ProofPoint.of(broken, run)) {
         steps.merge(step.index(), step.words(), (first, second) -> first + ". " + second);
@@ -178,8 +182,9 @@ final class WayWords {
     if (broken != null && (twice || Milestone.choosesTwice(other.run()))) {
       Tale.addDecisions(steps, run, 0);
       // One value that is chosen is no mistake, and neither is what a mistake ignores.
-      int made = proof.stream().reduce(Math::max).orElse(Collections.max(steps.keySet()));
-      proof = Set.copyOf(List.of(made, twice ? Collections.max(steps.keySet()) : made));
+      int last = Collections.max(steps.keySet());
+      int made = proof.stream().filter(i -> !twice || i < last).reduce(Math::max).orElse(last);
+      proof = Set.copyOf(List.of(made, twice ? last : made));
     }
     (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
     for (Arrow one : ends().toList()) {

@@ -142,10 +142,6 @@ final class ChoiceArrows extends Marks {
     boolean waits = look.isByHand() && !crowds && view.shows(sent) && !polite;
     boolean tells = timeline.table().asksForVote(sent) || timeline.bringsValue(sent);
     Point to = shortOf(arrow, from, from.x() + view.columnWidth());
-    if (look.isByHand() && arrow.kind() == Kind.REPLY) {
-      // Everybody knows where a reply goes, so it keeps off those of nearer peers.
-      to = from.toward(to, (1 - AHEAD) * view.laneHeight() / Math.abs(to.y() - from.y()));
-    }
     if (isChosen(arrow) && !arrow.copy() && look.steps().endsLate()) {
       late(arrow);
     } else if (isChosen(arrow) ? !arrow.copy() : waits && isLate(arrow)) {
@@ -166,7 +162,7 @@ final class ChoiceArrows extends Marks {
     Point end = new Point(view.area().right() - disc, view.y(arrow.to()));
     Wait wait = waits(arrow, end.x() - sketch.px(2 * TRACK));
     point(arrow, wait.end(), Sketch.back(end, wait.end().angleTo(end), disc), width(arrow), 0);
-    PauseMarks.clock(sketch, wait.end(), sketch.px(1.5 * CROSS));
+    clock(wait.end(), "");
     String number = "" + (plan.evidence().size() + 1);
     FindingMarks.disc(sketch, end, number, FindingMarks.DISC, theme.text());
     labels.reserve(Box.around(end, 2 * disc, 2 * disc));
@@ -181,6 +177,7 @@ final class ChoiceArrows extends Marks {
     // Unless it is played by hand, its way parts from those of the messages that arrive.
     boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
     boolean outer = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
+    next |= arrow.kind() == Kind.REPLY && timeline.isPaxosAlone();
     double own = next && (outer || !timeline.isPaxosAlone()) ? 1.6 : 0.4;
     double share = look.isByHand() ? 1 : isChosen(arrow) ? own : next ? 1.2 : 0.5;
     boolean late = !isSeen(arrow.end());
@@ -190,20 +187,26 @@ final class ChoiceArrows extends Marks {
     Point from = setsOut(arrow, cut || late ? 0 : column);
     Point to = cut ? Route.of(arrow, view).end() : shortOf(arrow, from, column);
     boolean told = look.isByHand() || isChosen(arrow);
-    double size = sketch.px(late ? 1.5 * CROSS : isChosen(arrow) ? 1.3 * CROSS : CROSS);
     sketch.dashed(from, to, width(arrow), late ? 4 : 0, ink(arrow));
     if (late) {
-      PauseMarks.clock(sketch, to, size);
+      clock(to, "late, to " + timeline.laneName(arrow.to()));
     } else {
+      double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS : CROSS);
       sketch.add(new Mark.Cross(to, size, 0.4 * size, told ? theme.text() : ink(arrow)));
+      labels.reserve(Box.around(to, 2 * size, 2 * size));
+      say(to, Side.AFTER, !told ? "" : arrow.isLost() ? "lost" : "unheard");
     }
-    labels.reserve(Box.around(to, 2 * size, 2 * size));
     Line line = labels.line(List.of(from, to));
     if (told) {
-      String fate = late ? "late (to " + timeline.laneName(arrow.to()) + ")" : "unheard";
-      say(to, Side.AFTER, arrow.isLost() && !late ? "lost" : fate);
       name(arrow, line, "");
     }
+  }
+
+  private void clock(Point at, String fate) {
+    double size = sketch.px(1.5 * CROSS);
+    PauseMarks.clock(sketch, at, size);
+    labels.reserve(Box.around(at, 2 * size, 2 * size));
+    say(at, Side.AFTER, fate);
   }
 
   private void arrives(Arrow arrow) {
@@ -212,6 +215,10 @@ final class ChoiceArrows extends Marks {
     Point from = setsOut(arrow, lane.x());
     Point tip = tip(arrow, from, lane, numbered ? FindingMarks.DISC : ChoiceMarks.VOTE);
     name(arrow, point(arrow, from, tip, width(arrow), 0), isLate(arrow) ? ", late" : "");
+    if (waits.containsKey(arrow)
+        && (isLate(arrow) || (isChosen(arrow) && arrow.isDelayed(timeline)))) {
+      clock(from, isChosen(arrow) && !plan.says(arrow.end(), "1 s late") ? "1 s late" : "");
+    }
     boolean copy = arrow.copy() && isChosen(arrow);
     if ((copy || !arrow.isHeard()) && !numbered && !timeline.isClient(arrow.to())) {
       say(lane, Side.MIDDLE, copy ? "the copy" : "too late");
@@ -241,7 +248,10 @@ final class ChoiceArrows extends Marks {
   private Point shortOf(Arrow arrow, Point from, double column) {
     Point lane = new Point(column, view.y(arrow.to()));
     double ahead = AHEAD * (view.laneHeight() - bar(arrow)) + bar(arrow);
-    return lane.toward(from, ahead / Math.abs(lane.y() - from.y()));
+    double high = Math.abs(lane.y() - from.y());
+    // Everybody knows where a peer's reply goes, so it crosses no other lane.
+    boolean brief = arrow.kind() == Kind.REPLY && timeline.isPaxosAlone();
+    return lane.toward(from, (ahead + (brief ? Math.max(0, high - view.laneHeight()) : 0)) / high);
   }
 
   /** So far a client's bar, or the ribbon of a term, reaches from the receiver's lane. */
@@ -301,7 +311,9 @@ final class ChoiceArrows extends Marks {
     // By hand, a word that covers another message would be taken for its fate.
     double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS + 1;
     Font letters = look.isByHand() ? font : strong;
-    labels.at(at, sketch.px(1.5 * CROSS), side, fate, letters, theme.text(), rank);
+    if (!fate.isEmpty()) {
+      labels.at(at, sketch.px(1.5 * CROSS), side, fate, letters, theme.text(), rank);
+    }
   }
 
   /** The word of a message that has waited stands at its wait, near its sender. */

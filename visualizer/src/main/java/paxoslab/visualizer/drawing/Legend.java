@@ -9,6 +9,7 @@ import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Holdings;
 import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.ServerLog;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
@@ -58,7 +59,9 @@ final class Legend extends Marks {
       // There each message has its word, and so has its loss.
       sign("learn", at -> sketch.diamond(at, 8 * unit, theme.decided()));
       line("on its way", theme.second(), 4);
-      line("reply no longer needed", theme.faint(theme.second(), 0.5), 2);
+      if (timeline.arrows().stream().anyMatch(a -> a.end() < 0 && Round.isSpare(timeline, a))) {
+        line("reply no longer needed", theme.faint(theme.second(), 0.5), 2);
+      }
       return;
     } else if (decided && !dots) {
       line(look.strip() == null ? "decided" : "decision", theme.decided(), 0);

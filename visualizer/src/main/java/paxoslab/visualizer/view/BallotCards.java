@@ -63,7 +63,7 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
       title.getChildren().addAll(Styles.space(), Styles.label("key " + key, "key"));
       Styles.clickable(card, ballot.words(), turns, "waits");
     }
-    return Styles.growing(Styles.styled(card, "ballot"));
+    return Styles.growing(Styles.styled(card, "ballot", fate));
   }
 
   /** A sign for each peer, which is filled if it has said yes, and struck out if it has refused. */

@@ -18,8 +18,10 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.ClientOperation;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
+import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -35,6 +37,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
 
   /** Before a question, so many are. */
   private static final int ASKED = 7;
+
+  /** An outcome of so few steps would leave the picture nearly empty. */
+  private static final int FEW = 5;
 
   /** So many steps, times the lanes, can be told apart. */
   private static final int ROOM = 120;
@@ -136,6 +141,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     IntStream inSight = all.stream().filter(i -> i >= first && i < end);
     inSight.filter(i -> i < parting || whole || explains(i)).forEach(kept::set);
     told().forEach(step -> addRequest(kept, step));
+    IntStream crashes = run.where(Origins::isCrash).stream().filter(i -> i < end);
+    crashes.filter(i -> told().stream().anyMatch(step -> step < i)).forEach(kept::set);
     Predicate<Arrow> heard = a -> a.isHeard() && a.end() < end;
     addBallots(kept, end - 1);
     Predicate<Arrow> rival = a -> kept.get(timeout(a)) || (a.end() > message && a.end() < parting);
@@ -179,9 +186,20 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return withClients ? kept : run.selection().withoutClients(kept, told());
   }
 
+  /** In Paxos, the picture of the question stays if an outcome's events leave room for it. */
+  BitSet prelude(BitSet outcome) {
+    boolean room = run.isPaxosAlone() && first(outcome, FEW) == 0;
+    BitSet kept = room ? before(parting - 1, List.of()) : new BitSet();
+    kept.andNot(run.arrows().events(reply -> Round.isSpare(run, reply)));
+    return kept;
+  }
+
   /** In Paxos, neither the table after an event nor a refusal names a ballot that isn't drawn. */
   private void addBallots(BitSet kept, int now) {
     Stream<Arrow> since = run.arrows().stream().filter(a -> a.end() >= parting && a.end() <= now);
+    // Where two values are chosen, a third proposal would crowd them.
+    boolean twice = Milestone.choosesTwice(run);
+    since = since.filter(a -> !twice || a.phase() == Phase.PREPARE);
     List<Integer> held = since.filter(a -> isHeld(a, a.to(), now)).map(Arrow::end).toList();
     Origins.of(run, held).stream().filter(i -> i >= parting).forEach(kept::set);
     held.forEach(i -> kept.set(run.sent(i)));
@@ -251,7 +269,16 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   /** The index of the event with which a picture of some events ends. */
   int last(BitSet kept) {
     int broken = run.trace().failure().map(run::indexOf).orElse(0);
-    return run.lastOfStep(Math.max(broken, kept.length() - 1));
+    int last = run.lastOfStep(Math.max(broken, kept.length() - 1));
+    // A proposer's own vote belongs to the step in which it asks the others.
+    Stream<Arrow> own = run.arrows().stream().filter(a -> a.loopback() && a.isUnderWay(last));
+    return own.filter(
+            a ->
+                a.isHeard()
+                    && a.kind() == Arrow.Kind.REQUEST
+                    && run.column(a.start()) == run.column(last))
+        .map(a -> run.lastOfStep(a.end()))
+        .reduce(last, Math::max);
   }
 
   /** The last steps up to an event; where some of them have numbers, those alone. */

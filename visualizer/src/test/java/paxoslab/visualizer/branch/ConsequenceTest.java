@@ -242,7 +242,10 @@ class ConsequenceTest {
     assertThat(came.heading()).endsWith("comes twice, two values are still chosen");
     assertThat(steps(came.after())).containsSequence(steps(came.before()));
     assertThat(steps(came.before()))
-        .containsExactly("\"v0\" is chosen by p0 and p2", "\"v1\" is chosen by p0 and p1");
+        .containsExactly(
+            "p0 promised 4, but accepts 3",
+            "\"v0\" is chosen by p0 and p2",
+            "\"v1\" is chosen by p0 and p1");
   }
 
   @Test
@@ -251,7 +254,7 @@ class ConsequenceTest {
     assertThat(came.heading()).endsWith("is lost, the mistake stays hidden");
     assertThat(came.detail()).as("no line is to blame").endsWith("The code is still wrong.");
     assertThat(came.before().verdict()).isEqualTo("Two values were chosen");
-    assertThat(came.before().steps()).hasSize(2);
+    assertThat(came.before().steps()).hasSize(3);
     assertThat(came.after().verdict()).isEqualTo("No rule breaks this time");
   }
 
@@ -326,7 +329,9 @@ class ConsequenceTest {
   @Test
   void aRefusalThatIsNotHeardLetsTheOtherBallotWin() throws Exception {
     Consequence came = of("docs/gallery/05-duel", "drop accept 3 \"left\" from p0 to p1");
-    assertThat(came.detail()).startsWith("p0 waits for the answer").endsWith("so ballot 4 wins.");
+    assertThat(came.detail())
+        .startsWith("p0 waits for the answer")
+        .endsWith("so p1 adopts \"left\" in ballot 4, and wins.");
   }
 
   @Test
@@ -340,6 +345,13 @@ class ConsequenceTest {
     Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s1");
     assertThat(steps(came.after()))
         .contains("s2 refuses \"vote in term 2?\", as s1's log lacks \"a\"");
+  }
+
+  @Test
+  void aHiddenMistakeNamesTheStepThatTheMessageBroughtAbout() throws Exception {
+    String vote = "\"vote in term 1?\" from s2 to s1";
+    assertThat(of("labs/raft/gallery/forgotten-vote", "drop " + vote).detail())
+        .startsWith("The mistake needs that message to show (s1 ");
   }
 
   @Test

@@ -77,13 +77,13 @@ class ChoiceArrowsTest {
   void whatWasChosenAndWhatCameOfItHaveWords() {
     assertThat(words(12))
         .extracting(Mark.Words::text)
-        .contains("lost", "late (to p1)", "adopts \"x\"")
+        .contains("lost", "late, to p1", "adopts \"x\"")
         .anyMatch(text -> text.endsWith("had \"x\" at 3"));
   }
 
   @Test
   void aLateMessageStaysWhereItWasSent() {
-    assertThat(word("late (to p1)").left().x()).isLessThan(word("prepare 5").left().x());
+    assertThat(word("late, to p1").left().x()).isLessThan(word("prepare 5").left().x());
   }
 
   private List<Point> votes(int ink) {

@@ -5,25 +5,32 @@ import static paxoslab.visualizer.view.BranchesTest.press;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.junit.ProjectRoot;
+import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Drawing;
 import paxoslab.visualizer.drawing.Mark;
 import paxoslab.visualizer.gallery.GalleryRuns;
+import paxoslab.visualizer.playback.Timeline;
 
 /** The pictures of a question and of its outcome, at the end of a lecture. */
 class WhatIfPictureTest {
   private static final List<KeyCode> SECOND_STOP = List.of(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
+  private static final List<KeyCode> THIRD_STOP = Collections.nCopies(3, KeyCode.PAGE_DOWN);
 
   @TempDir Path directory;
 
@@ -89,8 +96,9 @@ class WhatIfPictureTest {
 
   @Test
   void theTableOfAnOutcomeSaysWhichMomentItShows() throws Exception {
-    assertThat(drawn("docs/gallery/02-adoption", false, KeyCode.DIGIT2)).contains("At the end:");
-    assertThat(drawn("docs/gallery/02-adoption", false)).doesNotContain("At the end:");
+    assertThat(drawn("docs/gallery/02-adoption", false, KeyCode.DIGIT2))
+        .contains("After these steps:");
+    assertThat(drawn("docs/gallery/02-adoption", false)).doesNotContain("After these steps:");
   }
 
   @Test
@@ -100,6 +108,47 @@ class WhatIfPictureTest {
         .extracting(Mark.Words::text)
         .contains("accepts 4")
         .doesNotContain("accepts 6");
+  }
+
+  private static List<String> steps(LabPane pane) throws Exception {
+    return onScreen(
+        () ->
+            pane.screens.compare.steps.lookupAll(".choice > VBox > .label").stream()
+                .map(label -> ((Label) label).getText().replace('\u00a0', ' '))
+                .toList());
+  }
+
+  @Test
+  void whereTwoValuesAreChosenAStepNamesTheIgnoredReport() throws Exception {
+    assertThat(steps(after("docs/gallery/04-why-the-highest", THIRD_STOP, KeyCode.DIGIT2)))
+        .contains("p0 hears of \"v2\" at 5, but proposes \"v0\"");
+  }
+
+  @Test
+  void aLateRequestThatBreaksAnotherPromiseIsBlamedToo() throws Exception {
+    LabPane pane = after("docs/gallery/03-why-promises", THIRD_STOP, KeyCode.DIGIT3);
+    assertThat(steps(pane)).anyMatch(step -> step.startsWith("p2 promised 6, but accepts 3, so"));
+    assertThat(lower(pane).marks(Mark.Words.class))
+        .extracting(Mark.Words::text)
+        .containsOnlyOnce("1 s late")
+        .doesNotContain("accept 6 \"v1\"");
+  }
+
+  @Test
+  void aShortOutcomeKeepsThePhaseBeforeItsMessage() throws Exception {
+    LabPane pane = after("docs/gallery/02-adoption", SECOND_STOP, KeyCode.DIGIT4);
+    assertThat(lower(pane).marks(Mark.Words.class))
+        .extracting(Mark.Words::text)
+        .contains("prepare 3");
+  }
+
+  @Test
+  void theTableHasAProposersOwnAcceptanceWithItsRequest() throws Exception {
+    LabPane pane = after("docs/gallery/02-adoption", SECOND_STOP, KeyCode.DIGIT1);
+    Timeline run = pane.screens.compare.compared().timeline();
+    BitSet kept = Objects.requireNonNull(pane.screens.compare.lower.look().kept());
+    int last = new Excerpt(run, -1, 0, Tale.NONE).last(kept);
+    assertThat(run.acceptors().at(last, 0, 2).na()).isEqualTo(5);
   }
 
   @Test
