@@ -10,8 +10,13 @@ import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
 
-/** The places of events along the lanes, in widths of a column. */
-public final class Axis {
+/**
+ * The places of events along the lanes, in widths of a column.
+ *
+ * @param middles by column, its middle
+ * @param pauses where a long time takes no more room than a short one
+ */
+public record Axis(Timeline timeline, double[] middles, double length, List<Pause> pauses) {
   /** Two steps at nearly one time are drawn so far apart. */
   private static final double LEAST = 0.45;
 
@@ -23,21 +28,6 @@ public final class Axis {
   /** Before a run that begins with a call there is room for its word. */
   private static final double LEAD = 1;
 
-  final Timeline timeline;
-
-  /** By column: its middle. */
-  private final double[] middles;
-
-  private final double end;
-  private final List<Pause> pauses;
-
-  Axis(Timeline timeline, double[] middles, double end, List<Pause> pauses) {
-    this.timeline = timeline;
-    this.middles = middles;
-    this.end = end;
-    this.pauses = pauses;
-  }
-
   /** The same with free columns after the last one. */
   public Axis until(double newEnd) {
     return new Axis(timeline, middles, newEnd, pauses);
@@ -48,9 +38,8 @@ public final class Axis {
    *
    * @param marked the indexes of those that may get a number, which needs more
    */
-  public Axis(Timeline timeline, BitSet kept, Set<Integer> marked) {
-    this.timeline = timeline;
-    this.middles = new double[timeline.columnCount()];
+  public static Axis of(Timeline timeline, BitSet kept, Set<Integer> marked) {
+    double[] middles = new double[timeline.columnCount()];
     for (int i = kept.nextSetBit(0); i >= 0; i = kept.nextSetBit(i + 1)) {
       double wide = marked.contains(i) ? MARKED : timeline.isIdle(i) ? IDLE : 1;
       middles[timeline.column(i)] = Math.max(middles[timeline.column(i)], wide);
@@ -71,13 +60,8 @@ public final class Axis {
     boolean numbered = last >= 0 && marked.contains(last);
     boolean tells = numbered && EventWords.inShort(timeline.event(last), timeline).contains(", ");
     after += tells ? MARKED : 0;
-    this.end = last < 0 ? 0 : middles[timeline.column(last)] + after;
-    this.pauses = Pause.among(kept, timeline, false);
-  }
-
-  /** Where a long time takes no more room than a short one. */
-  List<Pause> pauses() {
-    return pauses;
+    double length = last < 0 ? 0 : middles[timeline.column(last)] + after;
+    return new Axis(timeline, middles, length, Pause.among(kept, timeline, false));
   }
 
   /** The same with free columns before the first one. */
@@ -91,7 +75,7 @@ public final class Axis {
     for (int c = first; c < moved.length; c++) {
       moved[c] += columns * Math.min(1, (c - first + 1) / gaps);
     }
-    return new Axis(timeline, moved, end + columns, pauses);
+    return new Axis(timeline, moved, length + columns, pauses);
   }
 
   /** The same with more room between two events, if there are fewer columns than needed. */
@@ -127,11 +111,7 @@ public final class Axis {
 
   /** The middle of an event's column; one past the last event is the diagram's end. */
   public double at(int index) {
-    return index >= timeline.size() ? end : middles[timeline.column(index)];
-  }
-
-  public double length() {
-    return end;
+    return index >= timeline.size() ? length : middles[timeline.column(index)];
   }
 
   /** The index of the first event that lies at or after a place. */

@@ -201,7 +201,7 @@ public final class Diagram {
    */
   public Drawing drawStep(double width, Theme theme, List<Integer> lanes, BitSet events) {
     int last = events.length() - 1;
-    Axis axis = new Axis(timeline, events, Set.of());
+    Axis axis = Axis.of(timeline, events, Set.of());
     boolean leaves =
         timeline.arrows().stream()
             .filter(a -> events.get(a.start()) && (a.end() < 0 || events.get(a.end())))

@@ -57,7 +57,7 @@ final class Framing {
     Axis axis =
         look.kept() == null
             ? axes.computeIfAbsent(frame.byTime(), this::axis)
-            : new Axis(
+            : Axis.of(
                 timeline, look.kept(), look.stops() == null ? numbered(present) : look.stops());
     Viewport view = Viewport.of(axis, lanes, frame.scale(), axis.at(present), frame.zoom());
     if (look.isForClass() && look.kept() != null) {
@@ -85,7 +85,7 @@ final class Framing {
   private Axis axis(boolean byTime) {
     return byTime
         ? Axis.byTime(timeline)
-        : new Axis(timeline, timeline.selection().all(), numbered(0));
+        : Axis.of(timeline, timeline.selection().all(), numbered(0));
   }
 
   /**

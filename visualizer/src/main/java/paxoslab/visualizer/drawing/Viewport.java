@@ -60,12 +60,12 @@ record Viewport(
     double shown = area.width() / wide;
     double first = Math.max(0, Math.min(middle - shown / 2, columns - shown));
     BitSet none = new BitSet();
-    LaneOrder order = axis.timeline.order();
+    LaneOrder order = axis.timeline().order();
     return new Viewport(axis, area, scale, readable, wide, least, first, none, order, null);
   }
 
   Timeline timeline() {
-    return axis.timeline;
+    return axis.timeline();
   }
 
   private Viewport with(BitSet shared, LaneOrder places, @Nullable GroupRows rows) {

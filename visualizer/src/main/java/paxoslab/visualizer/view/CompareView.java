@@ -163,8 +163,8 @@ final class CompareView extends BorderPane {
     // Until they part, both runs get the same events.
     kept.or(others.get(0, parting.index()));
     others.or(kept.get(0, parting.index()));
-    Axis own = new Axis(run.timeline(), kept, Set.of());
-    Axes axes = Axes.asLong(own, new Axis(compared().timeline(), others, Set.of()));
+    Axis own = Axis.of(run.timeline(), kept, Set.of());
+    Axes axes = Axes.asLong(own, Axis.of(compared().timeline(), others, Set.of()));
     double place = run.timeline().size() == 0 ? 0 : axes.own.at(run.index());
     int shown =
         run.playhead().atEnd() ? others.length() : axes.theirs.firstFrom(Math.nextUp(place));

@@ -42,7 +42,7 @@ class CrowdedDrawingTest {
               .filter(i -> timeline.acceptors().instance(i) == instance)
               .findFirst()
               .orElseThrow();
-      Axis axis = new Axis(timeline, timeline.selection().all(), Set.of());
+      Axis axis = Axis.of(timeline, timeline.selection().all(), Set.of());
       Strip strip = new Strip(axis, axis.at(600), asked, null);
       assertThat(texts(run.drawLanes(frame, 600, Look.ALL.in(strip))))
           .contains("#" + instance)
