@@ -22,7 +22,6 @@ final class Playing {
   private final Executor background;
   private CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
   private final Queue<Runnable> waiting = new ArrayDeque<>();
-  private int session;
 
   Playing(String thread, Consumer<String> say) {
     this.say = say;
@@ -53,8 +52,8 @@ final class Playing {
 
   /** Nobody wants what is being played any more. */
   void forget() {
-    session++;
     waiting.clear();
+    work.cancel(false);
     work = CompletableFuture.completedFuture(null);
   }
 
@@ -69,21 +68,18 @@ final class Playing {
       inTurn(() -> play(saying, job, then));
       return;
     }
-    int begun = session;
     if (!saying.isEmpty()) {
       say.accept(saying);
     }
     FutureTask<T> task = new FutureTask<>(job);
     work =
         CompletableFuture.runAsync(task, background)
-            .thenRunAsync(() -> handOver(begun, task, then), Platform::runLater);
+            .thenRunAsync(() -> handOver(task, then), Platform::runLater);
   }
 
-  private <T> void handOver(int begun, Future<T> played, Consumer<T> then) {
+  private <T> void handOver(Future<T> played, Consumer<T> then) {
     try {
-      if (begun == session) {
-        then.accept(played.get());
-      }
+      then.accept(played.get());
     } catch (ExecutionException | InterruptedException | RuntimeException | Error e) {
       say.accept(reason(e));
     }
