@@ -7,8 +7,4 @@ public final class NoWhatIfException extends Exception {
   public NoWhatIfException(String message) {
     super(message);
   }
-
-  NoWhatIfException(String message, Throwable cause) {
-    super(message, cause);
-  }
 }

@@ -42,7 +42,8 @@ public interface Scenario {
         pooled(pool -> new LessonRunner(solution, pool).replay(lesson, recorded).trace());
   }
 
-  private static Trace pooled(Function<CarrierPool, Trace> play) {
+  /** Plays a run on threads that end with it. */
+  static Trace pooled(Function<CarrierPool, Trace> play) {
     try (CarrierPool pool = new CarrierPool()) {
       return play.apply(pool);
     }

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.branch;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
-import paxoslab.host.CarrierPool;
 import paxoslab.rules.Rules;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
@@ -39,14 +37,10 @@ public final class TwoClusters {
   /** Creates both clusters, in which nothing has happened yet. */
   public TwoClusters(WithoutRule rule, Path root) throws NoWhatIfException {
     this.rule = rule;
-    Solution reference = SolutionFinder.find("reference", root);
-    try (CarrierPool pool = new CarrierPool()) {
-      Solution broken = rule.solution(root);
-      live = WhatIf.of(LiveRun.begin(broken, pool, PEERS, rule.rule()), broken);
-      right = WhatIf.of(LiveRun.begin(reference, pool, PEERS), reference);
-    } catch (IOException e) {
-      throw new NoWhatIfException("the reference can't be read: " + e.getMessage(), e);
-    }
+    right = WhatIf.begin(SolutionFinder.find("reference", root), PEERS);
+    Solution broken = rule.solution(root);
+    live =
+        WhatIf.of(Scenario.pooled(pool -> LiveRun.begin(broken, pool, PEERS, rule.rule())), broken);
   }
 
   /** The run of the peers that lack the rule. */

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
-import paxoslab.host.CarrierPool;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
@@ -65,7 +64,7 @@ public final class WhatIf {
       return of(trace, Assignment.of(trace.header(), root).solution(both[0], below, root));
     } catch (SolutionException e) {
       throw new NoWhatIfException(
-          "No what-if: the solution is not at hand (" + e.getMessage() + ")" + REMEDY, e);
+          "No what-if: the solution is not at hand (" + e.getMessage() + ")" + REMEDY);
     }
   }
 
@@ -146,9 +145,7 @@ public final class WhatIf {
       throw new NoWhatIfException(
           "No live run: " + solution.name() + " is refused: " + solution.refusals().get(0));
     }
-    try (CarrierPool pool = new CarrierPool()) {
-      return of(LiveRun.begin(solution, pool, peers), solution);
-    }
+    return of(Scenario.pooled(pool -> LiveRun.begin(solution, pool, peers)), solution);
   }
 
   private static long now(Branch run) {

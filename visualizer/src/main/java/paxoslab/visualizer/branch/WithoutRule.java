@@ -60,10 +60,10 @@ public record WithoutRule(String rule, String fault, List<String> steps) {
   }
 
   /** The reference solution without this rule. */
-  Solution solution(Path root) throws IOException {
+  Solution solution(Path root) {
     Path file = root.resolve(FAULTS).resolve(fault + ".fault");
-    FaultTrial trial = FaultTrial.of(root.resolve(SolutionFinder.REFERENCE_SOURCES), List.of());
+    var correct = FaultTrial.student(SolutionFinder.sources("reference", root).files());
     return SolutionCompiler.compile(
-        "the reference without " + rule, FaultFile.read(file).apply(trial.sources()));
+        "the reference without " + rule, FaultFile.read(file).apply(correct));
   }
 }
