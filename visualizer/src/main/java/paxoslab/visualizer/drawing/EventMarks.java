@@ -10,6 +10,7 @@ import paxoslab.visualizer.playback.Operations;
 import paxoslab.visualizer.playback.Selection;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.wire.Brief;
 
 /** The events on a lane: calls, decisions, timeouts, deaths; the ruler; the playhead. */
 final class EventMarks extends Marks {
@@ -258,7 +259,7 @@ final class EventMarks extends Marks {
 
   private static String aside(TraceEvent e) {
     if (e instanceof TraceEvent.Log l) {
-      return Wording.cut(l.text(), 28);
+      return Brief.fit(l.text(), 28);
     } else if (e instanceof TraceEvent.Result r) {
       return r.fate() == null
           ? r.op() + "() = " + r.number()

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.playback;
 
 import java.util.List;
+import paxoslab.wire.Brief;
 
 /**
  * One operation that a client of a store was asked for. Events are given by index.
@@ -44,7 +45,7 @@ public record ClientOperation(
   /** Such as {@code append(k, "a")}; texts are cut after {@code limit} characters. */
   public String text(int limit) {
     return !words.isEmpty()
-        ? Wording.cut(words, (int) Math.min(Integer.MAX_VALUE, op.length() + 2L * limit))
+        ? Brief.fit(words, (int) Math.min(Integer.MAX_VALUE, op.length() + 2L * limit))
         : Wording.operation(op, key, isRead() ? null : written, limit);
   }
 }

@@ -20,6 +20,7 @@ import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Brief;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
@@ -324,7 +325,7 @@ public final class Operations {
     String client = timeline.laneName(first.client());
     String more = asked.size() == 1 ? "" : " +" + (asked.size() - 1);
     if (limit < 20 || !first.words().isEmpty()) {
-      String brief = first.isRead() ? "get" : '"' + Wording.cut(first.written(), 8) + '"';
+      String brief = first.isRead() ? "get" : '"' + Brief.fit(first.written(), 8) + '"';
       return client + " " + (first.words().isEmpty() ? brief : first.words()) + more;
     }
     return client + "'s " + first.text(Math.max(8, limit - 20)) + more;
