@@ -17,7 +17,6 @@ import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.Drawing;
@@ -73,13 +72,6 @@ final class HtmlExporter {
   /** The steps that ask. */
   private final List<Integer> asks = new ArrayList<>();
 
-  private final Diagram diagram;
-
-  /** The size of the picture beside the words; a narrow page has another one. */
-  private final double width;
-
-  private final double height;
-
   private final Map<String, Integer> marks = new LinkedHashMap<>();
 
   private final PageInks inks = new PageInks();
@@ -106,10 +98,6 @@ final class HtmlExporter {
       }
       indexes.add(index);
     }
-    this.diagram = new Diagram(timeline, SvgPainter.measure());
-    double more = Math.max(1, Math.min(MOST, timeline.laneNames().size() / LANES));
-    this.width = (stops.notes().isEmpty() ? WIDE : LECTURE) * more;
-    this.height = Math.max(LEAST, WIDE * options.height() / options.width()) * more;
   }
 
   /** The page's text; {@code percent} is told how much of it is done. */
@@ -120,6 +108,11 @@ final class HtmlExporter {
     List<Integer> heads = new ArrayList<>();
     List<Integer> sides = new ArrayList<>();
     boolean lecture = !stops.notes().isEmpty();
+    Diagram diagram = new Diagram(timeline, SvgPainter.measure());
+    // The size of the picture beside the words; a narrow page has another one.
+    double more = Math.max(1, Math.min(MOST, timeline.laneNames().size() / LANES));
+    double width = (lecture ? LECTURE : WIDE) * more;
+    double height = Math.max(LEAST, WIDE * options.height() / options.width()) * more;
     for (int step = 0; step < indexes.size(); step++) {
       int index = indexes.get(step);
       Note note = stops.notes().get(index);
@@ -157,8 +150,7 @@ final class HtmlExporter {
     page.put("stops", IntStream.range(0, indexes.size()).filter(isStop).toArray());
     page.put("asks", asks);
     page.put("first", Math.max(0, ids.indexOf(first())));
-    Header header = timeline.trace().header();
-    String title = (header.scenario() + " " + header.title()).strip() + ", seed " + header.seed();
+    String title = timeline.title() + ", seed " + timeline.trace().header().seed();
     var part = shown.leftOut().map(Evidence::asHeadline).map(SvgPainter::escaped);
     Map<String, String> texts =
         Map.ofEntries(

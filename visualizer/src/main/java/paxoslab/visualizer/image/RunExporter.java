@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 import javax.imageio.ImageIO;
 import paxoslab.trace.Finding;
-import paxoslab.trace.Header;
 import paxoslab.trace.ShivizLog;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.WholeFile;
@@ -93,9 +92,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
   }
 
   String svg() {
-    Header header = timeline.trace().header();
-    String title = (header.scenario() + " " + header.title()).strip();
-    return SvgPainter.paint(drawing(SvgPainter.measure()), title);
+    return SvgPainter.paint(drawing(SvgPainter.measure()), timeline.title());
   }
 
   /**

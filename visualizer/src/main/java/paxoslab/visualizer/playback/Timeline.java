@@ -76,6 +76,11 @@ public final class Timeline {
     return trace;
   }
 
+  /** The run's scenario with its title. */
+  public String title() {
+    return (trace.header().scenario() + " " + trace.header().title()).strip();
+  }
+
   public @Nullable Notes notes() {
     return notes;
   }
