@@ -1,7 +1,6 @@
 package paxoslab.visualizer.view;
 
 import java.util.List;
-import javafx.geometry.VPos;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.paint.Color;
 import javafx.scene.shape.StrokeLineCap;
@@ -17,7 +16,6 @@ record CanvasPainter(GraphicsContext graphics) {
   static void paint(Drawing drawing, GraphicsContext graphics) {
     graphics.setFill(color(drawing.ground()));
     graphics.fillRect(0, 0, drawing.width(), drawing.height());
-    graphics.setTextBaseline(VPos.BASELINE);
     graphics.setLineJoin(StrokeLineJoin.ROUND);
     drawing.marks().forEach(new CanvasPainter(graphics)::paint);
   }

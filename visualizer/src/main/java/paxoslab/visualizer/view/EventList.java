@@ -97,11 +97,7 @@ final class EventList extends BorderPane {
   void search() {
     setTop(bar);
     // After the key that asked for it was typed.
-    Platform.runLater(
-        () -> {
-          field.requestFocus();
-          field.selectAll();
-        });
+    Platform.runLater(field::requestFocus);
   }
 
   /** True while only what a search finds is listed. */

@@ -3,7 +3,6 @@ package paxoslab.visualizer.view;
 import java.io.File;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,9 +67,7 @@ final class Settings {
   }
 
   void save() throws IOException {
-    StringWriter text = new StringWriter();
-    values.store(text, null);
-    WholeFile.write(file("visualizer.properties"), text.toString());
+    WholeFile.write(file("visualizer.properties"), out -> values.store(out, null));
   }
 
   /** The runs opened last that still exist, the latest first. */

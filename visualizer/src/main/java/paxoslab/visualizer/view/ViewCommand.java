@@ -177,10 +177,7 @@ final class ViewCommand implements Callable<Integer> {
   }
 
   private static String reason(Throwable e) {
-    Throwable root = e;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
-    return String.valueOf(root.getMessage()).lines().findFirst().orElse("no reason given");
+    String said = String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason given");
+    return e.getCause() == null ? said : reason(e.getCause());
   }
 }

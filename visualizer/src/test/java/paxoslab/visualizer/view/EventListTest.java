@@ -71,6 +71,23 @@ class EventListTest {
   }
 
   @Test
+  void whatIsTypedReplacesTheLastSearch() throws Exception {
+    TextField[] field = new TextField[1];
+    Toolkit.inWindow(
+        directory,
+        pane -> {
+          Toolkit.show(pane, Samples.healthy());
+          pane.screens.search();
+          Toolkit.layout(pane);
+          field[0] = (TextField) pane.lookup("#search");
+          field[0].setText("finding");
+          pane.focus();
+          pane.screens.search();
+        });
+    Toolkit.onScreen(() -> assertThat(field[0].getSelectedText()).isEqualTo("finding"));
+  }
+
+  @Test
   void onlyTheLastTextCounts() throws Exception {
     EventList[] list = new EventList[1];
     Toolkit.onScreen(
