@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import paxoslab.api.PrepareArgs;
-import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Send;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
@@ -14,12 +14,9 @@ import paxoslab.wire.Messages;
 public record Ballot(Timeline run, int proposer, PrepareArgs prepare) {
   /** The last one that a peer has begun. */
   public static Optional<Ballot> last(Timeline run, int peer) {
-    return run.last(run.size() - 1, peer, Ballot::prepares)
-        .map(sent -> new Ballot(run, peer, (PrepareArgs) ((TraceEvent.Send) sent).msg()));
-  }
-
-  private static boolean prepares(TraceEvent event) {
-    return event instanceof TraceEvent.Send send && send.msg() instanceof PrepareArgs;
+    return run.last(
+            run.size() - 1, peer, e -> e instanceof Send s && s.msg() instanceof PrepareArgs)
+        .map(sent -> new Ballot(run, peer, (PrepareArgs) ((Send) sent).msg()));
   }
 
   /** True for the event at which one of its requests leaves, or a reply to that. */
@@ -57,7 +54,7 @@ public record Ballot(Timeline run, int proposer, PrepareArgs prepare) {
     String instance = prepare.seq() == 0 ? "" : " of instance " + prepare.seq();
     IntStream own = IntStream.range(0, run.size()).filter(this::has);
     Optional<Proposal> asks = own.boxed().flatMap(i -> Proposal.at(i, run).stream()).findFirst();
-    String deed = asks.map(Proposal::inShort).orElse("asks for promises");
+    String deed = asks.map(Proposal::inShort).orElse("prepares");
     return "Ballot " + prepare.n() + instance + ": " + run.laneName(proposer) + " " + deed;
   }
 }

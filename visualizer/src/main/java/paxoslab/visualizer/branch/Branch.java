@@ -42,20 +42,17 @@ public final class Branch {
     return Optional.ofNullable(parent);
   }
 
-  /** All ends of the message that a change of this run is about; the change alone without one. */
-  public List<Change> ends(Change one) {
-    return message(one).map(InFlight::ends).orElse(List.of(one));
+  /** The message that a change of this run is about. */
+  public InFlight message(Change one) {
+    Stream<InFlight> waiting = at(one.after()).waiting().stream();
+    return waiting.filter(its -> its.message() == one.message()).findFirst().orElseThrow();
   }
 
-  public Optional<InFlight> message(Change one) {
-    return at(one.after()).waiting().stream().filter(m -> m.message() == one.message()).findFirst();
-  }
-
-  /** One of these ends as an answer to the question about its message. */
+  /** One of its ends as an answer to the question about it. */
   public String answer(Change end) {
     String same = number == 0 ? ", as it ran" : ", as before";
     boolean sooner = end.kind() == Change.Kind.DELIVER && !isByHand();
-    sooner = sooner && ends(end).stream().noneMatch(Change::asItRan);
+    sooner = sooner && message(end).ends().stream().noneMatch(Change::asItRan);
     String how = end.asItRan() ? same : sooner ? " sooner" : "";
     return "It " + end.fate() + how;
   }

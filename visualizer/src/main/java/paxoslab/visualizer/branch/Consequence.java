@@ -149,7 +149,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
             i -> got >= 0 && (run.column(i) == run.column(got) || Origins.trigger(run, i) == got))
         .map(i -> run.laneName(run.lane(i)) + " " + EventWords.inShort(run.event(i), run))
         .filter(deed -> !deed.endsWith(" "))
-        .map("The mistake needs that message to show (%s)."::formatted)
+        .map("As it ran, this message led to the mistake: %s."::formatted)
         .findFirst();
   }
 
@@ -200,7 +200,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     }
     String when = after.when(before);
     String how =
-        after.choice() == Change.Kind.DELAY && !after.needsChosen() ? "without it" : "anyway";
+        after.choice() == Change.Kind.DELAY && !after.needsChosen() ? "another way" : "anyway";
     return is.words() + (when.isEmpty() ? " all the same" : " " + how + ", " + when);
   }
 

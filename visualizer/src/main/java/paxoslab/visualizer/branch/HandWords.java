@@ -8,12 +8,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import paxoslab.api.AcceptArgs;
 import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Captions;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
@@ -29,23 +27,9 @@ public record HandWords(String heading, String detail) {
       return new HandWords(
           heading, "Each peer has ballots of its own. What it sends to itself arrives at once.");
     }
-    Optional<String> chosen = Milestone.chosen(run.timeline());
-    String idle =
-        chosen.map(one -> learned(run.timeline(), one)).orElse("No message is due. What next?");
-    return new HandWords(question.isEmpty() ? idle : question, news(run) + hint(run));
-  }
-
-  /** After a proposal, what a newcomer may wonder about. */
-  private static String hint(Branch run) {
-    long ballots =
-        run.timeline().peerLanes().stream()
-            .flatMap(p -> Ballot.last(run.timeline(), p).stream())
-            .count();
-    String hint =
-        ballots > 1
-            ? " To go on with another ballot, click its card below."
-            : " Its ballot is a number that no other peer uses.";
-    return run.title().contains(" start(") && !isOver(run.timeline()) && ballots > 0 ? hint : "";
+    Optional<String> chosen = Milestone.chosen(run.timeline()).map(v -> learned(run.timeline(), v));
+    String idle = chosen.orElse("Nothing is chosen, and no message is due");
+    return new HandWords(question.isEmpty() ? idle : question, news(run));
   }
 
   /** The news of the last step, if a value is chosen or adopted there. */
@@ -102,7 +86,7 @@ public record HandWords(String heading, String detail) {
     fate += change.kind() == Change.Kind.DELAY ? ", and waits. Tab asks about it again" : "";
     return IntStream.range(first, timeline.size())
         .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))
-        .mapToObj(i -> heard(timeline, i) + told(captions.at(i)))
+        .mapToObj(i -> told(captions.at(i)))
         .findFirst()
         .orElse(Evidence.asHeadline(plain(change.words()) + " " + fate).strip() + ".");
   }
@@ -113,15 +97,6 @@ public record HandWords(String heading, String detail) {
         .replaceFirst("( sends .*) to \\w+\\.$", "$1.")
         .replaceFirst(" sends choose (.*)\\.$", " announces that $1 is chosen.")
         .replaceFirst(" acknowledges choose (.*) from (\\w+)", " hears from $2 that $1 is chosen");
-  }
-
-  /** The promises on which a proposer acts, if it asks to accept at an event. */
-  private static String heard(Timeline run, int index) {
-    Optional<Round> round = Round.heard(run.firstOfStep(index), run, List.of());
-    List<Arrow> yes = round.map(Round::yes).orElse(List.of());
-    List<String> peers = yes.stream().map(one -> run.laneName(one.from())).sorted().toList();
-    boolean asks = run.carries(index) instanceof AcceptArgs && peers.size() > 1;
-    return asks ? "With the promises of " + Names.listed(peers) + ", " : "";
   }
 
   /** That a peer gives up its own value, if it asks for another one at an event. */

@@ -49,19 +49,19 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
       if (run.carries(i) instanceof AcceptReply reply && reply.ok() && promised > ballot) {
         breaches.put(i, "%s promised %d, but accepts %d".formatted(who, promised, ballot));
       }
-      at(i, run)
-          .ifPresent(one -> one.ignores().ifPresent(words -> breaches.put(one.index, who + words)));
+      at(i, run).flatMap(Proposal::ignores).ifPresent(words -> breaches.put(i, words));
     }
     return breaches;
   }
 
-  private Optional<String> ignores() {
+  /** Its words if it asks for another value than the highest that a promise has reported. */
+  Optional<String> ignores() {
     return reports.stream()
         .map(promise -> (PrepareReply) Objects.requireNonNull(run.carries(promise.start())))
         .max(Comparator.comparing(PrepareReply::na))
         .filter(highest -> !accept.v().equals(highest.va()))
         .map(highest -> run.words(highest.va(), Wording.LABEL_VALUE) + " at " + highest.na())
-        .map(reported -> " hears of " + reported + ", but proposes " + value());
+        .map(its -> run.laneName(proposer()) + " hears of " + its + ", but proposes " + value());
   }
 
   int proposer() {

@@ -100,12 +100,11 @@ public final class TwoClusters {
     FirstDifference parting = parting(run);
     TreeMap<Integer, String> steps = proof(run);
     if (steps.isEmpty()) {
-      String told = HandWords.told(parting.left());
-      steps.put(
-          parting.index(), Proposal.breaches(run.timeline()).getOrDefault(parting.index(), told));
+      steps.put(parting.index(), HandWords.told(parting.left()));
     }
     Optional<Finding> broken = run.trace().failure().or(() -> broken(run));
     Timeline own = run.timeline();
+    steps.replaceAll((i, words) -> Proposal.at(i, own).flatMap(Proposal::ignores).orElse(words));
     String verdict = broken.map(one -> Evidence.of(one, own).verdict()).orElse("");
     // Peers may report a value that no majority has accepted.
     IntStream decided = Milestone.decisions(own, 0).stream().mapToInt(Milestone::index);

@@ -179,8 +179,8 @@ final class ChoiceArrows extends Marks {
     boolean outer = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
     next |= arrow.kind() == Kind.REPLY && timeline.isPaxosAlone();
     double own = next && (outer || !timeline.isPaxosAlone()) ? 1.6 : 0.4;
-    double share = look.isByHand() ? 1 : isChosen(arrow) ? own : next ? 1.2 : 0.5;
     boolean late = !isSeen(arrow.end());
+    double share = look.isByHand() ? (late ? 1.25 : 1) : isChosen(arrow) ? own : next ? 1.2 : 0.5;
     double column = view.x(arrow.start()) + share * view.columnWidth();
     column = late ? column : Math.max(view.x(arrow.end()), column);
     boolean cut = !late && Route.isCut(arrow, timeline);
@@ -214,10 +214,11 @@ final class ChoiceArrows extends Marks {
     Point lane = view.at(arrow.end(), arrow.to());
     Point from = setsOut(arrow, lane.x());
     Point tip = tip(arrow, from, lane, numbered ? FindingMarks.DISC : ChoiceMarks.VOTE);
-    name(arrow, point(arrow, from, tip, width(arrow), 0), isLate(arrow) ? ", late" : "");
-    if (waits.containsKey(arrow)
-        && (isLate(arrow) || (isChosen(arrow) && arrow.isDelayed(timeline)))) {
-      clock(from, isChosen(arrow) && !plan.says(arrow.end(), "1 s late") ? "1 s late" : "");
+    boolean passed = waits.containsKey(arrow) && look.isByHand() && !look.parts();
+    String fate = isLate(arrow) ? ", late" : passed ? ", overtaken" : "";
+    name(arrow, point(arrow, from, tip, width(arrow), 0), fate);
+    if (waits.containsKey(arrow) && isChosen(arrow) && arrow.isDelayed(timeline)) {
+      clock(from, plan.says(arrow.end(), "1 s late") ? "" : "1 s late");
     }
     boolean copy = arrow.copy() && isChosen(arrow);
     if ((copy || !arrow.isHeard()) && !numbered && !timeline.isClient(arrow.to())) {

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.List;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Mark.Font;
@@ -84,18 +83,7 @@ final class ChoiceMarks extends Marks {
       boolean starts = timeline.event(first) instanceof TraceEvent.Call && plan.isKept(first);
       Point at = view.at(index, reply.from()).plus(starts ? sketch.px(2.4 * VOTE) : 0, 0);
       sketch.add(new Mark.Disc(at, sketch.px(VOTE), theme.phase(reply.phase())));
-      boolean alone = own && look.parts() && reply.phase() == Phase.ACCEPT && !sendsAt(index);
-      if (alone && !plan.isNumbered(index)) {
-        String words = "accepts " + timeline.matter().ballot(index);
-        int ink = theme.words(theme.accept());
-        labels.at(at, sketch.px(RING), Side.BELOW, words, sketch.font(14, false), ink, TURN);
-      }
     }
-  }
-
-  private boolean sendsAt(int index) {
-    return timeline.arrows().stream()
-        .anyMatch(a -> plan.isWith(index, a.start()) && plan.isDrawn(a) && !a.loopback());
   }
 
   /** The acceptances that make a majority: no peer knows of that yet, so no sign says it. */
@@ -110,17 +98,12 @@ final class ChoiceMarks extends Marks {
       sketch.add(new Mark.Disc(at, sketch.px(7), ink));
       sketch.add(new Mark.Ring(at, sketch.px(RING), sketch.px(2), ink));
       labels.reserve(Box.around(at, sketch.px(2 * RING), sketch.px(2 * RING)));
-      // Messages come and go on the proposer's side, and between two others only one word has room.
       int lane = timeline.lane(index);
-      double away = lane < timeline.lane(timeline.matter().sentAt(index)) ? -1 : 1;
-      Font font = sketch.font(isInner(lane) ? 15 : 17, true);
-      Point word = at.plus(0, away * sketch.px(2.4 * RING));
       if (isInner(lane)) {
-        Point right = at.plus(sketch.px(3.4 * RING), away * sketch.px(1.5 * RING));
-        labels.over(List.of(word, right), "chosen", font, ink, 2 * TURN);
+        labels.ahead(at, "chosen", sketch.font(15, true), ink, 2 * TURN);
       } else {
         Side side = lane == 0 ? Side.MIDDLE : Side.BELOW;
-        labels.at(at, sketch.px(RING), side, chosen.words(), font, ink, 2 * TURN);
+        labels.at(at, sketch.px(RING), side, chosen.words(), sketch.font(17, true), ink, 2 * TURN);
       }
     }
   }

@@ -198,7 +198,7 @@ public final class Columns {
     double free = past(last, message.to(), message.rejected() && !run.isPaxos() ? 0 : apart);
     boolean late = choice != null && choice.late().contains(message.start()) && message.end() >= 0;
     double soonest = Math.max(sent + (late ? PROMPT + NEXT : 1), Math.max(floor, free));
-    return soonest - sent > PROMPT ? Math.max(soonest, end + 1) : soonest;
+    return soonest - sent > PROMPT ? Math.max(soonest, end + (byHand ? NUMBERED : 1)) : soonest;
   }
 
   private static double past(Map<Integer, Double> places, int lane, double apart) {

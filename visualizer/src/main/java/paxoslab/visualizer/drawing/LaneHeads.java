@@ -154,10 +154,6 @@ final class LaneHeads extends Marks {
     if (baseline > wanted + font.size() || view.lanes().stream().allMatch(worded)) {
       return; // There is no room above so many lanes, or no row has ballots.
     }
-    if (look.parts() && !plan.evidence().isEmpty() && baseline > 2.4 * font.size()) {
-      sketch.words(
-          firstColumn, baseline - 1.3 * font.size(), "After these steps:", font, theme.second());
-    }
     if (instance >= 0 && plan.acceptors().manyInstances()) {
       sketch.words(sketch.px(INSET), baseline, "#" + instance, font, theme.second());
     }

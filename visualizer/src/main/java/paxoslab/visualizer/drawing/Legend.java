@@ -9,7 +9,6 @@ import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Holdings;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.ServerLog;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
@@ -30,10 +29,8 @@ final class Legend extends Marks {
   Legend(Plan plan) {
     super(plan);
     if (timeline.parts().isPresent() && look.strip() == null) {
-      line(
-          "another " + timeline.parts().get().declared().word(),
-          theme.faint(theme.muted(), 0.3),
-          0);
+      int faint = theme.faint(theme.muted(), 0.3);
+      line("another " + timeline.parts().get().declared().word(), faint, 0);
       return;
     }
     Stream<Arrow> kept = timeline.arrows().stream().limit(FIRST).filter(plan::isDrawn);
@@ -55,19 +52,18 @@ final class Legend extends Marks {
       line("phase 1, prepare", theme.phase(Phase.PREPARE), 0);
       line("phase 2, accept", theme.phase(Phase.ACCEPT), 0);
     }
-    if (look.isByHand() && !look.parts()) {
-      // There each message has its word, and so has its loss.
-      sign("learn", at -> sketch.diamond(at, 8 * unit, theme.decided()));
-      line("on its way", theme.second(), 4);
-      if (timeline.arrows().stream().anyMatch(a -> a.end() < 0 && Round.isSpare(timeline, a))) {
-        line("reply no longer needed", theme.faint(theme.second(), 0.5), 2);
-      }
-      return;
-    } else if (decided && !dots) {
+    if (decided && !dots) {
       line(look.strip() == null ? "decided" : "decision", theme.decided(), 0);
     }
     if (drawn.stream().anyMatch(Arrow::rejected)) {
       line("refused", theme.reject(), 0);
+    }
+    if (look.isByHand() && !look.parts()) {
+      // There each message has its word, and so has its loss.
+      sign("learn", at -> sketch.diamond(at, 8 * unit, theme.decided()));
+      line("on its way", theme.second(), 4);
+      line("not needed", theme.faint(theme.second(), 0.5), 2);
+      return;
     }
     // A loss that somebody has chosen has its word.
     Stream<Arrow> plain = drawn.stream().filter(a -> !plan.isChosen(a));

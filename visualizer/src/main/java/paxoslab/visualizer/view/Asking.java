@@ -115,7 +115,7 @@ final class Asking {
       for (Change change : message.ends()) {
         boxes.add(answer(shown, change, () -> choose(change)));
       }
-      noCopy(message).forEach(boxes::add);
+      boxes.addAll(Boxes.noCopy(message));
     } else if (!next.isEmpty()) {
       String step =
           Objects.requireNonNull(now.two()).progress(shown) + ": " + HandWords.plain(next);
@@ -178,7 +178,7 @@ final class Asking {
     List<Node> boxes = new ArrayList<>();
     Stream<InFlight> waiting = moment.waiting().stream().filter(one -> !one.isPolite());
     waiting.max(Comparator.comparing(InFlight::due)).map(this::delivery).ifPresent(boxes::add);
-    Node waits = offer("J", "Time passes", branches::passToNextTimeout);
+    Node waits = offer("J", "Let time pass, until a peer times out", branches::passToNextTimeout);
     boxes.add(over ? offer("R", "Start again", branches::restart) : waits);
     return boxes;
   }
@@ -217,12 +217,6 @@ final class Asking {
   HBox answer(Branch run, Change end, Runnable action) {
     Icon sign = List.of(Icon.ARRIVES, Icon.CLOSE, Icon.LATE, Icon.TWICE).get(end.kind().ordinal());
     return Boxes.signed(offer(end.key(), run.answer(end), action), sign);
-  }
-
-  /** Holds the place of the last answer where a message can't come twice, and says why. */
-  static Stream<Node> noCopy(InFlight message) {
-    Stream<String> why = Stream.of(message.noCopy()).filter(words -> !words.isEmpty());
-    return why.map(words -> Boxes.passive("It can't come twice: " + words));
   }
 
   /** The message that is asked about. */

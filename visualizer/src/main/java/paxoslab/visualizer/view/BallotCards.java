@@ -26,12 +26,13 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
   /** The cards, with the keys from some digit on. */
   List<Node> all(int firstKey) {
     List<Node> cards = new ArrayList<>();
+    List<Integer> idle = HandTools.living(shown).limit(3).toList(); // More have no room.
     for (int peer : shown.timeline().peerLanes()) {
       String key = "" + (firstKey + cards.size());
       Ballot ballot = Ballot.last(shown.timeline(), peer).orElse(null);
       if (ballot != null) {
         cards.add(card(ballot, key));
-      } else if (isFree() && HandTools.proposers(shown).anyMatch(lane -> lane == peer)) {
+      } else if (isFree() && idle.contains(peer)) {
         String value = HandTools.nextValue(shown);
         String words = "Let %s propose \"%s\"".formatted(shown.timeline().laneName(peer), value);
         Runnable starts = () -> branches.play(LiveStep.start(peer, 0, value));
@@ -63,12 +64,14 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
       title.getChildren().addAll(Styles.space(), Styles.label("key " + key, "key"));
       Styles.clickable(card, ballot.words(), turns, "waits");
     }
-    return Styles.growing(Styles.styled(card, "ballot", fate));
+    Styles.toggle(card, "won", ballot.isChosen() && shown.trace().findings().isEmpty());
+    return Styles.growing(Styles.styled(card, "ballot"));
   }
 
   /** A sign for each peer, which is filled if it has said yes, and struck out if it has refused. */
   private HBox votes(Ballot ballot, Phase phase, String deed) {
     HBox row = Styles.styled(new HBox(Styles.label(deed)), deed);
+    Styles.toggle(row, "many", shown.timeline().peerLanes().size() > 7);
     List<Integer> yes = ballot.voters(phase, true);
     List<Integer> no = ballot.voters(phase, false);
     for (int peer : shown.timeline().peerLanes()) {

@@ -11,6 +11,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.branch.Consequence;
+import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.ProofPoint;
@@ -56,9 +57,11 @@ final class Boxes extends VBox {
     return Styles.clickable(box, text, action, state);
   }
 
-  /** One that can't be chosen. */
-  static HBox passive(String text) {
-    return Styles.styled(box(new Region(), new VBox(Styles.text(text))), "open", "none");
+  /** Holds the place of the last answer where a message can't come twice, and says why. */
+  static List<Node> noCopy(InFlight message) {
+    VBox words = new VBox(Styles.text("It can't come twice: " + message.noCopy()));
+    Node note = Styles.styled(box(new Region(), words), "open", "none");
+    return message.noCopy().isEmpty() ? List.of() : List.of(note);
   }
 
   private static VBox words(HBox box) {

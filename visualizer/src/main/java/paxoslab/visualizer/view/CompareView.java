@@ -250,7 +250,6 @@ final class CompareView extends BorderPane {
     boolean clients = own.needsClients() || their.needsClients();
     BitSet events = shown.around(clients);
     events.or((before ? own : their).around(clients).get(0, first)); // Both begin alike.
-    events.or(shown.prelude(events));
     Axis axis = new Columns(shown.run(), events, Set.copyOf(shown.told()), null).axis();
     Strip strip = new Strip(axis, 0, shown.message(), null, fork(), shown.steps(their.run()));
     Look look = Look.ALL.marking(shown.told()).keeping(events).in(strip);

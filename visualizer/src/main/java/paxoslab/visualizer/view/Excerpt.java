@@ -21,7 +21,6 @@ import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -37,9 +36,6 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
 
   /** Before a question, so many are. */
   private static final int ASKED = 7;
-
-  /** An outcome of so few steps would leave the picture nearly empty. */
-  private static final int FEW = 5;
 
   /** So many steps, times the lanes, can be told apart. */
   private static final int ROOM = 120;
@@ -186,14 +182,6 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return withClients ? kept : run.selection().withoutClients(kept, told());
   }
 
-  /** In Paxos, the picture of the question stays if an outcome's events leave room for it. */
-  BitSet prelude(BitSet outcome) {
-    boolean room = run.isPaxosAlone() && first(outcome, FEW) == 0;
-    BitSet kept = room ? before(parting - 1, List.of()) : new BitSet();
-    kept.andNot(run.arrows().events(reply -> Round.isSpare(run, reply)));
-    return kept;
-  }
-
   /** In Paxos, neither the table after an event nor a refusal names a ballot that isn't drawn. */
   private void addBallots(BitSet kept, int now) {
     Stream<Arrow> since = run.arrows().stream().filter(a -> a.end() >= parting && a.end() <= now);
@@ -271,14 +259,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     int broken = run.trace().failure().map(run::indexOf).orElse(0);
     int last = run.lastOfStep(Math.max(broken, kept.length() - 1));
     // A proposer's own vote belongs to the step in which it asks the others.
-    Stream<Arrow> own = run.arrows().stream().filter(a -> a.loopback() && a.isUnderWay(last));
-    return own.filter(
-            a ->
-                a.isHeard()
-                    && a.kind() == Arrow.Kind.REQUEST
-                    && run.column(a.start()) == run.column(last))
-        .map(a -> run.lastOfStep(a.end()))
-        .reduce(last, Math::max);
+    Predicate<Arrow> own = a -> a.loopback() && a.kind() == Arrow.Kind.REQUEST;
+    BitSet votes = run.arrows().events(own.and(a -> run.column(a.start()) == run.column(last)));
+    return run.lastOfStep(Math.max(last, votes.length() - 1));
   }
 
   /** The last steps up to an event; where some of them have numbers, those alone. */

@@ -3,7 +3,6 @@ package paxoslab.visualizer.view;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.application.Platform;
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveStep;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.rules.Rules;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.InFlight;
@@ -38,9 +36,6 @@ import paxoslab.visualizer.playback.Timeline;
  */
 final class HandTools extends VBox {
   private static final String VALUES = "xyzuvwabc";
-
-  /** So many peers have a box with which they propose a value. */
-  private static final int PROPOSERS = 3;
 
   private final Branches branches;
   private final Button back;
@@ -161,15 +156,7 @@ final class HandTools extends VBox {
     return items;
   }
 
-  /** The lanes of the first living peers, except those that have proposed a value. */
-  static Stream<Integer> proposers(Branch run) {
-    Timeline played = run.timeline();
-    Predicate<TraceEvent> starts = e -> e instanceof TraceEvent.Call call && call.value() != null;
-    Stream<Integer> first = living(run).limit(PROPOSERS);
-    return first.filter(lane -> played.last(played.size() - 1, lane, starts).isEmpty());
-  }
-
-  private static Stream<Integer> living(Branch run) {
+  static Stream<Integer> living(Branch run) {
     Timeline timeline = run.timeline();
     return timeline.peerLanes().stream().filter(lane -> timeline.killedAt(lane) == timeline.size());
   }

@@ -29,7 +29,7 @@ record Outcome(Asking asking, Branches branches, Map<Branch, Map<Change, Consequ
       known.put(change, came);
     }
     List<Node> boxes = new ArrayList<>();
-    List<Change> ends = asked.ends(change);
+    List<Change> ends = asked.message(change).ends();
     if (ends.stream().noneMatch(Change::asItRan)) {
       HBox box = asking.offer("R", asked.unchanged(), () -> asking.compare(true));
       boxes.add(Boxes.tried(box, came, true, before));
@@ -42,7 +42,7 @@ record Outcome(Asking asking, Branches branches, Map<Branch, Map<Change, Consequ
       Consequence its = old ? came : known.get(end);
       boxes.add(its == null ? box : Boxes.tried(box, its, old, here && old == before));
     }
-    asked.message(change).stream().flatMap(Asking::noCopy).forEach(boxes::add);
+    boxes.addAll(Boxes.noCopy(asked.message(change)));
     String heading = before ? came.without() : came.heading();
     String detail = before ? "The other answers show what else can happen." : came.detail();
     RunScreen run = before ? view.compared() : branches.window.run();

@@ -90,7 +90,7 @@ class ConsequenceTest {
         .endsWith("The late message comes: p1 refuses it, as it has promised 5");
     Consequence raft = of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
     assertThat(raft.heading())
-        .endsWith("is 1 s late, s2 gets \"b\" into its log without it, 93 ms later");
+        .endsWith("is 1 s late, s2 gets \"b\" into its log another way, 93 ms later");
     assertThat(steps(raft.after()))
         .endsWith("The late message comes: s2 refuses it, as it is in term 2 by now");
   }
@@ -135,7 +135,7 @@ class ConsequenceTest {
   void noSecondTryIsClaimedOfALeaderThatStops() throws Exception {
     String late = "delay entry \"a\" from s0 to s2 by 1 s";
     Consequence came = of("labs/raft/gallery/03-next-leader", late);
-    assertThat(came.heading()).endsWith("s2 gets \"a\" into its log without it, 370 ms later");
+    assertThat(came.heading()).endsWith("s2 gets \"a\" into its log another way, 370 ms later");
     assertThat(came.detail()).startsWith("s0 stops before it can try again; s1 takes over.");
   }
 
@@ -351,7 +351,7 @@ class ConsequenceTest {
   void aHiddenMistakeNamesTheStepThatTheMessageBroughtAbout() throws Exception {
     String vote = "\"vote in term 1?\" from s2 to s1";
     assertThat(of("labs/raft/gallery/forgotten-vote", "drop " + vote).detail())
-        .startsWith("The mistake needs that message to show (s1 ");
+        .startsWith("As it ran, this message led to the mistake: s1 voted for s2.");
   }
 
   @Test

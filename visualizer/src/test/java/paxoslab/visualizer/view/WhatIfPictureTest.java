@@ -94,22 +94,6 @@ class WhatIfPictureTest {
         .doesNotContain("lost");
   }
 
-  @Test
-  void theTableOfAnOutcomeSaysWhichMomentItShows() throws Exception {
-    assertThat(drawn("docs/gallery/02-adoption", false, KeyCode.DIGIT2))
-        .contains("After these steps:");
-    assertThat(drawn("docs/gallery/02-adoption", false)).doesNotContain("After these steps:");
-  }
-
-  @Test
-  void aVoteFromWhichNoArrowLeavesHasAWord() throws Exception {
-    LabPane pane = after("docs/gallery/05-duel", SECOND_STOP, KeyCode.LEFT, KeyCode.DIGIT3);
-    assertThat(lower(pane).marks(Mark.Words.class))
-        .extracting(Mark.Words::text)
-        .contains("accepts 4")
-        .doesNotContain("accepts 6");
-  }
-
   private static List<String> steps(LabPane pane) throws Exception {
     return onScreen(
         () ->
@@ -132,14 +116,6 @@ class WhatIfPictureTest {
         .extracting(Mark.Words::text)
         .containsOnlyOnce("1 s late")
         .doesNotContain("accept 6 \"v1\"");
-  }
-
-  @Test
-  void aShortOutcomeKeepsThePhaseBeforeItsMessage() throws Exception {
-    LabPane pane = after("docs/gallery/02-adoption", SECOND_STOP, KeyCode.DIGIT4);
-    assertThat(lower(pane).marks(Mark.Words.class))
-        .extracting(Mark.Words::text)
-        .contains("prepare 3");
   }
 
   @Test
