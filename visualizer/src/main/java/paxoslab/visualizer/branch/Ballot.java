@@ -14,8 +14,8 @@ import paxoslab.wire.Messages;
 public record Ballot(Timeline run, int proposer, PrepareArgs prepare) {
   /** The last one that a peer has begun. */
   public static Optional<Ballot> last(Timeline run, int peer) {
-    return run.last(
-            run.size() - 1, peer, e -> e instanceof Send s && s.msg() instanceof PrepareArgs)
+    int end = run.size() - 1;
+    return run.last(end, peer, e -> e instanceof Send sent && sent.msg() instanceof PrepareArgs)
         .map(sent -> new Ballot(run, peer, (PrepareArgs) ((Send) sent).msg()));
   }
 

@@ -9,7 +9,6 @@ import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Code.Line;
-import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
@@ -35,6 +34,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
 
   private static final String TWO = "Two values";
   private static final String SOON = "Your choice changes nothing: the run ends just as it did.";
+  private static final String STILL = " The code is still wrong";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
   /**
@@ -95,7 +95,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      detail = hidden(lower, before, upper) + " The code is still wrong" + where(broke, code) + ".";
+      boolean missed = change.kind() == Change.Kind.DROP || change.kind() == Change.Kind.DELAY;
+      detail = hidden(lower, before, missed ? upper : Tale.NONE) + STILL + where(broke, code) + ".";
     } else {
       result = first.same() ? "nothing changes" : result(before, after);
       detail = told.reason() + (after.endsLike(before) ? "" : unharmed(before, after, question));
@@ -132,7 +133,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     return before.title() + ", " + Character.toLowerCase(end.charAt(0)) + end.substring(1);
   }
 
-  /** Why faulty peers break no rule. */
+  /** Why faulty peers break no rule; the proof is that of a message which they now miss. */
   private static String hidden(Tale tale, Way before, Tale proof) {
     Optional<Integer> made = tale.wrong().stream().sorted().findFirst().map(tale.events()::indexOf);
     return made.map(i -> "Step " + (i + 1) + " is still a mistake, but now no message exposes it.")
@@ -140,17 +141,15 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         .orElse("In this order of messages, the mistake happens to do no harm.");
   }
 
-  /** A sentence on the step of a proof that the chosen message brings about. */
+  /** A sentence on the chosen message, if its arrival brings about a step of a proof. */
   private static Optional<String> needed(Way way, Tale proof) {
     Timeline run = way.run();
     int got = way.chosen() != null && way.chosen().isHeard() ? way.chosen().end() : -1;
-    return proof.events().stream()
-        .filter(
-            i -> got >= 0 && (run.column(i) == run.column(got) || Origins.trigger(run, i) == got))
-        .map(i -> run.laneName(run.lane(i)) + " " + EventWords.inShort(run.event(i), run))
-        .filter(deed -> !deed.endsWith(" "))
-        .map("As it ran, this message led to the mistake: %s."::formatted)
-        .findFirst();
+    Predicate<Integer> leads =
+        i -> run.column(i) == run.column(got) || Origins.trigger(run, i) == got;
+    Stream<Integer> steps = proof.events().stream().filter(i -> got >= 0 && leads.test(i));
+    String words = "As it ran, the mistake showed only because %s got this message in time.";
+    return steps.findFirst().map(any -> words.formatted(run.laneName(run.lane(got))));
   }
 
   /** Names the server that breaks the same rule, if the verdict does. */
@@ -199,9 +198,9 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       return leads ? again : is.words() + (was == null ? "" : " instead");
     }
     String when = after.when(before);
-    String how =
-        after.choice() == Change.Kind.DELAY && !after.needsChosen() ? "another way" : "anyway";
-    return is.words() + (when.isEmpty() ? " all the same" : " " + how + ", " + when);
+    boolean spare = after.choice() == Change.Kind.DELAY && !after.needsChosen();
+    String how = spare ? " another way, " : " anyway, ";
+    return is.words() + (when.isEmpty() ? " all the same" : how + when);
   }
 
   /**

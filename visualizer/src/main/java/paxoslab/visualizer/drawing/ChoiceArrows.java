@@ -195,6 +195,9 @@ final class ChoiceArrows extends Marks {
       sketch.add(new Mark.Cross(to, size, 0.4 * size, told ? theme.text() : ink(arrow)));
       labels.reserve(Box.around(to, 2 * size, 2 * size));
       say(to, Side.AFTER, !told ? "" : arrow.isLost() ? "lost" : "unheard");
+      if (!told && look.parts() && arrow.isLost() && plan.isWith(strip.message(), arrow.start())) {
+        labels.at(to, size, Side.AFTER, "lost in both runs", font, theme.second(), TELLS);
+      }
     }
     Line line = labels.line(List.of(from, to));
     if (told) {

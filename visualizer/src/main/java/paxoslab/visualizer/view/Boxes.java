@@ -36,7 +36,7 @@ final class Boxes extends VBox {
     int wide = (boxes.size() + rows - 1) / rows;
     getChildren().clear();
     for (int from = 0; from < boxes.size(); from += wide) {
-      HBox row = Styles.styled(new HBox(), "choices", wide == ROW ? "full" : "roomy");
+      HBox row = Styles.styled(new HBox(), "choices", "of-" + wide);
       row.getChildren().addAll(boxes.subList(from, Math.min(boxes.size(), from + wide)));
       getChildren().add(row);
     }

@@ -331,7 +331,7 @@ class ConsequenceTest {
     Consequence came = of("docs/gallery/05-duel", "drop accept 3 \"left\" from p0 to p1");
     assertThat(came.detail())
         .startsWith("p0 waits for the answer")
-        .endsWith("so p1 adopts \"left\" in ballot 4, and wins.");
+        .endsWith("so p1 adopts \"left\", and wins.");
   }
 
   @Test
@@ -348,10 +348,10 @@ class ConsequenceTest {
   }
 
   @Test
-  void aHiddenMistakeNamesTheStepThatTheMessageBroughtAbout() throws Exception {
+  void aHiddenMistakeSaysThatItNeededTheMessageWithoutBlamingARightStep() throws Exception {
     String vote = "\"vote in term 1?\" from s2 to s1";
     assertThat(of("labs/raft/gallery/forgotten-vote", "drop " + vote).detail())
-        .startsWith("As it ran, this message led to the mistake: s1 voted for s2.");
+        .startsWith("As it ran, the mistake showed only because s1 got this message in time.");
   }
 
   @Test

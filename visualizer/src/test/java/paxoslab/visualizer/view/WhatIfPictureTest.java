@@ -94,6 +94,12 @@ class WhatIfPictureTest {
         .doesNotContain("lost");
   }
 
+  @Test
+  void anotherLossBesideTheChoiceSaysThatNobodyChoseIt() throws Exception {
+    assertThat(drawn("docs/gallery/02-adoption", false, KeyCode.DIGIT2))
+        .contains("lost", "lost in both runs");
+  }
+
   private static List<String> steps(LabPane pane) throws Exception {
     return onScreen(
         () ->
