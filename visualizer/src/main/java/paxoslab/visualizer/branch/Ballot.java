@@ -49,12 +49,12 @@ public record Ballot(Timeline run, int proposer, PrepareArgs prepare) {
     return run.acceptors().at(run.size() - 1, prepare.seq(), peer).np() > prepare.n();
   }
 
-  /** Such as {@code Ballot 4: p1 adopts "x"}. */
+  /** Such as {@code p1's ballot 4: "x"}. */
   public String words() {
     String instance = prepare.seq() == 0 ? "" : " of instance " + prepare.seq();
     IntStream own = IntStream.range(0, run.size()).filter(this::has);
     Optional<Proposal> asks = own.boxed().flatMap(i -> Proposal.at(i, run).stream()).findFirst();
-    String deed = asks.map(Proposal::inShort).orElse("prepares");
-    return "Ballot " + prepare.n() + instance + ": " + run.laneName(proposer) + " " + deed;
+    String value = asks.map(one -> ": " + one.value()).orElse("");
+    return run.laneName(proposer) + "'s ballot " + prepare.n() + instance + value;
   }
 }

@@ -61,7 +61,7 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
     } else if (next != null && !next.isPolite() && isFree()) {
       Runnable turns = () -> branches.asking.about(next);
       branches.asking.offered.put(key, turns);
-      title.getChildren().addAll(Styles.space(), Styles.label("key " + key, "key"));
+      title.getChildren().addAll(Styles.space(), Styles.label("resume: key " + key, "key"));
       Styles.clickable(card, ballot.words(), turns, "waits");
     }
     Styles.toggle(card, "won", ballot.isChosen() && shown.trace().findings().isEmpty());
