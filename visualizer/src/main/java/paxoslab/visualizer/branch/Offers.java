@@ -199,7 +199,7 @@ final class Offers {
       if (arrow.kind() == Arrow.Kind.REPLY) {
         return "this network copies only requests";
       } else if (ends && timeline.column(breaks) == timeline.column(arrow.end())) {
-        return "the run stops at this message";
+        return "its first arrival already breaks the rule";
       }
       return arrives && !isLostHere(arrow) ? "" : "it doesn't get through";
     }

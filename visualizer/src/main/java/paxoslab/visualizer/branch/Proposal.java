@@ -99,11 +99,6 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
     return reporter().map(peer -> peer + brings).orElseGet(this::words);
   }
 
-  /** Such as {@code proposes "x"}. */
-  String inShort() {
-    return (adopts() ? "adopts " : "proposes ") + value();
-  }
-
   String words() {
     String who = run.laneName(proposer());
     String own = run.words(own(), Wording.LABEL_VALUE);

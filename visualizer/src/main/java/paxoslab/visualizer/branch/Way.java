@@ -38,8 +38,10 @@ record Way(
     Arrow chosen = run.arrows().leaving(sent).filter(a -> !a.copy()).findFirst().orElse(null);
     // Runs part only at a copy, but are told by what its original brings about.
     int from = chosen == null || chosen.end() < 0 ? parting : Math.min(parting, chosen.end());
-    List<Milestone> ahead =
-        Milestone.of(run, instance).stream().filter(one -> one.index() >= from).toList();
+    List<Milestone> all = Milestone.of(run, instance);
+    // Where nothing follows, what was achieved while the message was under way tells the run.
+    int since = chosen != null && all.stream().allMatch(one -> one.index() < from) ? sent : from;
+    List<Milestone> ahead = all.stream().filter(one -> one.index() >= since).toList();
     return new Way(run, parting, chosen, choice, instance, ahead, null);
   }
 

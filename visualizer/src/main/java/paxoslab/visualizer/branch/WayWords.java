@@ -99,9 +99,8 @@ final class WayWords {
     Optional<Proposal> again = other.proposal().filter(last -> last.index() > way.parting());
     int tries = again.map(Proposal::proposer).filter(i -> asker.equals(run.laneName(i))).orElse(-1);
     Optional<Proposal> wins = way.proposal().filter(one -> tries >= 0 && one.proposer() != tries);
-    String missed = asker + " waits for the answer instead of trying again, so %s %s, and wins.";
-    return wins.map(one -> missed.formatted(run.laneName(one.proposer()), one.inShort()))
-        .orElse(refused());
+    String missed = asker + " waits for the answer instead of trying again, so ballot %d wins.";
+    return wins.map(one -> missed.formatted(one.accept().n())).orElse(refused());
   }
 
   /** Says why a server that tries later gets to lead. */

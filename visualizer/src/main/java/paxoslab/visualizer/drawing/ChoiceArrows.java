@@ -188,15 +188,16 @@ final class ChoiceArrows extends Marks {
     Point to = cut ? Route.of(arrow, view).end() : shortOf(arrow, from, column);
     boolean told = look.isByHand() || isChosen(arrow);
     sketch.dashed(from, to, width(arrow), late ? 4 : 0, ink(arrow));
+    String whither = ", to " + timeline.laneName(arrow.to());
     if (late) {
-      clock(to, "late, to " + timeline.laneName(arrow.to()));
+      clock(to, "late" + whither);
     } else {
       double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS : CROSS);
       sketch.add(new Mark.Cross(to, size, 0.4 * size, told ? theme.text() : ink(arrow)));
       labels.reserve(Box.around(to, 2 * size, 2 * size));
       say(to, Side.AFTER, !told ? "" : arrow.isLost() ? "lost" : "unheard");
       if (!told && look.parts() && arrow.isLost() && plan.isWith(strip.message(), arrow.start())) {
-        labels.at(to, size, Side.AFTER, "lost in both runs", font, theme.second(), TELLS);
+        labels.at(to, size, Side.AFTER, "lost" + whither, font, theme.second(), TELLS);
       }
     }
     Line line = labels.line(List.of(from, to));

@@ -103,7 +103,7 @@ final class Asking {
     // By hand nobody wants to be asked about a reply that changes nothing, or asked again.
     boolean over = now.isByHand() && HandWords.isOver(run.timeline());
     Predicate<InFlight> due = one -> decides || !now.isByHand() || (one.isUrgent() && !over);
-    InFlight message = asked().filter(due).filter(any -> next.isEmpty()).orElse(null);
+    InFlight message = next.isEmpty() ? asked().filter(due).orElse(null) : null;
     Words words = words(now, run, message, broken);
     boolean both = !words.lower().equals(Tale.NONE);
     BallotCards cards = new BallotCards(branches, shown, message);

@@ -329,9 +329,7 @@ class ConsequenceTest {
   @Test
   void aRefusalThatIsNotHeardLetsTheOtherBallotWin() throws Exception {
     Consequence came = of("docs/gallery/05-duel", "drop accept 3 \"left\" from p0 to p1");
-    assertThat(came.detail())
-        .startsWith("p0 waits for the answer")
-        .endsWith("so p1 adopts \"left\", and wins.");
+    assertThat(came.detail()).startsWith("p0 waits for the answer").endsWith("so ballot 4 wins.");
   }
 
   @Test
@@ -352,6 +350,14 @@ class ConsequenceTest {
     String vote = "\"vote in term 1?\" from s2 to s1";
     assertThat(of("labs/raft/gallery/forgotten-vote", "drop " + vote).detail())
         .startsWith("As it ran, the mistake showed only because s1 got this message in time.");
+  }
+
+  @Test
+  void aVoteThatComesAfterTheElectionIsToldByThatElection() throws Exception {
+    String vote = "the reply \"yes in term 1\" from s2 to s1";
+    Consequence came = of("labs/raft/gallery/01-election", "delay " + vote + " by 1 s");
+    assertThat(came.heading()).endsWith("s1 leads term 1 all the same");
+    assertThat(steps(came.after()).get(0)).startsWith("s1 leads term 1");
   }
 
   @Test

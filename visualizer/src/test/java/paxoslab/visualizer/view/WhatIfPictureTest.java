@@ -95,9 +95,9 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void anotherLossBesideTheChoiceSaysThatNobodyChoseIt() throws Exception {
+  void anotherLossBesideTheChoiceNamesItsReceiver() throws Exception {
     assertThat(drawn("docs/gallery/02-adoption", false, KeyCode.DIGIT2))
-        .contains("lost", "lost in both runs");
+        .contains("lost", "lost, to p2");
   }
 
   private static List<String> steps(LabPane pane) throws Exception {
