@@ -178,6 +178,8 @@ public final class Verdict {
                     .filter(known -> !known.equals(Rules.LESSON))
                     .map(RuleEntry::title)
                     .filter(title -> title.length() <= LONGEST))
+        // A law's sentence names the fault first, and the reasons after it.
+        .or(() -> Optional.ofNullable(finding.law()).map(law -> FAULT.split(finding.text(), 2)[0]))
         .orElse(finding.text().replaceFirst("(?<!\\.)\\.$", ""));
   }
 

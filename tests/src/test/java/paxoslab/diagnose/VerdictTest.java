@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.check.TraceBuilder;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
+import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -32,6 +33,14 @@ class VerdictTest {
   void aLongSentenceGivesItsFirstClause() {
     assertThat(verdict("s1 refused its vote to s2, whose log ends with entry 1 of term 2."))
         .isEqualTo("s1 refused its vote to s2");
+  }
+
+  @Test
+  void aLawWithALongFaultLeavesItsReasonsOut() {
+    String fault = "s2 stood for election only 59 ms after it had heard its leader in term 1";
+    Finding finding = Finding.of(Rules.LESSON, fault + ": that must reset its timer.");
+    assertThat(Verdict.of(finding.by(Rules.LESSON), TraceBuilder.peers(3).trace()))
+        .isEqualTo(fault);
   }
 
   @Test
