@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.PartHistory;
 import paxoslab.visualizer.playback.Timeline;
@@ -129,8 +130,11 @@ final class Framing {
     Box least = new Box(lanes.x(), lanes.y(), width, lanes.height());
     boolean seen = !timeline.hasClients() && view(frame, least, present, look).isWhole();
     BitSet causes = timeline.selection().only(proof);
-    // Where logs show what clients have written, these need no lanes for a mistake in an election.
-    if (proof.stream().anyMatch(timeline.table()::isVote) && !timeline.table().log().isEmpty()) {
+    // Where logs show what clients have written, these need no lanes for a mistake among servers.
+    BitSet theirs = timeline.arrows().events(arrow -> arrow.isOfClient(timeline));
+    boolean inner =
+        proof.stream().noneMatch(i -> theirs.get(i) || timeline.isClient(timeline.lane(i)));
+    if (inner && !timeline.table().log().isEmpty()) {
       causes = timeline.selection().withoutClients(causes, proof);
     }
     Look few = seen ? look : look.keeping(causes);
@@ -146,9 +150,9 @@ final class Framing {
 
   /** All events that prove a mistake, if it shows at this one, or this is one of them. */
   Set<Integer> proof(int present) {
-    return Evidence.about(timeline, present)
-        .filter(found -> timeline.indexOf(found) == present || numbered(present).contains(present))
-        .map(finding -> Evidence.of(finding, timeline).numbers().keySet())
-        .orElse(Set.of());
+    Finding found = Evidence.about(timeline, present).orElse(null);
+    Map<Integer, Integer> steps = found == null ? Map.of() : Evidence.of(found, timeline).numbers();
+    boolean shows = found != null && timeline.indexOf(found) == present;
+    return shows || steps.getOrDefault(present, 0) > 0 ? steps.keySet() : Set.of();
   }
 }

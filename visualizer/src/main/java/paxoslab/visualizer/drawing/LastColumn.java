@@ -32,13 +32,8 @@ final class LastColumn extends Marks {
     boolean logs =
         servers.stream().anyMatch(lane -> !timeline.table().log().at(now, lane).isEmpty());
     String head = logs ? timeline.table().log().head() : holdings.heads().get(column);
-    List<String> heads =
-        logs && look.strip() == null ? List.of("filled: committed", head) : List.of(head);
-    for (int row = 0; row < heads.size(); row++) {
-      double above = view.y(servers.get(0)) - sketch.px(18 + 16 * row);
-      sketch.fitted(
-          left, above, right - left, heads.get(row), sketch.font(14, false), theme.muted());
-    }
+    double above = view.y(servers.get(0)) - sketch.px(18);
+    sketch.fitted(left, above, right - left, head, sketch.font(14, false), theme.muted());
     Font font = sketch.font(16, false);
     for (int lane : servers) {
       double baseline = view.y(lane) + font.size() * 0.36;

@@ -9,7 +9,6 @@ import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Holdings;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.ServerLog;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
 final class Legend extends Marks {
@@ -78,23 +77,13 @@ final class Legend extends Marks {
       if (rings.anyMatch(timeline.table()::beginsElection)) {
         sign("timeout", at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));
       }
-      int last = look.kept() == null ? 0 : look.kept().length();
-      ServerLog log = timeline.table().log();
-      if (timeline.peerLanes().stream().anyMatch(lane -> log.committed(last, lane) > 0)) {
-        sign(
-            "filled: committed",
-            at -> sketch.box(Box.around(at, 16 * unit, 16 * unit), 2, theme.second()));
-      }
-      return;
-    }
-    if (look.kept() == null || sketch.hasDashes()) {
+    } else if (look.kept() == null || sketch.hasDashes()) {
       line("on its way", theme.second(), 4);
     }
-    if (view.area().x() <= LaneHeads.names(sketch, timeline)) {
-      return; // There is no table to explain.
-    } else if (!timeline.table().log().isEmpty()) {
+    boolean table = look.strip() == null && view.area().x() > LaneHeads.names(sketch, timeline);
+    if (!timeline.table().log().isEmpty()) {
       entries.add(new Entry("log: " + time + " and entry, filled if committed", 0, at -> {}));
-    } else if (Holdings.areVotes(timeline) && plan.acceptors().manyInstances()) {
+    } else if (table && Holdings.areVotes(timeline) && plan.acceptors().manyInstances()) {
       entries.add(new Entry("#%d: instance %<d".formatted(plan.lastInstance()), 0, at -> {}));
     }
   }

@@ -48,9 +48,9 @@ record FindingText(Finding finding, Timeline timeline) {
 
   /**
    * A number that is a part of a name or of another one, such as of a time, is not meant, nor is
-   * what an operation was asked for.
+   * what an operation was asked for, nor is the step that adds an entry where that is lost.
    */
-  private static final String ALONE_BEFORE = "(?<!\\w)(?<!\\d\\.)(?<!\\w\\([^()]{0,40})";
+  private static final String ALONE_BEFORE = "(?<!\\w|lost )(?<!\\d\\.)(?<!\\w\\([^()]{0,40})";
 
   private static final String ALONE_AFTER = "(?!\\d|\\.\\d)";
 

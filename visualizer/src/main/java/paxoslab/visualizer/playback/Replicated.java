@@ -75,7 +75,8 @@ record Replicated(Timeline timeline) {
    * it begins.
    */
   BitSet idle(Collection<Integer> topic) {
-    BitSet idle = timeline.arrows().withAnswers(this::isIdle);
+    Predicate<Arrow> missed = a -> a.isLost() && topic.contains(a.start());
+    BitSet idle = timeline.arrows().withAnswers(missed.negate().and(this::isIdle));
     for (int index : topic) {
       idle.clear(index);
       idle.clear(Math.max(0, timeline.sent(index)));

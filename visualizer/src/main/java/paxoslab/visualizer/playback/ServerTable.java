@@ -117,7 +117,8 @@ public final class ServerTable {
       // It may answer a client before it answers the server from which it has the entries.
       Record request = timeline.carries(timeline.sent(index));
       Span sent = span(request);
-      if (sent != null) {
+      // A yes that breaks a rule doesn't show that the server has the earlier entries.
+      if (sent != null && (sent.before() <= log.at(index, got.to()).size() || !isAccused(index))) {
         tell(index, got.to(), got.from(), request);
         correct(index, got, sent.before() + sent.entries().size());
       }
@@ -203,6 +204,11 @@ public final class ServerTable {
       }
     }
     return false;
+  }
+
+  private boolean isAccused(int arrival) {
+    int answer = timeline.answer(arrival).map(TraceEvent::id).orElse(TraceEvent.NONE);
+    return timeline.trace().findings().stream().anyMatch(finding -> finding.at() == answer);
   }
 
   private boolean isRefused(int arrival) {

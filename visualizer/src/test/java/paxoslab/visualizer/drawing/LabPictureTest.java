@@ -73,8 +73,9 @@ class LabPictureTest {
             List.of("2new"), List.of("1old"), List.of("1old"), List.of("1old"), List.of("1old"));
     assertThat(log.at(broken - 100, 3)).isEmpty();
     assertThat(texts(draw(run)))
-        .contains("log", "new", "old", "write \"new\"", "write \"old\"", "entry \"old\"")
-        .doesNotContain("request lost")
+        .contains("log", "new", "old", "entry \"old\"")
+        .as("the logs say what the clients have written")
+        .doesNotContain("request lost", "write \"new\"", "write \"old\"")
         .as("messages that changed no log")
         .noneMatch(text -> text.matches("(vote|yes|heartbeat).* .*in term.*|heartbeat \\(0.*"));
   }

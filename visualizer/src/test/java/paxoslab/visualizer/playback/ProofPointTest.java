@@ -49,6 +49,24 @@ class ProofPointTest {
   }
 
   @Test
+  void afterAnotherNameAPronounStays() {
+    String text = "p1 promised ballot 3. p0 was slow. It promised ballot 7.";
+    assertThat(said(text, FIRST, THIRD)).contains("2 It promised ballot 7");
+  }
+
+  @Test
+  void whatComesOfTheStepsIsNoPartOfTheFirstOne() {
+    String text =
+        "p1 was fast. Then p1 lost \"x\": p1 acknowledged it and promised ballot 3, and then said"
+            + " that it promised ballot 7.";
+    assertThat(said(text, FIRST, THIRD))
+        .containsExactly(
+            "1 p1 acknowledged \"x\" and promised ballot 3",
+            "2 p1 then said that it promised ballot 7",
+            "0 p1 was fast. Then p1 lost \"x\"");
+  }
+
+  @Test
   void theLineOfCodeIsNoPartOfTheWords() {
     String text = "p1 promised ballot 7. A change at Acceptor.java:36 repairs it.";
     assertThat(said(text, THIRD)).containsExactly("1 p1 promised ballot 7");
@@ -58,6 +76,6 @@ class ProofPointTest {
   void whatTheSentenceTellsLastAndHappenedFirstComesFirst() {
     String text = "p1 promised ballot 7 for instance 0, but it promised ballot 3 for instance 0.";
     assertThat(said(text, FIRST, THIRD))
-        .containsExactly("1 It promised ballot 3", "2 p1 promised ballot 7");
+        .containsExactly("1 p1 promised ballot 3", "2 p1 promised ballot 7");
   }
 }

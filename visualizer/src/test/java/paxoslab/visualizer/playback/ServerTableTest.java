@@ -10,6 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.lab.Labs;
+import paxoslab.rules.Severity;
+import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -83,12 +85,32 @@ class ServerTableTest {
     assertThat(log().at(crash, 0)).hasSize(kept);
   }
 
+  @Test
+  void aYesThatBreaksARuleDoesNotFillTheLog() {
+    send(0, ENTRY);
+    int got = answer(send(1), true);
+    assertThat(log().at(got, 0)).as("a yes that is right").hasSize(1);
+
+    String text = "s0 said yes to a heartbeat, although it has never taken an entry 1.";
+    Finding broken =
+        new Finding("has-previous", Severity.HARD, got + 1, 0, text, List.of(got + 1), null);
+    Timeline run = run(List.of(broken));
+    assertThat(run.table().log().at(got, 0)).isEmpty();
+    assertThat(ProofPoint.of(broken, run))
+        .extracting(ProofPoint::words)
+        .containsExactly("s0 says yes, but has never taken an entry 1");
+  }
+
   private ServerLog log() {
+    return run(List.of()).table().log();
+  }
+
+  private Timeline run(List<Finding> findings) {
     Labs.use("raft", ProjectRoot.ofProcess());
     List<Header.Node> nodes =
         List.of(
             new Header.Node("s0", Header.Node.SERVER), new Header.Node("s1", Header.Node.SERVER));
     Header header = new Header("T", "test", 1, Map.of("lab", "raft"), nodes, "hand", "", 500_000);
-    return new Timeline(new Trace(header, List.of(), events, List.of())).table().log();
+    return new Timeline(new Trace(header, List.of(), events, findings));
   }
 }

@@ -79,7 +79,7 @@ class WhatIfPictureTest {
   @Test
   void theLegendNamesTheSignsOfTheRunsOwnProtocol() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8", true, KeyCode.DIGIT2))
-        .contains("time passes", "filled: committed")
+        .contains("time passes", "log: term and entry, filled if committed")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
         .contains("prepare", "accept")
