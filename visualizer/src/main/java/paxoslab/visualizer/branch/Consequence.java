@@ -34,6 +34,10 @@ public record Consequence(String heading, String detail, Tale before, Tale after
 
   private static final String TWO = "Two values";
   private static final String SOON = "Your choice changes nothing: the run ends just as it did.";
+  private static final String UNSEEN =
+      "The red step is still a mistake, but no message exposes it.";
+  private static final String HARMLESS =
+      "In this order of messages, the mistake happens to do no harm.";
   private static final String STILL = " The code is still wrong";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
@@ -96,7 +100,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     } else if (broke != null) {
       result = "the mistake stays hidden";
       boolean missed = change.kind() == Change.Kind.DROP || change.kind() == Change.Kind.DELAY;
-      detail = hidden(lower, before, missed ? upper : Tale.NONE) + STILL + where(broke, code) + ".";
+      String why = needed(before, upper).filter(any -> missed).orElse(HARMLESS);
+      detail = (lower.wrong().isEmpty() ? why : UNSEEN) + STILL + where(broke, code) + ".";
     } else {
       result = first.same() ? "nothing changes" : result(before, after);
       detail = told.reason() + (after.endsLike(before) ? "" : unharmed(before, after, question));
@@ -131,14 +136,6 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   public String without() {
     String end = before.verdict();
     return before.title() + ", " + Character.toLowerCase(end.charAt(0)) + end.substring(1);
-  }
-
-  /** Why faulty peers break no rule; the proof is that of a message which they now miss. */
-  private static String hidden(Tale tale, Way before, Tale proof) {
-    Optional<Integer> made = tale.wrong().stream().sorted().findFirst().map(tale.events()::indexOf);
-    return made.map(i -> "Step " + (i + 1) + " is still a mistake, but now no message exposes it.")
-        .or(() -> needed(before, proof))
-        .orElse("In this order of messages, the mistake happens to do no harm.");
   }
 
   /** A sentence on the chosen message, if its arrival brings about a step of a proof. */

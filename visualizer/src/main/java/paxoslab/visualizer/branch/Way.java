@@ -90,7 +90,12 @@ record Way(
 
   /** The message with which it goes on after a wait, if it is slower than another way. */
   Optional<Arrow> retry(Way other) {
-    if (chosen == null || needsChosen() || delay(other) <= 0) {
+    return afterWait().filter(any -> delay(other) > 0);
+  }
+
+  /** The same, however long the other way takes. */
+  Optional<Arrow> afterWait() {
+    if (chosen == null || needsChosen()) {
       return Optional.empty();
     }
     Stream<Arrow> tries = messages().stream().filter(this::followsWait);

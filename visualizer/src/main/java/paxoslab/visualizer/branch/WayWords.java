@@ -183,7 +183,9 @@ final class WayWords {
       int made = proof.stream().filter(i -> !twice || i < last).reduce(Math::max).orElse(last);
       proof = Set.copyOf(List.of(made, twice ? last : made));
     }
-    (broken == null ? way.retry(other) : way.repeat()).ifPresent(retry -> addRetry(steps, retry));
+    Optional<Arrow> elects = way.afterWait().filter(one -> run.table().asksForVote(one.start()));
+    Optional<Arrow> again = broken == null ? way.retry(other).or(() -> elects) : way.repeat();
+    again.ifPresent(retry -> addRetry(steps, retry));
     for (Arrow one : ends().toList()) {
       if (isOwn(one) && !isIdle(one)) {
         add(steps, one.end(), end(one));

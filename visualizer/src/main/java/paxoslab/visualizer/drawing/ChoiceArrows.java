@@ -178,7 +178,8 @@ final class ChoiceArrows extends Marks {
     boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
     boolean outer = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
     next |= arrow.kind() == Kind.REPLY && timeline.isPaxosAlone();
-    double own = next && (outer || !timeline.isPaxosAlone()) ? 1.6 : 0.4;
+    double own =
+        next && (outer || (!timeline.isPaxosAlone() && arrow.kind() == Kind.REQUEST)) ? 1.6 : 0.4;
     boolean late = !isSeen(arrow.end());
     double share = look.isByHand() ? (late ? 1.25 : 1) : isChosen(arrow) ? own : next ? 1.2 : 0.5;
     double column = view.x(arrow.start()) + share * view.columnWidth();
@@ -349,7 +350,7 @@ final class ChoiceArrows extends Marks {
     boolean alike = beside && Objects.equals(timeline.carries(own), timeline.carries(sent));
     boolean told = plan.says(sent, text) || plan.says(sent, Plan.AGAIN);
     // With a second proposer, a dot says enough of a vote.
-    boolean plain = arrow.kind() == Kind.REPLY && !timeline.bringsValue(sent);
+    boolean plain = arrow.kind() == Kind.REPLY && !text.contains(" had ");
     boolean crowded = !look.isByHand() || (!look.parts() && proposals.cardinality() > 1);
     boolean polite = plain && crowded && timeline.isPaxosAlone();
     boolean adopts = strip.steps().turns().keySet().stream().anyMatch(i -> plan.isWith(i, sent));
@@ -379,6 +380,10 @@ final class ChoiceArrows extends Marks {
     // The value that comes with a promise is news, and its word may stand at another lane.
     String had = timeline.laneName(arrow.from()) + " had $2 at $1";
     label = label.replaceFirst("promise \\d+, had (\\d+) (.*)", had);
+    boolean decides =
+        look.parts() && !look.isByHand() && arrow.isHeard() && plan.isNumbered(arrow.end());
+    String none = timeline.laneName(arrow.from()) + " had no value";
+    label = decides && !isChosen(arrow) ? label.replaceFirst("promise \\d+$", none) : label;
     label = timeline.table().isAck(arrow.start()) ? "ack" : label;
     return arrow.copy() ? "a copy" : label.replaceFirst("(?<=^refused),.*|(?<=^heartbeat) .*", "");
   }

@@ -164,11 +164,19 @@ class ConsequenceTest {
   }
 
   @Test
+  void anElectionThatTakesAsLongAsBeforeStillBeginsWithItsTimeout() throws Exception {
+    Consequence came =
+        of("labs/raft/gallery/04-split-vote", "drop \"vote in term 2?\" from s1 to s2");
+    assertThat(steps(came.after()))
+        .containsExactly("After 447 ms, s2 times out, and asks for votes", "s2 leads term 3");
+  }
+
+  @Test
   void aHiddenMistakeSaysWhetherItIsStillMade() throws Exception {
     String run = "labs/raft/gallery/forgotten-vote";
     Consequence came = of(run, "drop \"vote in term 1?\" from s0 to s1");
     assertThat(came.detail())
-        .startsWith("Step 2 is still a mistake, but now no message exposes it.");
+        .startsWith("The red step is still a mistake, but no message exposes it.");
     assertThat(came.inShort(false)).isEqualTo("Mistake hidden");
     assertThat(came.inShort(true)).isEqualTo("s1's mistake shows");
     assertThat(of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0").detail())

@@ -83,7 +83,15 @@ class WhatIfPictureTest {
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
         .contains("prepare", "accept")
-        .doesNotContain("term", "filled: committed");
+        .noneMatch(words -> words.contains("term"));
+  }
+
+  @Test
+  void aPromiseThatLeavesItsProposerFreeSaysThatItBringsNoValue() throws Exception {
+    LabPane pane = after("docs/gallery/02-adoption", THIRD_STOP, KeyCode.DIGIT2);
+    assertThat(lower(pane).marks(Mark.Words.class))
+        .extracting(Mark.Words::text)
+        .contains("p1 had no value");
   }
 
   @Test
