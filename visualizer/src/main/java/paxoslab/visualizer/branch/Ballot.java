@@ -3,6 +3,7 @@ package paxoslab.visualizer.branch;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.api.PrepareArgs;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.visualizer.playback.Arrow;
@@ -24,23 +25,21 @@ public record Ballot(Timeline run, int proposer, PrepareArgs prepare) {
     return run.matter().ballot(sent) == prepare.n() && run.matter().instance(sent) == prepare.seq();
   }
 
-  /** The lanes of the peers that have said yes in a phase, or else of those that have refused. */
-  public List<Integer> voters(Phase phase, boolean yes) {
+  /** The replies in a phase: those that say yes, or else the refusals. */
+  public Stream<Arrow> votes(Phase phase, boolean yes) {
     return run.arrows().stream()
         .filter(one -> one.kind() == Arrow.Kind.REPLY && one.phase() == phase && has(one.start()))
-        .filter(one -> Messages.isYes(run.carries(one.start())) == yes)
-        .map(Arrow::from)
-        .distinct()
-        .toList();
+        .filter(one -> Messages.isYes(run.carries(one.start())) == yes);
   }
 
   public boolean isChosen() {
-    return 2 * voters(Phase.ACCEPT, true).size() > run.peerLanes().size();
+    return 2 * votes(Phase.ACCEPT, true).map(Arrow::from).distinct().count()
+        > run.peerLanes().size();
   }
 
   /** True if no majority can accept it any more, because of promises for higher ballots. */
   public boolean isOutbid() {
-    List<Integer> yes = voters(Phase.ACCEPT, true);
+    List<Integer> yes = votes(Phase.ACCEPT, true).map(Arrow::from).toList();
     long gone = run.peerLanes().stream().filter(p -> !yes.contains(p) && isAbove(p)).count();
     return 2 * gone >= run.peerLanes().size();
   }

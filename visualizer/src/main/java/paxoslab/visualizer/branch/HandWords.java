@@ -68,7 +68,8 @@ public record HandWords(String heading, String detail) {
 
   private static String lastStep(Branch run) {
     Timeline timeline = run.timeline();
-    int first = run.parent().orElseThrow().timeline().size();
+    Branch before = run.parent().orElseThrow();
+    int first = before.timeline().size();
     // The first of many messages doesn't tell what came of all.
     Change change = Objects.requireNonNull(run.change());
     if (change.words().startsWith("all ")) {
@@ -80,6 +81,9 @@ public record HandWords(String heading, String detail) {
       return plain(change.words()) + ", but knows the decision, and sends nothing.";
     }
     Captions captions = new Captions(timeline);
+    if (proposes && before.at(first - 1).waiting().stream().anyMatch(InFlight::isUrgent)) {
+      return plain(change.words()) + ". Older messages wait, until you resume their ballot below.";
+    }
     boolean spare =
         timeline.arrows().ending(first).anyMatch(a -> a.isHeard() && Round.isSpare(timeline, a));
     String fate = change.fate() + (spare ? ", but a majority has answered already" : "");

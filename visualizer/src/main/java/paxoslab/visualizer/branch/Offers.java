@@ -197,11 +197,11 @@ final class Offers {
       int breaks = timeline.trace().failure().map(timeline::indexOf).orElse(-1);
       boolean ends = arrow.isHeard() && breaks >= 0;
       if (arrow.kind() == Arrow.Kind.REPLY) {
-        return "this network copies only requests";
+        return "Not for replies";
       } else if (ends && timeline.column(breaks) == timeline.column(arrow.end())) {
-        return "its first arrival already breaks the rule";
+        return "The run ends before that";
       }
-      return arrives && !isLostHere(arrow) ? "" : "it doesn't get through";
+      return arrives && !isLostHere(arrow) ? "" : "It doesn't get through";
     }
 
     /** One end of a message; without edits if it ran so. */

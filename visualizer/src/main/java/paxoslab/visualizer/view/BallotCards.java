@@ -2,7 +2,9 @@ package paxoslab.visualizer.view;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -14,6 +16,7 @@ import paxoslab.explore.LiveStep;
 import paxoslab.visualizer.branch.Ballot;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.InFlight;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 
 /**
@@ -61,21 +64,23 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
     } else if (next != null && !next.isPolite() && isFree()) {
       Runnable turns = () -> branches.asking.about(next);
       branches.asking.offered.put(key, turns);
-      title.getChildren().addAll(Styles.space(), Styles.label("resume: key " + key, "key"));
+      title.getChildren().addAll(Styles.space(), Styles.label("Resume (key " + key + ")", "key"));
       Styles.clickable(card, ballot.words(), turns, "waits");
     }
     Styles.toggle(card, "won", ballot.isChosen() && shown.trace().findings().isEmpty());
     return Styles.growing(Styles.styled(card, "ballot"));
   }
 
-  /** A sign for each peer, which is filled if it has said yes, and struck out if it has refused. */
+  /** A sign for each peer: framed if it has said yes, and filled once the proposer knows that. */
   private HBox votes(Ballot ballot, Phase phase, String deed) {
     HBox row = Styles.styled(new HBox(Styles.label(deed)), deed);
     Styles.toggle(row, "many", shown.timeline().peerLanes().size() > 7);
-    List<Integer> yes = ballot.voters(phase, true);
-    List<Integer> no = ballot.voters(phase, false);
+    Map<Integer, String> votes = new HashMap<>();
+    ballot.votes(phase, false).forEach(no -> votes.put(no.from(), "no"));
+    ballot.votes(phase, true).forEach(yes -> votes.put(yes.from(), "unheard"));
+    ballot.votes(phase, true).filter(Arrow::isHeard).forEach(yes -> votes.put(yes.from(), "yes"));
     for (int peer : shown.timeline().peerLanes()) {
-      String vote = yes.contains(peer) ? "yes" : no.contains(peer) ? "no" : "silent";
+      String vote = votes.getOrDefault(peer, "silent");
       row.getChildren().add(Styles.label(shown.timeline().laneName(peer), "vote", vote));
     }
     return row;

@@ -57,11 +57,12 @@ final class Boxes extends VBox {
     return Styles.clickable(box, text, action, state);
   }
 
-  /** Holds the place of the last answer where a message can't come twice, and says why. */
+  /** The last answer where it can't be chosen, with the reason. */
   static List<Node> noCopy(InFlight message) {
-    VBox words = new VBox(Styles.text("It can't come twice: " + message.noCopy()));
-    Node note = Styles.styled(box(new Region(), words), "open", "none");
-    return message.noCopy().isEmpty() ? List.of() : List.of(note);
+    VBox words = new VBox(Styles.text("It comes twice"), Styles.text(message.noCopy(), "why"));
+    HBox answer = signed(Styles.styled(box(new Region(), words), "open", "keyed"), Icon.TWICE);
+    answer.setDisable(true);
+    return message.noCopy().isEmpty() ? List.of() : List.of(answer);
   }
 
   private static VBox words(HBox box) {
