@@ -36,8 +36,7 @@ final class Scenes {
   @Lesson(id = "02-adoption")
   void adoption(@Peers(3) Cluster cluster) {
     cluster.rule(requests(AcceptArgs.class).from(0).to(2).lost());
-    cluster.rule(requests(ChooseArgs.class).from(0).to(1).lost());
-    cluster.rule(requests(ChooseArgs.class).from(0).to(2).lost());
+    cluster.rule(requests(ChooseArgs.class).from(0).lost());
     cluster.peer(0).start(0, "first");
     cluster.run(Duration.ofMillis(5));
     cluster.note("p0's value is chosen; p0 is stopped, and nobody else knows of it");
@@ -51,13 +50,11 @@ final class Scenes {
 
   @Lesson(id = "05-duel")
   void duel(@Peers(3) Cluster cluster) {
-    cluster.rule(requests(AcceptArgs.class).from(0).to(1).late(Duration.ofNanos(1_500_000)));
-    cluster.rule(requests(AcceptArgs.class).from(0).to(2).late(Duration.ofNanos(1_500_000)));
+    cluster.rule(requests(AcceptArgs.class).from(0).late(Duration.ofNanos(1_500_000)));
     cluster.peer(0).start(0, "left");
     cluster.run(Duration.ofMillis(2));
     cluster.clearRules();
-    cluster.rule(requests(AcceptArgs.class).from(1).to(0).late(LATE));
-    cluster.rule(requests(AcceptArgs.class).from(1).to(2).late(LATE));
+    cluster.rule(requests(AcceptArgs.class).from(1).late(LATE));
     cluster.peer(1).start(0, "right");
     cluster.awaitDecided(0, 3);
   }
