@@ -1,14 +1,15 @@
 package paxoslab.visualizer.gallery;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import paxoslab.check.Checks;
 import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
@@ -68,11 +69,9 @@ record Recorder(Path root) {
       return SolutionFinder.find(exhibit.peers(), root);
     }
     Map<String, String> sources = SolutionFinder.sources(exhibit.peers(), root).files();
-    Map<String, String> chosen =
-        Files.readAllLines(root.resolve(FAULTS).resolve(CHOSEN)).stream()
-            .map(line -> line.split(" "))
-            .collect(Collectors.toMap(words -> words[0], words -> words[1]));
-    Path fault = root.resolve(FAULTS).resolve(chosen.get(exhibit.name()) + ".fault");
+    Properties chosen = new Properties();
+    chosen.load(new StringReader(Files.readString(root.resolve(FAULTS).resolve(CHOSEN))));
+    Path fault = root.resolve(FAULTS).resolve(chosen.getProperty(exhibit.name()) + ".fault");
     return new FaultTrial(FaultTrial.student(sources), List.of()).broken(FaultFile.read(fault));
   }
 

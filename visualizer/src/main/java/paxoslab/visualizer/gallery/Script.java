@@ -1,7 +1,6 @@
 package paxoslab.visualizer.gallery;
 
 import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import paxoslab.cli.UserError;
 import paxoslab.grade.ResultsFile;
 import paxoslab.intake.DecodedText;
@@ -85,15 +85,13 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
 
   /** Writes a script as a command line tells it: without choices and marks. */
   void write(Path file) throws IOException {
-    JsonObject all = new JsonObject();
-    all.addProperty("lesson", lesson);
-    all.addProperty("fault", fault.isEmpty() ? null : fault);
-    all.addProperty("title", title.isEmpty() ? null : title);
+    record Saved(String lesson, @Nullable String fault, @Nullable String title, JsonArray notes) {}
     JsonArray stops = new JsonArray();
     for (Stop stop : notes) {
       stops.add(stop.said.json(stop.event.size() == 1 ? stop.event.get(0) : stop.event));
     }
-    all.add("notes", stops);
+    Saved all =
+        new Saved(lesson, fault.isEmpty() ? null : fault, title.isEmpty() ? null : title, stops);
     WholeFile.write(file, ResultsFile.GSON.toJson(all) + "\n");
   }
 }
