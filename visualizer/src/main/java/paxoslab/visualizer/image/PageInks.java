@@ -3,6 +3,7 @@ package paxoslab.visualizer.image;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +33,7 @@ final class PageInks {
 
   /** The marks as SVG, each with a class that gives it the ink of the theme. */
   static Stream<String> elements(Drawing drawing) {
-    SvgPainter.Inks classes =
+    BiFunction<String, Integer, String> classes =
         (property, ink) -> " class=\"%c%x\"".formatted(property.charAt(0), ink);
     return drawing.marks().stream().map(mark -> SvgPainter.element(mark, classes));
   }

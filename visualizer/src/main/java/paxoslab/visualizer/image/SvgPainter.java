@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,12 +50,6 @@ public final class SvgPainter {
   private static final Pattern NO_TEXT =
       Pattern.compile("[\\p{Cc}\\p{Cs}\\u202a-\\u202e\\u2066-\\u2069\\ufffe\\uffff]");
 
-  /** How an ink is written: as colours, or as something that a page gives colours to. */
-  interface Inks {
-    /** An attribute with a space before it, for {@code fill} or {@code stroke}. */
-    String attribute(String property, int argb);
-  }
-
   private SvgPainter() {}
 
   /**
@@ -91,12 +86,13 @@ public final class SvgPainter {
             .collect(Collectors.joining("\n", "", "\n</svg>\n"));
   }
 
-  static String element(Mark mark, Inks inks) {
+  /** A mark; {@code inks} writes its fill or stroke as an attribute with a space before it. */
+  static String element(Mark mark, BiFunction<String, Integer, String> inks) {
     if (mark instanceof Mark.Box b) {
       String place = sized("x", b.x()) + sized("y", b.y());
       String size = sized("width", b.width()) + sized("height", b.height());
       String corners = b.arc() > 0 ? sized("rx", b.arc()) : "";
-      return "<rect" + place + size + corners + inks.attribute(FILL, b.ink()) + "/>";
+      return "<rect" + place + size + corners + inks.apply(FILL, b.ink()) + "/>";
     } else if (mark instanceof Mark.Line l) {
       return element(new Mark.Path(List.of(l.from(), l.to()), l.width(), l.dash(), l.ink()), inks);
     } else if (mark instanceof Mark.Path p) {
@@ -105,15 +101,15 @@ public final class SvgPainter {
       String pen = pen(p.width(), p.ink(), inks);
       return "<path d=\"" + way(p.points()) + "\" fill=\"none\"" + pen + dashes + "/>";
     } else if (mark instanceof Mark.Area a) {
-      return "<path d=\"" + way(a.points()) + "z\"" + inks.attribute(FILL, a.ink()) + "/>";
+      return "<path d=\"" + way(a.points()) + "z\"" + inks.apply(FILL, a.ink()) + "/>";
     } else if (mark instanceof Mark.Words w) {
       String place = sized("x", w.left().x()) + sized("y", w.left().y());
       String font = sized("font-size", w.font().size());
       String weight = w.font().bold() ? " font-weight=\"bold\"" : "";
-      String ink = inks.attribute(FILL, w.ink());
+      String ink = inks.apply(FILL, w.ink());
       return "<text" + place + font + weight + ink + ">" + escaped(w.text()) + "</text>";
     } else if (mark instanceof Mark.Disc d) {
-      return circle(d.centre(), d.radius()) + inks.attribute(FILL, d.ink()) + "/>";
+      return circle(d.centre(), d.radius()) + inks.apply(FILL, d.ink()) + "/>";
     } else if (mark instanceof Mark.Ring r) {
       String pen = pen(r.width(), r.ink(), inks);
       return circle(r.centre(), r.radius()) + " fill=\"none\"" + pen + "/>";
@@ -123,8 +119,8 @@ public final class SvgPainter {
     return "<path d=\"" + strokes + "\"" + pen(cross.width(), cross.ink(), inks) + "/>";
   }
 
-  private static String pen(double width, int ink, Inks inks) {
-    return inks.attribute("stroke", ink) + sized("stroke-width", width);
+  private static String pen(double width, int ink, BiFunction<String, Integer, String> inks) {
+    return inks.apply("stroke", ink) + sized("stroke-width", width);
   }
 
   private static String way(List<Point> points) {
