@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.scene.control.MenuItem;
@@ -44,7 +43,7 @@ final class Branches {
   final HandTools tools = new HandTools(this);
   final CompareView view = new CompareView(tools);
   final Asking asking = new Asking(this, view);
-  private final Playing playing;
+  final Playing playing;
 
   /** That of the run that is open; null until somebody asks. */
   private @Nullable Session session;
@@ -74,11 +73,6 @@ final class Branches {
     this.opener = opener;
     this.window = window;
     this.playing = new Playing("branches", window::say);
-  }
-
-  /** Ends when what is being played was shown, or said to have failed. */
-  CompletableFuture<Void> work() {
-    return playing.work();
   }
 
   /** True while somebody can choose. */
@@ -135,7 +129,7 @@ final class Branches {
     } else if (session != null) {
       left = window.index();
       show(session, session.shown(), session.isByHand() ? left : lastChoice(session));
-    } else if (window.watches() && work().isDone()) {
+    } else if (window.watches() && playing.work().isDone()) {
       open();
     }
   }
@@ -218,7 +212,7 @@ final class Branches {
   /** Does what a key asks for, after what is being played; false if it asks for nothing here. */
   boolean press(KeyEvent key) {
     // Whoever knows the question may answer it before it is shown.
-    Runnable early = Keys.digit(key) > 0 && !work().isDone() ? () -> press(key) : null;
+    Runnable early = Keys.digit(key) > 0 && !playing.work().isDone() ? () -> press(key) : null;
     Runnable action = isOn() ? asking.press(key) : early;
     if (action != null) {
       playing.inTurn(action);
