@@ -48,7 +48,7 @@ final class Asking {
   /** The actions of the boxes, by their keys. */
   final Map<String, Runnable> offered = new HashMap<>();
 
-  private Moment moment = Moment.NOTHING;
+  Moment moment = Moment.NOTHING;
 
   /** The id of the message that is asked about. */
   private int asked = TraceEvent.NONE;
@@ -71,10 +71,6 @@ final class Asking {
     this.branches = branches;
     this.view = view;
     this.outcome = new Outcome(this, branches, new WeakHashMap<>());
-  }
-
-  Moment moment() {
-    return moment;
   }
 
   /** Shows what can be chosen at an event. */

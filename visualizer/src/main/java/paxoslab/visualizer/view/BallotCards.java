@@ -57,7 +57,7 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
     Node promised = votes(ballot, Phase.PREPARE, "promised");
     VBox card = new VBox(title, new FlowPane(promised, votes(ballot, Phase.ACCEPT, "accepted")));
     Predicate<InFlight> own = one -> ballot.has(shown.timeline().indexOf(one.message()));
-    Stream<InFlight> waiting = branches.asking.moment().waiting().stream().filter(own);
+    Stream<InFlight> waiting = branches.asking.moment.waiting().stream().filter(own);
     InFlight next = waiting.max(Comparator.comparing(InFlight::isUrgent)).orElse(null);
     if (asked != null && own.test(asked)) {
       card.getStyleClass().add("here");

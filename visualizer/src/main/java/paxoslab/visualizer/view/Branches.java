@@ -137,12 +137,16 @@ final class Branches {
   private void open() {
     Trace trace = window.recorded.timeline().trace();
     left = window.index();
-    playing.play("What if: the run is played again …", () -> opener.open(trace), this::ready);
+    playing.play(
+        "What if: the run is played again …", () -> opener.open(trace), tree -> ready(tree, null));
   }
 
-  private void ready(WhatIf tree) {
-    Session begun = new Session(tree, null);
-    begun(begun, begun.isByHand() ? begun.shown().lastStep() : lastChoice(begun));
+  /** A run by hand goes on from its end; a recorded one is asked about where somebody stands. */
+  private void ready(WhatIf tree, @Nullable TwoClusters two) {
+    Branch first = tree.original();
+    Session begun = new Session(tree, two, first);
+    show(begun, first, first.isByHand() ? first.lastStep() : lastChoice(begun));
+    window.say("");
   }
 
   private int lastChoice(Session in) {
@@ -151,8 +155,7 @@ final class Branches {
 
   void begin(String solution, int peers) {
     String wait = "Creating " + peers + " peers of " + solution + " …";
-    playing.play(
-        wait, () -> opener.begin(solution, peers), live -> begun(new Session(live, null), 0));
+    playing.play(wait, () -> opener.begin(solution, peers), live -> ready(live, null));
   }
 
   /** Creates two clusters that get the same schedule: one lacks a rule, the other keeps it. */
@@ -161,12 +164,7 @@ final class Branches {
     playing.play(
         "Creating two clusters, one without " + rule + " …",
         () -> new TwoClusters(WithoutRule.find(rule, root), root),
-        two -> begun(new Session(two.live(), two), 0));
-  }
-
-  private void begun(Session begun, int at) {
-    show(begun, begun.shown(), at);
-    window.say("");
+        two -> ready(two.live(), two));
   }
 
   /** Goes on by hand where that is possible; false if nothing was begun yet. */
@@ -247,7 +245,7 @@ final class Branches {
   /** Delivers all that waits; where messages arrive by themselves, goes to the end of the run. */
   void deliverAll() {
     Runnable playsOn = () -> window.player.goTo(now().shown().lastStep());
-    Optional.ofNullable(asking.moment().all()).ifPresentOrElse(this::play, playsOn);
+    Optional.ofNullable(asking.moment.all()).ifPresentOrElse(this::play, playsOn);
   }
 
   void passToNextTimeout() {

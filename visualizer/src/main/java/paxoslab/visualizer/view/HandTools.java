@@ -146,11 +146,11 @@ final class HandTools extends VBox {
   /** The messages that wait: each leads to the question about it. */
   List<MenuItem> underWay() {
     List<MenuItem> items = new ArrayList<>();
-    for (InFlight one : branches.asking.moment().waiting()) {
+    for (InFlight one : branches.asking.moment.waiting()) {
       String text = HandWords.plain(one.text()) + (one.due() > 0 ? ", which is late" : "");
       items.add(Styles.plainItem(text, () -> branches.asking.about(one)));
     }
-    if (branches.asking.moment().all() != null) {
+    if (branches.asking.moment.all() != null) {
       items.add(Styles.item("Deliver all that are due (Enter)", branches::deliverAll));
     }
     return items;

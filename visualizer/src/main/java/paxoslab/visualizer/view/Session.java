@@ -32,10 +32,6 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   /** So many steps are searched for a message: in a long run each takes time. */
   private static final int NEAR = 60;
 
-  Session(WhatIf tree, @Nullable TwoClusters two) {
-    this(tree, two, tree.original());
-  }
-
   Session showing(Branch run) {
     return new Session(tree, two, run);
   }
