@@ -95,11 +95,9 @@ record Way(
 
   /** The same, however long the other way takes. */
   Optional<Arrow> afterWait() {
-    if (chosen == null || needsChosen()) {
-      return Optional.empty();
-    }
-    Stream<Arrow> tries = messages().stream().filter(this::followsWait);
-    return tries.reduce((earlier, later) -> earlier.from() == asker(chosen) ? earlier : later);
+    int asker = chosen == null || needsChosen() ? -1 : asker(chosen);
+    Stream<Arrow> tries = messages().stream().filter(one -> asker >= 0 && followsWait(one));
+    return tries.reduce((earlier, later) -> earlier.from() == asker ? earlier : later);
   }
 
   /** Where the chosen message is lost or late: its request, as the asker sends it once more. */

@@ -72,7 +72,7 @@ final class EventMarks extends Marks {
         sketch.box(box.grown(-sketch.px(2)), 1, theme.ground());
       }
     } else if (chosen(e)) {
-      int ink = past ? plan.chosenInk(plan.acceptors().instance(i)) : theme.decided();
+      int ink = past ? plan.chosenInk(timeline.acceptors().instance(i)) : theme.decided();
       sketch.diamond(at, sketch.px(10), past ? ink : theme.faint(ink, 0.3));
     } else if (e instanceof TraceEvent.Kill) {
       sketch.add(new Mark.Cross(at, sketch.px(CROSS), sketch.px(5), text));
@@ -172,7 +172,7 @@ final class EventMarks extends Marks {
     boolean begins = timeline.table().beginsElection(i);
     double rank = matters ? Labels.PROOF - (begins ? 2 : 0) : now ? 80 : begins ? -1 : 40;
     rank += (double) i / timeline.size();
-    int ink = chosen(e) ? plan.chosenInk(plan.acceptors().instance(i)) : theme.second();
+    int ink = chosen(e) ? plan.chosenInk(timeline.acceptors().instance(i)) : theme.second();
     ink = plan.inkAt(i, ink);
     Mark.Font font = sketch.font(14, chosen(e));
     if (lane < 0) {
@@ -212,7 +212,7 @@ final class EventMarks extends Marks {
     } else if (e instanceof TraceEvent.Kill) {
       return stopped(e, timeline);
     } else if (e instanceof TraceEvent.Restart r) {
-      boolean blank = plan.acceptors().disks().at(i, r.peer()).isEmpty();
+      boolean blank = timeline.acceptors().disks().at(i, r.peer()).isEmpty();
       return r.memory() ? "is back" : blank ? "is back, knows nothing" : "is back, disk only";
     } else if (e instanceof TraceEvent.Timeout) {
       // What proves something there has nothing to do with the wait.

@@ -131,10 +131,7 @@ final class Framing {
     boolean seen = !timeline.hasClients() && view(frame, least, present, look).isWhole();
     BitSet causes = timeline.selection().only(proof);
     // Where logs show what clients have written, these need no lanes for a mistake among servers.
-    BitSet theirs = timeline.arrows().events(arrow -> arrow.isOfClient(timeline));
-    boolean inner =
-        proof.stream().noneMatch(i -> theirs.get(i) || timeline.isClient(timeline.lane(i)));
-    if (inner && !timeline.table().log().isEmpty()) {
+    if (timeline.operations().at(proof).isEmpty() && !timeline.table().log().isEmpty()) {
       causes = timeline.selection().withoutClients(causes, proof);
     }
     Look few = seen ? look : look.keeping(causes);

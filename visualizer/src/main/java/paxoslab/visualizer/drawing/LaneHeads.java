@@ -83,8 +83,8 @@ final class LaneHeads extends Marks {
     this.width = width;
     this.instance = timeline.foldsPaxos() ? TraceEvent.NONE : plan.lastInstance();
     this.holdings = new Holdings(timeline, instance);
-    boolean many = plan.acceptors().manyInstances();
-    this.others = many ? plan.acceptors().recentInstances(plan.present(), RECENT) : List.of();
+    boolean many = timeline.acceptors().manyInstances();
+    this.others = many ? timeline.acceptors().recentInstances(plan.present(), RECENT) : List.of();
   }
 
   /** How wide they are in a picture: names alone where there is little room, or nothing else. */
@@ -154,7 +154,7 @@ final class LaneHeads extends Marks {
     if (baseline > wanted + font.size() || view.lanes().stream().allMatch(worded)) {
       return; // There is no room above so many lanes, or no row has ballots.
     }
-    if (instance >= 0 && plan.acceptors().manyInstances()) {
+    if (instance >= 0 && timeline.acceptors().manyInstances()) {
       sketch.words(sketch.px(INSET), baseline, "#" + instance, font, theme.second());
     }
     for (int i = 0; i < holdings.heads().size(); i++) {
@@ -210,10 +210,11 @@ final class LaneHeads extends Marks {
     double beyond = look.strip() != null ? BELOW_LANE : plan.hasRuler() ? 0 : -4;
     bottom = Math.min(low, view.area().bottom() + sketch.px(beyond));
     bottom = view.folded().isEmpty() ? bottom : Math.min(bottom, view.thinRow().y());
+    boolean meetsIdleClients = !view.folded().isEmpty() && next > view.thinRow().y();
     if (group != null) {
       String servers = group.nodes().size() + " servers";
       sketch.fitted(left, next, width - left, servers, sketch.font(14, false), theme.second());
-    } else if (second && !meetsThinRow() && (stopped || timeline.isClient(lane))) {
+    } else if (second && !meetsIdleClients && (stopped || timeline.isClient(lane))) {
       String role = stopped ? "stopped" : "client";
       sketch.fitted(left, next, room, role, sketch.font(14, false), theme.second());
     }
@@ -228,7 +229,7 @@ final class LaneHeads extends Marks {
       sketch.fitted(firstColumn, baseline, width - firstColumn, words.text(), font, words.ink());
     }
     if (instance >= 0) {
-      AcceptorState state = plan.acceptors().at(plan.present(), instance, lane);
+      AcceptorState state = timeline.acceptors().at(plan.present(), instance, lane);
       String gone = state.fate() == Fate.FORGOTTEN && words == null ? "forgotten" : "";
       String fate =
           state.chosen() == null ? gone : "learned " + timeline.words(state.chosen(), VALUE);
@@ -239,7 +240,7 @@ final class LaneHeads extends Marks {
         sketch.fitted(x, next, width - x, fate, sketch.font(14, true), plan.chosenInk(instance));
         next += sketch.px(LINE);
       }
-      line("", plan.acceptors().forgetting().at(plan.present(), lane), false, theme.text());
+      line("", timeline.acceptors().forgetting().at(plan.present(), lane), false, theme.text());
       if (second) {
         line("", others(lane), false, theme.muted());
       }
@@ -264,7 +265,7 @@ final class LaneHeads extends Marks {
   private record RowWords(String text, int ink) {}
 
   private Optional<RowWords> rowWords(int lane) {
-    AcceptorState state = plan.acceptors().at(plan.present(), instance, lane);
+    AcceptorState state = timeline.acceptors().at(plan.present(), instance, lane);
     Finding kept =
         plan.focus().filter(f -> f.rule().equals(Rules.VALUES_RELEASED.id())).orElse(null);
     if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() == lane) {
@@ -274,7 +275,7 @@ final class LaneHeads extends Marks {
       return Optional.of(new RowWords("not checked", theme.muted()));
     }
     boolean silent = state.np() < 0 && state.na() < 0 && state.chosen() == null;
-    var disk = plan.acceptors().disks().at(plan.present(), lane);
+    var disk = timeline.acceptors().disks().at(plan.present(), lane);
     boolean holds = disk.stream().anyMatch(entry -> entry.safe() != null);
     return silent && holds
         ? crash(lane).map(its -> new RowWords(its + ", disk only", theme.muted()))
@@ -303,14 +304,10 @@ final class LaneHeads extends Marks {
     next += sketch.px(LINE + 4);
   }
 
-  /** True if the next line would stand in the row that idle clients share. */
-  private boolean meetsThinRow() {
-    return !view.folded().isEmpty() && next > view.thinRow().y();
-  }
-
   /** Such as {@code also learned #0, #2}: of the other instances spoken of lately. */
   private String others(int lane) {
-    Predicate<Integer> knows = o -> plan.acceptors().at(plan.present(), o, lane).chosen() != null;
+    Predicate<Integer> knows =
+        o -> timeline.acceptors().at(plan.present(), o, lane).chosen() != null;
     Stream<Integer> learned = others.stream().filter(o -> o != instance && knows.test(o)).sorted();
     String known = learned.map(other -> "#" + other).collect(Collectors.joining(", "));
     return known.isEmpty() ? "" : "also learned " + known;
@@ -322,7 +319,7 @@ final class LaneHeads extends Marks {
     store.keySet().removeAll(timeline.table().heads());
     store.replaceAll((key, value) -> timeline.stores().quoted(value, VALUE));
     store.forEach((key, value) -> line("store", key + " = " + value, false, theme.text()));
-    for (Disks.Entry entry : plan.acceptors().disks().at(plan.present(), lane)) {
+    for (Disks.Entry entry : timeline.acceptors().disks().at(plan.present(), lane)) {
       boolean changed = entry.changed() == plan.present();
       if (entry.safe() != null && !timeline.isPaxos()) {
         String kind = "disk";

@@ -83,7 +83,7 @@ final class Legend extends Marks {
     boolean table = look.strip() == null && view.area().x() > LaneHeads.names(sketch, timeline);
     if (!timeline.table().log().isEmpty()) {
       entries.add(new Entry("log: " + time + " and entry, filled if committed", 0, at -> {}));
-    } else if (table && Holdings.areVotes(timeline) && plan.acceptors().manyInstances()) {
+    } else if (table && Holdings.areVotes(timeline) && timeline.acceptors().manyInstances()) {
       entries.add(new Entry("#%d: instance %<d".formatted(plan.lastInstance()), 0, at -> {}));
     }
   }

@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.Acceptors;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
@@ -58,10 +57,6 @@ record Plan(
     Optional<Integer> until = focus.map(one -> Math.max(now, run.indexOf(one)));
     Map<Integer, String> told = until.isEmpty() ? Map.of() : Evidence.told(run, until.get());
     return new Plan(sketch, view, labels, run, now, look, shown, many, focus, proof, told);
-  }
-
-  Acceptors acceptors() {
-    return timeline.acceptors();
   }
 
   /** True unless the event is to be dimmed, because somebody looks at others. */
@@ -229,7 +224,7 @@ record Plan(
     boolean same = first != null && words.equals(timeline.label(first));
     boolean again =
         same && differs && asks && timeline.lane(look.message()) == timeline.lane(index);
-    return Milestone.decisions(timeline, acceptors().instance(index)).stream()
+    return Milestone.decisions(timeline, timeline.acceptors().instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
         .map(Milestone::words)
         .findFirst()
@@ -257,7 +252,7 @@ record Plan(
 
   /** A message's label: with its instance, where a run has several. */
   String label(Arrow arrow) {
-    int instance = acceptors().instance(arrow.start());
+    int instance = timeline.acceptors().instance(arrow.start());
     String prefix = instance >= 0 && manyInstances ? "#" + instance + " " : "";
     String label = Wording.label(arrow, timeline);
     // Beside a value that "is chosen", the message that says so needs a name of its own.
@@ -266,16 +261,18 @@ record Plan(
 
   /** The instance that the present event or the last one before it speaks of; -1 for none. */
   int lastInstance() {
-    int asked = look.message() < 0 ? -1 : acceptors().instance(look.message());
+    int asked = look.message() < 0 ? -1 : timeline.acceptors().instance(look.message());
     if (asked >= 0) {
       return asked;
     }
     int broken = focus.map(finding -> timeline.indexOf(finding.at())).orElse(-1);
-    if (broken >= 0 && Silence.endsAt(present, timeline) && acceptors().instance(broken) >= 0) {
-      return acceptors().instance(broken);
+    if (broken >= 0
+        && Silence.endsAt(present, timeline)
+        && timeline.acceptors().instance(broken) >= 0) {
+      return timeline.acceptors().instance(broken);
     }
     List<Integer> recent =
-        timeline.size() == 0 ? List.of() : acceptors().recentInstances(present, 1);
+        timeline.size() == 0 ? List.of() : timeline.acceptors().recentInstances(present, 1);
     int first = look.strip() != null && timeline.isPaxosAlone() ? 0 : -1;
     return recent.isEmpty() ? first : recent.get(0);
   }

@@ -204,11 +204,6 @@ record Route(Arrow arrow, List<Point> points) {
     return points.get(points.size() - 1);
   }
 
-  /** The point before the last: where the head comes from. */
-  Point approach() {
-    return points.get(points.size() - 2);
-  }
-
   private boolean isLoose() {
     return dropped() || arrow.end() < 0;
   }

@@ -286,7 +286,7 @@ public final class Operations {
   }
 
   /** The operations that some events are about, each once. */
-  List<ClientOperation> at(Collection<Integer> indexes) {
+  public List<ClientOperation> at(Collection<Integer> indexes) {
     return indexes.stream().flatMap(index -> at(index).stream()).distinct().toList();
   }
 

@@ -75,8 +75,7 @@ record Replicated(Timeline timeline) {
    * it begins.
    */
   BitSet idle(Collection<Integer> topic) {
-    Predicate<Arrow> missed = a -> a.isLost() && topic.contains(a.start());
-    BitSet idle = timeline.arrows().withAnswers(missed.negate().and(this::isIdle));
+    BitSet idle = timeline.arrows().withAnswers(arrow -> isIdle(arrow, topic));
     for (int index : topic) {
       idle.clear(index);
       idle.clear(Math.max(0, timeline.sent(index)));
@@ -84,11 +83,12 @@ record Replicated(Timeline timeline) {
     return idle;
   }
 
-  private boolean isIdle(Arrow arrow) {
+  private boolean isIdle(Arrow arrow, Collection<Integer> topic) {
     boolean asks =
         arrow.kind() == Arrow.Kind.REQUEST && arrow.end() >= 0 && !arrow.isOfClient(timeline);
-    return asks
-        && (!arrow.isHeard() || timeline.table().log().told(arrow.end(), arrow.to()).isEmpty());
+    boolean vain =
+        !arrow.isHeard() || timeline.table().log().told(arrow.end(), arrow.to()).isEmpty();
+    return asks && vain && !(arrow.isLost() && topic.contains(arrow.start()));
   }
 
   /**

@@ -40,7 +40,8 @@ final class LabPane extends BorderPane {
   /** The run that was opened, of which others may be branches. */
   RunScreen recorded = RunScreen.NONE;
 
-  private @Nullable Path file;
+  /** The file of the run; null if it was never saved. */
+  @Nullable Path file;
 
   LabPane(String course, Path gallery, Settings settings, Branches.Opener solutions) {
     this.gallery = gallery;
@@ -146,11 +147,6 @@ final class LabPane extends BorderPane {
 
   RunScreen run() {
     return run;
-  }
-
-  /** The file of the run; null if it was never saved. */
-  @Nullable Path file() {
-    return file;
   }
 
   // ---- the screens ----

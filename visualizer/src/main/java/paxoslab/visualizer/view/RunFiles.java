@@ -28,7 +28,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
 
   /** The likely place of traces: beside the one that is open, or was, or where tests write. */
   Path folder() {
-    Path last = window.file();
+    Path last = window.file;
     if (last == null) {
       last = settings.recent().stream().findFirst().orElse(settings.file("run.jsonl"));
     }
@@ -99,7 +99,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
       window.say("can't write " + file + ": use a name that ends in " + ends);
       return;
     }
-    String name = window.file() == null ? null : window.file().toString();
+    String name = window.file == null ? null : window.file.toString();
     int at = run.playhead().event().map(TraceEvent::id).orElse(TraceEvent.NONE);
     SnapshotOptions usual = SnapshotOptions.DEFAULT;
     SnapshotOptions options =

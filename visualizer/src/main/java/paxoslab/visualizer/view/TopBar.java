@@ -71,9 +71,8 @@ final class TopBar extends HBox {
     menu.setOnShowing(
         e -> {
           ofRun.forEach(item -> item.setDisable(!window.watches()));
-          story.setDisable(
-              !window.watches() || window.run().timeline().trace().findings().isEmpty());
-          quiz.setDisable(!window.watches() || screens.question().isEmpty());
+          story.setDisable(story.isDisable() || window.run().timeline().findingIndexes().isEmpty());
+          quiz.setDisable(quiz.isDisable() || screens.question().isEmpty());
         });
     menu.getItems().add(Styles.item("Gallery and latest runs (G)", window::toggleStart));
     if (Chapters.teachPaxos()) {
