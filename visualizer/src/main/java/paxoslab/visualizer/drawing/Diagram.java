@@ -175,7 +175,7 @@ public final class Diagram {
 
   /** For a narrow page: time runs down, each peer is a column, and its state stands at its foot. */
   public Drawing drawColumns(DrawingOptions frame, int present, Look wanted) {
-    Set<Integer> proof = framing.proof(present);
+    Set<Integer> proof = framing.proof(present, wanted);
     boolean all = wanted.isForClass() || proof.isEmpty();
     Look look = all ? wanted : wanted.keeping(timeline.selection().only(proof));
     Sketch page = new Sketch(frame, measure);

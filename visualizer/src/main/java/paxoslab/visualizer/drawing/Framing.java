@@ -65,13 +65,16 @@ final class Framing {
       view = room.in(view.whole(), look.kept());
       return IdleClients.fold(view, look.kept());
     }
-    view = room.in(whole(view, frame, NARROWER), shown(present, look));
+    BitSet placed = look.kept() == null ? shown(present, look) : look.kept();
+    view = room.in(whole(view, frame, NARROWER), placed);
     boolean ends = look.kept() == null ? look.endsNow() : view.leastZoom() < 1;
     view = timeline.size() > 0 && ends ? view.endingAt(present) : view;
-    if (look.kept() != null && !proof(present).stream().allMatch(view::shows)) {
+    if (look.kept() != null && !proof(present, look).stream().allMatch(view::shows)) {
       view = whole(view, frame, PROOF);
     }
-    return IdleClients.fold(view, shown(present, look));
+    view = IdleClients.fold(view, placed);
+    // Of three servers a cut has one alone, which gets a fence wherever it stands.
+    return view.ribbon() > 0 && view.lanes().size() == 3 ? view.inPlainOrder() : view;
   }
 
   /** Where somebody chooses, a lane keeps its place from run to run. */
@@ -94,10 +97,12 @@ final class Framing {
    * if they had no effect.
    */
   @Nullable BitSet shown(int present, Look look) {
-    if (look.strip() != null || look.kept() != null || timeline.size() == 0) {
-      return look.kept();
+    BitSet kept = look.kept();
+    if (look.strip() != null || (kept != null && look.proof() == null) || timeline.size() == 0) {
+      return kept;
     }
-    BitSet shown = timeline.selection().at(present);
+    BitSet shown = timeline.selection().step(present);
+    shown.or(kept == null ? timeline.selection().all() : kept);
     if (look.lit() != null) {
       shown.or(look.lit());
     }
@@ -114,9 +119,9 @@ final class Framing {
    * part in it.
    */
   Look near(DrawingOptions frame, Box lanes, int present, Look look) {
-    boolean whole = look.equals(Look.ALL) && frame.zoom() == 1 && timeline.parts().isEmpty();
-    Set<Integer> proof = whole ? proof(present) : Set.of();
-    if (proof.isEmpty()) {
+    boolean plain = look.equals(Look.ALL) || look.equals(Look.ofProof(true));
+    Set<Integer> proof = plain && frame.zoom() == 1 ? proof(present, look) : Set.of();
+    if (proof.isEmpty() || timeline.parts().isPresent()) {
       return look;
     }
     // Three steps of one acceptor tell its mistake; what others do meanwhile would crowd them.
@@ -145,11 +150,11 @@ final class Framing {
     return Set.copyOf(proof.orElse(Evidence.NONE).steps().values());
   }
 
-  /** All events that prove a mistake, if it shows at this one, or this is one of them. */
-  Set<Integer> proof(int present) {
+  /** All events that prove a mistake, if they are wanted, or the present one is among them. */
+  Set<Integer> proof(int present, Look look) {
     Finding found = Evidence.about(timeline, present).orElse(null);
     Map<Integer, Integer> steps = found == null ? Map.of() : Evidence.of(found, timeline).numbers();
-    boolean shows = found != null && timeline.indexOf(found) == present;
+    boolean shows = found != null && (look.proof() != null || timeline.indexOf(found) == present);
     return shows || steps.getOrDefault(present, 0) > 0 ? steps.keySet() : Set.of();
   }
 }

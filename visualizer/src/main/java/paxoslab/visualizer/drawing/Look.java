@@ -22,6 +22,8 @@ import paxoslab.visualizer.playback.Timeline;
  *     it happens; null at a desk
  * @param named true if the words beside the picture name what is numbered; else it has no numbers
  * @param strip how it shares the screen with its future, or with another run; null if it doesn't
+ * @param proof true to keep to what proves the mistake, false for the whole run; null for the first
+ *     at the steps of the proof, and else the second
  */
 public record Look(
     @Nullable BitSet lit,
@@ -30,25 +32,26 @@ public record Look(
     @Nullable List<Integer> marks,
     @Nullable Set<Integer> stops,
     boolean named,
-    @Nullable Strip strip) {
+    @Nullable Strip strip,
+    @Nullable Boolean proof) {
   /** More steps than this are too narrow to be read from the last row. */
   public static final int STEPS = 30;
 
-  public static final Look ALL = new Look(null, false, null, null, null, true, null);
+  public static final Look ALL = new Look(null, false, null, null, null, true, null, null);
 
   /** The same, with all but these events dimmed. */
   public Look dimming(@Nullable BitSet allBut) {
-    return new Look(allBut, quiz, kept, marks, stops, named, strip);
+    return new Look(allBut, quiz, kept, marks, stops, named, strip, proof);
   }
 
   /** The same, without what is to be guessed if a class guesses. */
   public Look asking(boolean guesses) {
-    return new Look(lit, guesses, kept, marks, stops, named, strip);
+    return new Look(lit, guesses, kept, marks, stops, named, strip, proof);
   }
 
   /** These events alone, as if there were no others. */
   public Look keeping(@Nullable BitSet events) {
-    return new Look(lit, quiz, events, marks, stops, named, strip);
+    return new Look(lit, quiz, events, marks, stops, named, strip, proof);
   }
 
   /** A lecture's whole picture, with the events of one stop numbered. */
@@ -58,9 +61,9 @@ public record Look(
     BitSet events = run.selection().lecture(topic, last, STEPS);
     // A stop that points to nothing shows what proves the broken rule, if one breaks there.
     if (here == null || (here.marks().isEmpty() && stops.breaks(here, run))) {
-      return new Look(lit, quiz, events, null, topic, true, strip);
+      return new Look(lit, quiz, events, null, topic, true, strip, proof);
     }
-    return new Look(lit, quiz, events, Stops.marks(here, run), topic, here.names(), strip);
+    return new Look(lit, quiz, events, Stops.marks(here, run), topic, here.names(), strip, proof);
   }
 
   /** A run without notes for a class: all of it, or of a long one what leads to its mistake. */
@@ -68,15 +71,19 @@ public record Look(
     Set<Integer> topic = Evidence.of(run).numbers().keySet();
     BitSet few = run.selection().lecture(topic, run.size() - 1, STEPS);
     return new Look(
-        lit, quiz, few.isEmpty() ? run.selection().all() : few, marks, topic, named, strip);
+        lit, quiz, few.isEmpty() ? run.selection().all() : few, marks, topic, named, strip, proof);
   }
 
   public Look marking(@Nullable List<Integer> events) {
-    return new Look(lit, quiz, kept, events, stops, named, strip);
+    return new Look(lit, quiz, kept, events, stops, named, strip, proof);
+  }
+
+  public static Look ofProof(boolean alone) {
+    return new Look(null, false, null, null, null, true, null, alone);
   }
 
   public Look in(Strip newStrip) {
-    return new Look(lit, quiz, kept, marks, stops, named, newStrip);
+    return new Look(lit, quiz, kept, marks, stops, named, newStrip, proof);
   }
 
   /** True if the picture is about how the run parts from another. */

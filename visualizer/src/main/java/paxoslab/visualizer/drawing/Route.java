@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,6 +56,9 @@ record Route(Arrow arrow, List<Point> points) {
     double column = view.columnWidth();
     boolean stays = arrow.end() < 0 || arrow.isLost();
     double least = start.x() + (stays ? STUMP : 0.6) * column;
+    // What a cut stops is lost before that heals.
+    int heals = cut(arrow, view.timeline()).filter(any -> arrow.isLost()).map(Cut::end).orElse(-1);
+    least = heals < 0 ? least : Math.max(start.x() + 0.3 * column, Math.min(least, view.x(heals)));
     double endX = stays ? least : Math.max(view.x(arrow.end()), least);
     if (arrow.loopback()) {
       double height = Math.min(view.laneHeight() * 0.3, Math.max(10, (endX - start.x()) * 0.35));
@@ -135,9 +139,12 @@ record Route(Arrow arrow, List<Point> points) {
 
   /** On which side of the cut each lane is while a message is sent; null without one. */
   private static int @Nullable [] sides(Arrow arrow, Timeline timeline) {
+    return cut(arrow, timeline).map(cut -> cut.sides(timeline)).orElse(null);
+  }
+
+  private static Optional<Cut> cut(Arrow arrow, Timeline timeline) {
     Predicate<Cut> stands = cut -> cut.start() <= arrow.start() && arrow.start() < cut.end();
-    Stream<Cut> parting = timeline.cuts().stream().filter(cut -> cut.groups().size() > 1);
-    return parting.filter(stands).findFirst().map(cut -> cut.sides(timeline)).orElse(null);
+    return timeline.cuts().stream().filter(stands.and(cut -> cut.groups().size() > 1)).findFirst();
   }
 
   /** The lanes between a message's sender and its receiver, in the order of its way. */

@@ -81,6 +81,28 @@ class LabPictureTest {
   }
 
   @Test
+  void thePictureOfAProofStaysWhereItIsWhileSomebodySteps() throws IOException {
+    Timeline run = run("raft", "forgotten-vote");
+    int broken = Evidence.main(run.trace()).map(run::indexOf).orElseThrow();
+    List<Point> atTheMistake = numbers(run, broken, Look.ofProof(true));
+    assertThat(atTheMistake).hasSize(2);
+    for (int present = 0; present < broken; present++) {
+      assertThat(numbers(run, present, Look.ofProof(true))).isEqualTo(atTheMistake);
+    }
+    assertThat(numbers(run, broken, Look.ofProof(false))).isNotEqualTo(atTheMistake);
+  }
+
+  /** The places of the discs with the numbers of a proof's steps. */
+  private static List<Point> numbers(Timeline run, int present, Look look) {
+    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
+    Drawing lanes = diagram.drawLanes(DrawingOptions.of(1280, 480, THEME), present, look);
+    return lanes.marks(Mark.Disc.class).stream()
+        .filter(disc -> disc.radius() == FindingMarks.DISC)
+        .map(Mark.Disc::centre)
+        .toList();
+  }
+
+  @Test
   void aWrongAnswerHasTheRightOneBelowIt() throws IOException {
     Timeline run = run("counter", "late-copy");
     assertThat(run.object().values())

@@ -82,7 +82,7 @@ class StorePictureTest {
   void aPictureWithoutEventsStillShowsTheKey() {
     Timeline run = new Timeline(StoreSample.healthy());
     DrawingOptions frame = new DrawingOptions(1280, 500, THEME, 1.5);
-    Look none = new Look(null, false, new BitSet(), null, Set.of(), true, null);
+    Look none = new Look(null, false, new BitSet(), null, Set.of(), true, null, null);
     assertThat(texts(new Diagram(run, MEASURE).drawSlide(frame, 0, none, true))).contains("k");
   }
 
