@@ -29,7 +29,10 @@ public record HandWords(String heading, String detail) {
     }
     Optional<String> chosen = Milestone.chosen(run.timeline()).map(v -> learned(run.timeline(), v));
     String idle = chosen.orElse("Nothing is chosen, and no message is due");
-    return new HandWords(question.isEmpty() ? idle : question, news(run));
+    Stream<InFlight> older = run.parent().orElseThrow().at(0).waiting().stream();
+    boolean waits = run.title().contains(" start(0") && older.anyMatch(InFlight::isUrgent);
+    String first = waits ? " Its messages come first; \"Resume\" leads to the older ones." : "";
+    return new HandWords(question.isEmpty() ? idle : question, news(run) + first);
   }
 
   /** The news of the last step, if a value is chosen or adopted there. */
@@ -68,8 +71,7 @@ public record HandWords(String heading, String detail) {
 
   private static String lastStep(Branch run) {
     Timeline timeline = run.timeline();
-    Branch before = run.parent().orElseThrow();
-    int first = before.timeline().size();
+    int first = run.parent().orElseThrow().timeline().size();
     // The first of many messages doesn't tell what came of all.
     Change change = Objects.requireNonNull(run.change());
     if (change.words().startsWith("all ")) {
@@ -81,9 +83,6 @@ public record HandWords(String heading, String detail) {
       return plain(change.words()) + ", but knows the decision, and sends nothing.";
     }
     Captions captions = new Captions(timeline);
-    if (proposes && before.at(first - 1).waiting().stream().anyMatch(InFlight::isUrgent)) {
-      return plain(change.words()) + ". Older messages wait, until you resume their ballot below.";
-    }
     boolean spare =
         timeline.arrows().ending(first).anyMatch(a -> a.isHeard() && Round.isSpare(timeline, a));
     String fate = change.fate() + (spare ? ", but a majority has answered already" : "");

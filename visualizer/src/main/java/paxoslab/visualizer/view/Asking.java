@@ -123,7 +123,12 @@ final class Asking {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));
       boxes.addAll(Boxes.of(slide, branches.window, false));
     } else if (end && broken == null && now.isByHand()) {
-      boxes.addAll(shown.number() == 0 ? cards.all(1) : idle(over));
+      // Letters, as the digit that delivers each message shall stop here.
+      Node idle =
+          over
+              ? offer("R", "Start again", branches::restart)
+              : offer("J", "Let time pass, until a peer times out", branches::passToNextTimeout);
+      boxes.addAll(shown.number() == 0 ? cards.all(1) : List.of(idle));
     }
     // A rule that only one of two clusters breaks doesn't end the run.
     boolean shows = words.lower().broken() || (message == null && breaks(now));
@@ -164,26 +169,6 @@ final class Asking {
       view.draw(sent, choice);
     }
     branches.tools.legend.paint(view.lower::legend);
-  }
-
-  /**
-   * The actions that a run by hand offers while the window asks about no message. They have
-   * letters: the digit that delivers each message shall stop here.
-   */
-  private List<Node> idle(boolean over) {
-    List<Node> boxes = new ArrayList<>();
-    Stream<InFlight> waiting = moment.waiting().stream().filter(one -> !one.isPolite());
-    waiting.max(Comparator.comparing(InFlight::due)).map(this::delivery).ifPresent(boxes::add);
-    Node waits = offer("J", "Let time pass, until a peer times out", branches::passToNextTimeout);
-    boxes.add(over ? offer("R", "Start again", branches::restart) : waits);
-    return boxes;
-  }
-
-  private Node delivery(InFlight message) {
-    Change arrives = message.end(Kind.DELIVER).orElseThrow();
-    String what = HandWords.plain(message.text()).replaceFirst(" from \\w+", "");
-    what = message.due() > 0 ? "the late " + what.replaceFirst("^the ", "") : what;
-    return offer("D", "Deliver " + what, () -> branches.play(arrives));
   }
 
   private void choose(Change change) {
@@ -275,12 +260,10 @@ final class Asking {
       return () -> offered.getOrDefault("" + digit, () -> {}).run();
     }
     return switch (key.getCode()) {
-      case DELETE, BACK_SPACE ->
-          () -> asked().flatMap(message -> message.end(Kind.DROP)).ifPresent(this::choose);
       case LEFT -> branches.isByHand() ? null : () -> move(-1);
       case RIGHT -> branches.isByHand() ? null : () -> move(1);
       case TAB -> outcomeOf == null ? () -> next(key.isShiftDown() ? -1 : 1) : this::further;
-      case ENTER, A -> key.getTarget() instanceof ButtonBase ? null : branches::deliverAll;
+      case ENTER -> key.getTarget() instanceof ButtonBase ? null : branches::deliverAll;
       case J -> branches.isByHand() ? branches::passToNextTimeout : null;
       case S -> branches.isByHand() ? branches.tools::ask : null;
       default -> offered.get(key.getCode().getName());

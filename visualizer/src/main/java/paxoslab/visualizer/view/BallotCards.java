@@ -71,13 +71,15 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
     return Styles.growing(Styles.styled(card, "ballot"));
   }
 
-  /** A sign for each peer: framed if it has said yes, and filled once the proposer knows that. */
+  /** A sign for each peer, which is filled if its yes counts, and struck out if it has refused. */
   private HBox votes(Ballot ballot, Phase phase, String deed) {
     HBox row = Styles.styled(new HBox(Styles.label(deed)), deed);
     Styles.toggle(row, "many", shown.timeline().peerLanes().size() > 7);
     Map<Integer, String> votes = new HashMap<>();
     ballot.votes(phase, false).forEach(no -> votes.put(no.from(), "no"));
-    ballot.votes(phase, true).forEach(yes -> votes.put(yes.from(), "unheard"));
+    // A value is chosen whether its proposer hears of that or not; a promise counts once it has.
+    String given = phase == Phase.PREPARE ? "unheard" : "yes";
+    ballot.votes(phase, true).forEach(yes -> votes.put(yes.from(), given));
     ballot.votes(phase, true).filter(Arrow::isHeard).forEach(yes -> votes.put(yes.from(), "yes"));
     for (int peer : shown.timeline().peerLanes()) {
       String vote = votes.getOrDefault(peer, "silent");

@@ -242,10 +242,9 @@ final class Branches {
     play(from -> Optional.of(from.tree().play(from.shown(), step)));
   }
 
-  /** Delivers all that waits; where messages arrive by themselves, goes to the end of the run. */
+  /** Delivers all that waits in a run by hand. */
   void deliverAll() {
-    Runnable playsOn = () -> window.player.goTo(now().shown().lastStep());
-    Optional.ofNullable(asking.moment.all()).ifPresentOrElse(this::play, playsOn);
+    Optional.ofNullable(asking.moment.all()).ifPresent(this::play);
   }
 
   void passToNextTimeout() {

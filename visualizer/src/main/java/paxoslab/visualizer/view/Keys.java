@@ -39,8 +39,8 @@ final class Keys {
       W                 what if a message came now, later or never?
       L                 play by hand: start a run, or go on with it
       1 2 3 4  Tab      choose a message's end; ask about the next message
-      Enter             deliver all messages, or play on to the end
-      5 6 7  S  J       by hand: a peer's ballot; any value; next timeout
+      5 6 7  Enter      by hand: a peer's ballot; deliver all messages
+      S  J              by hand: propose any value; next timeout
       Ctrl+Z Y S        undo, redo, save
 
       Window

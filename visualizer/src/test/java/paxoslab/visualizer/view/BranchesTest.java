@@ -309,7 +309,7 @@ class BranchesTest {
     LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
     Toolkit.onScreen(() -> pane.opener.open(Toolkit.GALLERY.resolve("03-why-promises.jsonl"), 62));
     press(pane, KeyCode.W);
-    press(pane, KeyCode.ENTER);
+    press(pane, KeyCode.END);
     assertThat(said(pane).heading()).startsWith("As it ran: ");
     Toolkit.onScreen(() -> pane.branches.undo());
     assertThat(said(pane).heading()).startsWith("What becomes of");
