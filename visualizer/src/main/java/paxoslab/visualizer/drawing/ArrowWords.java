@@ -8,6 +8,8 @@ import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.ClientOperation;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.wire.LabRequest;
+import paxoslab.wire.Value;
 
 /** Which messages need a word in a picture, and which word. */
 final class ArrowWords extends Marks {
@@ -33,6 +35,14 @@ final class ArrowWords extends Marks {
     }
     if (!plan.number(arrow).isEmpty()) {
       return plan.number(arrow);
+    }
+    boolean proves = plan.proof().numbers().containsKey(arrow.end());
+    if (proves && timeline.carries(arrow.start()) instanceof LabRequest request) {
+      List<String> asked = Wording.partsAsked(timeline, plan.present());
+      for (Value.Field part : request.body().fields()) {
+        String value = ", " + part.name() + " " + part.value();
+        text = asked.contains(part.name()) ? text.replaceFirst(" \\(.*", "") + value : text;
+      }
     }
     // The request says already what is promised; the value that comes with it is news.
     String told = text.replaceFirst("promise \\d+, ", "");

@@ -16,6 +16,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -194,7 +195,10 @@ record Plan(
     boolean worded = call || event instanceof TraceEvent.Result;
     boolean says = stops == null ? numbered : stops.contains(index) && !worded;
     String words = says ? EventWords.inShort(event, timeline) : "";
-    return says && stops == null ? EventWords.ofStep(index, timeline) : words;
+    // A number at an answer stands for the step that it confirms.
+    int asked = says && words.isEmpty() && stops == null ? Origins.trigger(timeline, index) : -1;
+    words = asked < 0 ? words : timeline.table().told(asked);
+    return asked >= 0 && words.isEmpty() && timeline.table().isAck(index) ? "says yes" : words;
   }
 
   /** The same for a step that is told beside the picture: what is sent there says most. */

@@ -98,7 +98,7 @@ class ServerTableTest {
     assertThat(run.table().log().at(got, 0)).isEmpty();
     assertThat(ProofPoint.of(broken, run))
         .extracting(ProofPoint::words)
-        .containsExactly("s0 says yes. But s0 has never taken an entry 1");
+        .containsExactly("But s0 has never taken an entry 1");
   }
 
   private ServerLog log() {
