@@ -7,12 +7,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
-import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Snippet;
 import paxoslab.visualizer.playback.Stops;
@@ -38,6 +38,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       "The red step is still a mistake, but no message exposes it.";
   private static final String HARMLESS =
       "In this order of messages, the mistake happens to do no harm.";
+  private static final String NEEDED =
+      "As it ran, the mistake showed only because %s got this message in time.";
   private static final String STILL = " The code is still wrong";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
@@ -100,7 +102,9 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     } else if (broke != null) {
       result = "the mistake stays hidden";
       boolean missed = change.kind() == Change.Kind.DROP || change.kind() == Change.Kind.DELAY;
-      String why = needed(before, upper).filter(any -> missed).orElse(HARMLESS);
+      Arrow usual = missed ? before.chosen() : null;
+      String why =
+          usual != null && usual.isHeard() ? NEEDED.formatted(was.laneName(usual.to())) : HARMLESS;
       detail = (lower.wrong().isEmpty() ? why : UNSEEN) + STILL + where(broke, code) + ".";
     } else {
       result = first.same() ? "nothing changes" : result(before, after);
@@ -136,17 +140,6 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   public String without() {
     String end = before.verdict();
     return before.title() + ", " + Character.toLowerCase(end.charAt(0)) + end.substring(1);
-  }
-
-  /** A sentence on the chosen message, if its arrival brings about a step of a proof. */
-  private static Optional<String> needed(Way way, Tale proof) {
-    Timeline run = way.run();
-    int got = way.chosen() != null && way.chosen().isHeard() ? way.chosen().end() : -1;
-    Predicate<Integer> leads =
-        i -> run.column(i) == run.column(got) || Origins.trigger(run, i) == got;
-    Stream<Integer> steps = proof.events().stream().filter(i -> got >= 0 && leads.test(i));
-    String words = "As it ran, the mistake showed only because %s got this message in time.";
-    return steps.findFirst().map(any -> words.formatted(run.laneName(run.lane(got))));
   }
 
   /** Names the server that breaks the same rule, if the verdict does. */

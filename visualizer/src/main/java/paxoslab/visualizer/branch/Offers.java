@@ -197,9 +197,9 @@ final class Offers {
       int breaks = timeline.trace().failure().map(timeline::indexOf).orElse(-1);
       boolean ends = arrow.isHeard() && breaks >= 0;
       if (arrow.kind() == Arrow.Kind.REPLY) {
-        return "Not for replies";
+        return "Here only requests do";
       } else if (ends && timeline.column(breaks) == timeline.column(arrow.end())) {
-        return "The run ends before that";
+        return "Its arrival ends the run";
       }
       return arrives && !isLostHere(arrow) ? "" : "It doesn't get through";
     }

@@ -120,8 +120,8 @@ final class WayWords {
   private String refused() {
     Optional<Arrow> asks = Optional.ofNullable(other.chosen());
     return asks.filter(one -> other.refusal(one).isPresent())
-        .map(one -> " would have refused it anyway" + new WayWords(other, way).since(one) + ".")
-        .map(why -> run.laneName(asks.orElseThrow().to()) + why)
+        .map(one -> " refuses it anyway" + new WayWords(other, way).since(one) + ".")
+        .map(why -> "In the original run, " + run.laneName(asks.orElseThrow().to()) + why)
         .orElse("");
   }
 
@@ -174,6 +174,8 @@ final class WayWords {
       for (ProofPoint step : ProofPoint.of(broken, run)) {
         steps.merge(step.index(), step.words(), (first, second) -> first + ". " + second);
       }
+      // Where an entry came from long before the choice, the logs tell.
+      steps.keySet().removeIf(i -> i < way.parting() && run.table().told(i).startsWith("adds "));
     }
     Set<Integer> proof = broken == null ? Set.of() : Set.copyOf(steps.keySet());
     if (broken != null && (twice || Milestone.choosesTwice(other.run()))) {

@@ -148,9 +148,6 @@ final class ChoiceArrows extends Marks {
       stops(arrow);
     } else if (!look.isByHand() && !look.parts() && tells) {
       name(arrow, point(arrow, from, to, 2, 4), ""); // The run may go on with it.
-    } else if (waits && Round.isSpare(timeline, arrow)) {
-      Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
-      sketch.dashed(from, tip, 2.5, 2, ink(arrow)); // Nobody is asked about it.
     } else if (waits) {
       name(arrow, point(arrow, from, to, 2, 4), "");
     }

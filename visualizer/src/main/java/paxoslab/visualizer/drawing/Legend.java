@@ -61,7 +61,6 @@ final class Legend extends Marks {
       // There each message has its word, and so has its loss.
       sign("learn", at -> sketch.diamond(at, 8 * unit, theme.decided()));
       line("on its way", theme.second(), 4);
-      line("not needed", theme.second(), 2);
       return;
     }
     // A loss that somebody has chosen has its word.

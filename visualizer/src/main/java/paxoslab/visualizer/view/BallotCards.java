@@ -54,17 +54,19 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
   private Node card(Ballot ballot, String key) {
     String fate = ballot.isChosen() ? "chosen" : ballot.isOutbid() ? "outbid" : "";
     HBox title = new HBox(Styles.text(ballot.words(), "name"), Styles.label(fate, "fate", fate));
-    Node promised = votes(ballot, Phase.PREPARE, "promised");
+    Node promised = votes(ballot, Phase.PREPARE, "promises heard");
     VBox card = new VBox(title, new FlowPane(promised, votes(ballot, Phase.ACCEPT, "accepted")));
     Predicate<InFlight> own = one -> ballot.has(shown.timeline().indexOf(one.message()));
-    Stream<InFlight> waiting = branches.asking.moment.waiting().stream().filter(own);
-    InFlight next = waiting.max(Comparator.comparing(InFlight::isUrgent)).orElse(null);
+    Stream<InFlight> all = branches.asking.moment.waiting().stream();
+    List<InFlight> waiting = all.filter(own.and(one -> !one.isPolite())).toList();
+    InFlight next = waiting.stream().max(Comparator.comparing(InFlight::isUrgent)).orElse(null);
     if (asked != null && own.test(asked)) {
       card.getStyleClass().add("here");
-    } else if (next != null && !next.isPolite() && isFree()) {
+    } else if (next != null && isFree()) {
       Runnable turns = () -> branches.asking.about(next);
       branches.asking.offered.put(key, turns);
-      title.getChildren().addAll(Styles.space(), Styles.label("Resume (key " + key + ")", "key"));
+      String words = waiting.size() + " waiting (key " + key + ")";
+      title.getChildren().addAll(Styles.space(), Styles.label(words, "key"));
       Styles.clickable(card, ballot.words(), turns, "waits");
     }
     Styles.toggle(card, "won", ballot.isChosen() && shown.trace().findings().isEmpty());
@@ -73,14 +75,13 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
 
   /** A sign for each peer, which is filled if its yes counts, and struck out if it has refused. */
   private HBox votes(Ballot ballot, Phase phase, String deed) {
-    HBox row = Styles.styled(new HBox(Styles.label(deed)), deed);
+    HBox row = Styles.styled(new HBox(Styles.label(deed)), deed.split(" ")[0]);
     Styles.toggle(row, "many", shown.timeline().peerLanes().size() > 7);
     Map<Integer, String> votes = new HashMap<>();
     ballot.votes(phase, false).forEach(no -> votes.put(no.from(), "no"));
     // A value is chosen whether its proposer hears of that or not; a promise counts once it has.
-    String given = phase == Phase.PREPARE ? "unheard" : "yes";
-    ballot.votes(phase, true).forEach(yes -> votes.put(yes.from(), given));
-    ballot.votes(phase, true).filter(Arrow::isHeard).forEach(yes -> votes.put(yes.from(), "yes"));
+    Stream<Arrow> yes = ballot.votes(phase, true).filter(a -> a.isHeard() || phase == Phase.ACCEPT);
+    yes.forEach(one -> votes.put(one.from(), "yes"));
     for (int peer : shown.timeline().peerLanes()) {
       String vote = votes.getOrDefault(peer, "silent");
       row.getChildren().add(Styles.label(shown.timeline().laneName(peer), "vote", vote));

@@ -281,6 +281,6 @@ final class CompareView extends BorderPane {
   /** Both have the same columns. */
   void zoom(int by) {
     lower.zoom(by);
-    upper.zoomTo(lower.zoom());
+    upper.zoomTo(lower.zoom);
   }
 }

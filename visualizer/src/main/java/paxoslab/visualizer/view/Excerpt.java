@@ -150,7 +150,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     kept.or(run.arrows().events(heard.and(asks.or(beside.and(a -> kept.get(a.end()))))));
     kept.or(run.arrows().events(a -> a.start() == message || (beside.test(a) && a.isLost())));
     Predicate<Arrow> own = a -> a.start() == message || told().contains(a.end());
-    Stream<Arrow> arrived = run.arrows().stream().filter(own.and(heard));
+    Predicate<Arrow> stands = a -> kept.get(a.start()) && timeout(a) >= 0;
+    Stream<Arrow> arrived = run.arrows().stream().filter(own.or(stands).and(heard));
     arrived.forEach(a -> a.refusal(run).ifPresent(no -> no.addTo(kept)));
     // A late message that ends after all steps is drawn as under way.
     Stream<Arrow> late = run.arrows().leaving(message).filter(a -> a.isDelayed(run));

@@ -91,7 +91,7 @@ final class LabPane extends BorderPane {
     lecture.open(path);
     // A lecture begins at its beginning, a search for a mistake where it shows.
     if (anywhere && !lecture.isEmpty()) {
-      player.goTo(lecture.all().notes().firstKey());
+      player.goTo(lecture.stops.notes().firstKey());
     }
     switched();
     if (!lecture.isEmpty() && Chapters.holds(path, gallery)) {

@@ -24,7 +24,7 @@ final class Lecture {
   private final LabPane window;
   private @Nullable Notes notes;
   private String whyNone = NO_FILE;
-  private Stops stops = Stops.NONE;
+  Stops stops = Stops.NONE;
   private final Set<Integer> answered = new HashSet<>();
 
   Lecture(LabPane window) {
@@ -113,10 +113,6 @@ final class Lecture {
   boolean waits() {
     Note note = here();
     return note != null && !note.ask().isEmpty() && !answered.contains(window.index());
-  }
-
-  Stops all() {
-    return stops;
   }
 
   /** Goes on: first to the answer that is waited for, then to the next stop or run; or back. */

@@ -58,7 +58,7 @@ final class PlayerBar extends HBox {
   void moved() {
     RunScreen now = window.run();
     boolean playing = window.player.playing();
-    Set<Integer> notes = window.lecture.all().noted().keySet();
+    Set<Integer> notes = window.lecture.stops.noted().keySet();
     int size = now.timeline().size();
     track.paint(frame -> now.overview().draw(frame, now.index(), notes));
     boolean atEnd = now.playhead().atEnd();

@@ -160,7 +160,7 @@ class ConsequenceTest {
   void aLostRequestThatWouldBeRefusedHasTheRefusalsReason() throws Exception {
     String request = "drop \"vote in term 2?\" from s1 to s2";
     assertThat(of("labs/raft/gallery/04-split-vote", request).detail())
-        .isEqualTo("s2 would have refused it anyway, as it has voted for itself.");
+        .isEqualTo("In the original run, s2 refuses it anyway, as it has voted for itself.");
   }
 
   @Test
@@ -180,7 +180,7 @@ class ConsequenceTest {
     assertThat(came.inShort(false)).isEqualTo("Mistake hidden");
     assertThat(came.inShort(true)).isEqualTo("s1's mistake shows");
     assertThat(of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0").detail())
-        .startsWith("In this order of messages, the mistake happens to do no harm.");
+        .startsWith("As it ran, the mistake showed only because p0 got this message in time.");
   }
 
   @Test

@@ -199,7 +199,7 @@ class FirstMinuteTest {
           assertThat(focused(pane)).isSameAs(pane.screens.slide);
           Toolkit.press(focused(pane), KeyCode.SPACE);
           assertThat(pane.player.playing()).isTrue();
-          assertThat(pane.index()).isEqualTo(pane.lecture.all().notes().firstKey());
+          assertThat(pane.index()).isEqualTo(pane.lecture.stops.notes().firstKey());
         });
   }
 

@@ -182,7 +182,7 @@ class LectureTest {
         Toolkit.GALLERY.resolve(run + ".jsonl"),
         pane -> {
           Map<String, Point> before = Map.of();
-          for (int stop : pane.lecture.all().notes().keySet()) {
+          for (int stop : pane.lecture.stops.notes().keySet()) {
             pane.player.goTo(stop);
             Map<String, Point> now = words(pane);
             assertThat(now).as("stop %d", stop).containsAllEntriesOf(before);
@@ -269,7 +269,7 @@ class LectureTest {
         () -> {
           assertThat(pane.screens.wantsAll()).as("large, for a class").isTrue();
           press(pane, KeyCode.W, "w");
-          assertThat(pane.lecture.all().notes()).as("it goes on").isNotEmpty();
+          assertThat(pane.lecture.stops.notes()).as("it goes on").isNotEmpty();
           assertThat(pane.getScene().getFocusOwner()).isSameAs(pane.screens.slide);
         });
   }
