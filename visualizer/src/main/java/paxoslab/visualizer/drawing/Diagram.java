@@ -244,6 +244,15 @@ public final class Diagram {
     return by == 0 ? 1 : Math.max(least, Math.min(WIDEST_ZOOM, frame.zoom() * Math.pow(2, by)));
   }
 
+  /** The index of the next event, backwards if negative: in a proof's picture, one of its own. */
+  public int next(DrawingOptions frame, int present, Look look, int by) {
+    Box lanes = lanesAlone(new Sketch(frame, measure), look);
+    BitSet few =
+        Objects.requireNonNullElse(framing.near(frame, lanes, present, look).kept(), new BitSet());
+    int next = by > 0 ? few.nextSetBit(present + 1) : few.previousSetBit(present - 1);
+    return next < 0 ? present + by : next;
+  }
+
   /** Of the lanes without the rest of a picture. */
   private Viewport alone(DrawingOptions frame, int present, Look look) {
     Box lanes = lanesAlone(new Sketch(frame, measure), look);

@@ -37,7 +37,7 @@ final class EventMarks extends Marks {
     Box area = view.area();
     Box now = new Box(view.x(plan.present()) - width / 2, area.y(), width, area.height());
     sketch.box(now, 4, theme.now());
-    if (!look.isForClass()) {
+    if (!look.isForClass() && look.kept() == null) {
       labels.edge(now);
     }
   }

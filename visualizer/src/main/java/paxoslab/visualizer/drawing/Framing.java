@@ -5,10 +5,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.PartHistory;
+import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Chooses the part of a run that a picture shows, and gives its events their places. */
@@ -101,8 +103,10 @@ final class Framing {
     if (look.strip() != null || (kept != null && look.proof() == null) || timeline.size() == 0) {
       return kept;
     }
-    BitSet shown = timeline.selection().step(present);
-    shown.or(kept == null ? timeline.selection().all() : kept);
+    BitSet shown = kept == null ? timeline.selection().all() : (BitSet) kept.clone();
+    if (!Silence.endsAt(present, timeline)) {
+      IntStream.of(present, timeline.sent(present)).filter(i -> i >= 0).forEach(shown::set);
+    }
     if (look.lit() != null) {
       shown.or(look.lit());
     }
@@ -135,6 +139,7 @@ final class Framing {
     Box least = new Box(lanes.x(), lanes.y(), width, lanes.height());
     boolean seen = !timeline.hasClients() && view(frame, least, present, look).isWhole();
     BitSet causes = timeline.selection().only(proof);
+    timeline.selection().dropElections(causes, proof);
     // Where logs show what clients have written, these need no lanes for a mistake among servers.
     if (timeline.operations().at(proof).isEmpty() && !timeline.table().log().isEmpty()) {
       causes = timeline.selection().withoutClients(causes, proof);

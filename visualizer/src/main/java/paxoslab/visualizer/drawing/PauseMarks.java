@@ -62,7 +62,8 @@ final class PauseMarks extends Marks {
         places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
       }
     }
-    if ((look.isByHand() || look.message() < 0) && !look.parts()) {
+    boolean timed = look.proof() != null && plan.hasRuler() && words.endsWith(Pause.PASS);
+    if ((look.isByHand() || look.message() < 0) && !look.parts() && !timed) {
       labels.near(
           places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
     }

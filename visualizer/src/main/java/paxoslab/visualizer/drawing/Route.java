@@ -29,7 +29,7 @@ record Route(Arrow arrow, List<Point> points) {
 
   private static final double UNHEARD_AT = 0.86;
 
-  /** A message that leaves so many columns before the run's end is drawn as if it arrived. */
+  /** A message that leaves so many columns before the run's end shows to whom it goes. */
   private static final double LATE = 2.2;
 
   private static final int LOOP_PIECES = 12;
@@ -66,7 +66,8 @@ record Route(Arrow arrow, List<Point> points) {
     }
     double way = view.y(arrow.to()) - start.y();
     double runs = view.x(view.timeline().size()) - start.x();
-    if (arrow.outcome() == Outcome.IN_FLIGHT && runs < LATE * column) {
+    boolean ack = view.timeline().table().isAck(arrow.start());
+    if (arrow.outcome() == Outcome.IN_FLIGHT && runs < LATE * column && !ack) {
       return new Route(arrow, List.of(start, new Point(endX, start.y() + way)));
     }
     double share =

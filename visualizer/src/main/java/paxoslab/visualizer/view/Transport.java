@@ -55,8 +55,11 @@ final class Transport {
     move(run -> run.seek(index));
   }
 
-  void step(int events) {
-    goTo(window.index() + events);
+  void step(int by) {
+    LanesView lanes = window.screens.desk.lanes;
+    boolean seen = window.screens.shown() == window.screens.desk;
+    int now = window.index();
+    goTo(seen ? lanes.diagram().next(lanes.frame(), now, lanes.look(), by) : now + by);
   }
 
   /** Stops playing, and goes where a playhead can go. */

@@ -434,7 +434,7 @@ class DiagramTest {
     int accept = Theme.DARK.phase(Phase.ACCEPT);
     assertThat(draw(Samples.healthy(), 3).marks(Mark.Path.class))
         .noneMatch(p -> p.ink() == accept)
-        .anyMatch(p -> p.ink() == Theme.DARK.faint(accept, 0.3));
+        .anyMatch(p -> p.ink() == Theme.DARK.faint(accept, 0.45));
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.junit.ProjectRoot;
@@ -90,6 +91,20 @@ class LabPictureTest {
       assertThat(numbers(run, present, Look.ofProof(true))).isEqualTo(atTheMistake);
     }
     assertThat(numbers(run, broken, Look.ofProof(false))).isNotEqualTo(atTheMistake);
+  }
+
+  @Test
+  void aStepInThePictureOfAProofLeadsToTheNextEventThatItDraws() throws IOException {
+    Timeline run = run("raft", "figure-8");
+    int broken = Evidence.main(run.trace()).map(run::indexOf).orElseThrow();
+    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
+    DrawingOptions frame = DrawingOptions.of(1280, 480, THEME);
+    List<Integer> way =
+        IntStream.iterate(broken, i -> i > 0, i -> diagram.next(frame, i, Look.ofProof(true), -1))
+            .boxed()
+            .toList();
+    assertThat(way).hasSizeLessThan(broken / 2).containsAll(Evidence.of(run).steps().values());
+    assertThat(diagram.next(frame, 200, Look.ofProof(false), -1)).isEqualTo(199);
   }
 
   /** The places of the discs with the numbers of a proof's steps. */

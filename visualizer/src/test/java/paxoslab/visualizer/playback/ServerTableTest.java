@@ -10,11 +10,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.lab.Labs;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.Diagram;
+import paxoslab.visualizer.drawing.Drawing;
+import paxoslab.visualizer.drawing.DrawingOptions;
+import paxoslab.visualizer.drawing.Mark;
+import paxoslab.visualizer.drawing.Theme;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
@@ -99,6 +105,22 @@ class ServerTableTest {
     assertThat(ProofPoint.of(broken, run))
         .extracting(ProofPoint::words)
         .containsExactly("But s0 has never taken an entry 1");
+  }
+
+  @Test
+  void theRequestOfAProofShowsThePartsThatItsLawAsksAbout() {
+    send(0, ENTRY);
+    int got = answer(send(1), true);
+    RuleEntry law =
+        RuleEntry.ofLab(Severity.HARD, "law", "A law.", "", "Which prevLogIndex is it?");
+    Finding broken = Finding.of(law, "s0 said yes.").by(law).at(got + 1, 0);
+    Diagram diagram = new Diagram(run(List.of(broken)), (text, font) -> text.length() * 7);
+    Drawing picture = diagram.draw(DrawingOptions.of(1920, 1080, Theme.DARK), got + 1);
+    assertThat(picture.marks(Mark.Words.class))
+        .extracting(Mark.Words::text)
+        .contains("says yes")
+        .anyMatch(words -> words.endsWith(", prevLogIndex 1"))
+        .noneMatch(words -> words.contains("leaderCommit"));
   }
 
   private ServerLog log() {

@@ -163,7 +163,7 @@ class TimelineTest {
       List<TraceEvent> rest = all.subList(from, all.size());
       Timeline run = new Timeline(new Trace(whole.header(), List.of(), rest, whole.findings()));
       int end = run.size() - 1;
-      run.selection().step(end);
+      run.selection().all();
       for (int lane : run.peerLanes()) {
         run.table().votes(end, lane);
         new Forgetting(run).at(end, lane);
