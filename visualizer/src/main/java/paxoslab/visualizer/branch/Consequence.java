@@ -33,7 +33,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   private static final int NEAR = 8;
 
   private static final String TWO = "Two values";
-  private static final String SOON = "Your choice changes nothing: the run ends just as it did.";
+  private static final String SOON = "The rule breaks before your choice makes a difference.";
   private static final String UNSEEN =
       "The red step is still a mistake, but no message exposes it.";
   private static final String HARMLESS =

@@ -31,7 +31,7 @@ public record HandWords(String heading, String detail) {
     String idle = chosen.orElse("Nothing is chosen, and no message is due");
     Stream<InFlight> older = run.parent().orElseThrow().at(0).waiting().stream();
     boolean waits = run.title().contains(" start(0") && older.anyMatch(InFlight::isUrgent);
-    String first = waits ? " Its messages come first; a card below leads to those that wait." : "";
+    String first = waits ? " You decide about its messages first; the older ones wait." : "";
     return new HandWords(question.isEmpty() ? idle : question, news(run) + first);
   }
 

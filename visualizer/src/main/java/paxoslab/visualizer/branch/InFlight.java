@@ -13,17 +13,9 @@ import java.util.Optional;
  * @param isPolite true for a reply on which nothing depends
  * @param due if somebody has put it off, the virtual time at which it comes; else 0
  * @param ends it arrives now, is lost, comes later, or twice: each at most once, in this order
- * @param noCopy why it can't come twice; empty if it can
  */
 public record InFlight(
-    String text,
-    int message,
-    int from,
-    int to,
-    boolean isPolite,
-    long due,
-    List<Change> ends,
-    String noCopy) {
+    String text, int message, int from, int to, boolean isPolite, long due, List<Change> ends) {
   /** True if one of its ends has these words. */
   public boolean has(String step) {
     return ends.stream().anyMatch(end -> end.text().equals(step));

@@ -179,8 +179,7 @@ final class Offers {
         late.put(Choices.LASTS, Math.max(due + Arrow.DELAY + ANSWER, lasts));
       }
       ends.add(change(Kind.DELAY, words, arrow, false, late));
-      String noCopy = noCopy(arrow, arrives);
-      if (noCopy.isEmpty()) {
+      if (arrow.kind() == Arrow.Kind.REQUEST && arrives && !isLostHere(arrow)) {
         Map<String, Long> twice = new LinkedHashMap<>(next);
         twice.put(loss(arrow).twiceKey(), 1L);
         ends.add(change(Kind.TWICE, words, arrow, false, twice));
@@ -190,18 +189,7 @@ final class Offers {
       boolean polite = words.startsWith("the reply \"ok\"");
       polite |= byHand && Round.isSpare(timeline, arrow);
       int id = loss(arrow).event();
-      return new InFlight(words, id, arrow.from(), arrow.to(), polite, comes, ends, noCopy);
-    }
-
-    private String noCopy(Arrow arrow, boolean arrives) {
-      int breaks = timeline.trace().failure().map(timeline::indexOf).orElse(-1);
-      boolean ends = arrow.isHeard() && breaks >= 0;
-      if (arrow.kind() == Arrow.Kind.REPLY) {
-        return "Here only requests do";
-      } else if (ends && timeline.column(breaks) == timeline.column(arrow.end())) {
-        return "Its arrival ends the run";
-      }
-      return arrives && !isLostHere(arrow) ? "" : "It doesn't get through";
+      return new InFlight(words, id, arrow.from(), arrow.to(), polite, comes, ends);
     }
 
     /** One end of a message; without edits if it ran so. */

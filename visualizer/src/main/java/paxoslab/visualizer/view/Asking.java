@@ -111,7 +111,6 @@ final class Asking {
       for (Change change : message.ends()) {
         boxes.add(answer(shown, change, () -> choose(change)));
       }
-      boxes.addAll(Boxes.noCopy(message));
     } else if (!next.isEmpty()) {
       String step =
           Objects.requireNonNull(now.two()).progress(shown) + ": " + HandWords.plain(next);

@@ -11,7 +11,6 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.branch.Consequence;
-import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.ProofPoint;
@@ -55,14 +54,6 @@ final class Boxes extends VBox {
   static HBox choice(String key, String text, Runnable action, String... state) {
     HBox box = box(Styles.label(key, "digit"), new VBox(Styles.text(text)));
     return Styles.clickable(box, text, action, state);
-  }
-
-  /** The last answer where it can't be chosen, with the reason. */
-  static List<Node> noCopy(InFlight message) {
-    VBox words = new VBox(Styles.text("It comes twice"), Styles.text(message.noCopy(), "why"));
-    HBox answer = signed(Styles.styled(box(new Region(), words), "open", "keyed"), Icon.TWICE);
-    answer.setDisable(true);
-    return message.noCopy().isEmpty() ? List.of() : List.of(answer);
   }
 
   private static VBox words(HBox box) {

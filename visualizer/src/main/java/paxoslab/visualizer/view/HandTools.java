@@ -136,11 +136,10 @@ final class HandTools extends VBox {
     boolean wrong = recorded.timeline().trace().failure().isPresent() && !run.isByHand();
     boolean own = !recorded.code().staffs() && !recorded.code().files().isEmpty();
     Styles.shown(code, wrong && own && undo.isVisible());
-    long more = moment.waiting().stream().filter(m -> !m.equals(asked) && !m.isPolite()).count();
-    Styles.shown(another, more > 0);
-
+    boolean more = moment.waiting().stream().anyMatch(m -> !m.equals(asked) && !m.isPolite());
+    Styles.shown(another, more);
     Styles.shown(row, row.isVisible() && goesOn && run == opened);
-    another.setText(prepared ? "Choose yourself…" : "Other messages (" + more + ")…");
+    another.setText(prepared ? "Choose yourself…" : "Other messages…");
   }
 
   /** The messages that wait: each leads to the question about it. */

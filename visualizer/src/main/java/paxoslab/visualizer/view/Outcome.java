@@ -42,7 +42,6 @@ record Outcome(Asking asking, Branches branches, Map<Branch, Map<Change, Consequ
       Consequence its = old ? came : known.get(end);
       boxes.add(its == null ? box : Boxes.tried(box, its, old, here && old == before));
     }
-    boxes.addAll(Boxes.noCopy(asked.message(change)));
     String heading = before ? came.without() : came.heading();
     String detail = before ? "The other answers show what else can happen." : came.detail();
     RunScreen run = before ? view.compared() : branches.window.run();

@@ -1,11 +1,9 @@
 package paxoslab.visualizer.branch;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -369,11 +367,9 @@ class ConsequenceTest {
   }
 
   @Test
-  void noCopyIsOfferedOfAMessageAtWhichTheRunEnds() throws Exception {
-    String run = "labs/raft/gallery/forgotten-vote";
-    String vote = "\"vote in term 1?\" from s0 to s1";
-    assertThat(of(run, "drop " + vote).heading()).endsWith("the mistake stays hidden");
-    assertThatThrownBy(() -> of(run, "deliver " + vote + " twice"))
-        .isInstanceOf(NoSuchElementException.class);
+  void aCopyOfTheMessageAtWhichTheRunEndsComesTooLateToMatter() throws Exception {
+    String twice = "deliver \"vote in term 1?\" from s0 to s1 twice";
+    assertThat(of("labs/raft/gallery/forgotten-vote", twice).detail())
+        .startsWith("The rule breaks before your choice makes a difference.");
   }
 }
