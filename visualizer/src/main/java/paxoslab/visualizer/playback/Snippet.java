@@ -91,10 +91,13 @@ public record Snippet(List<Row> rows) {
 
   /**
    * A line with its number. One that only returns a variable says nothing of the mistake, so there
-   * it is the method with its lines.
+   * it is the method with its lines, or with the one that uses what is asked about.
    */
-  public static Optional<String> inOneRow(Code code, Line line) {
+  public static Optional<String> inOneRow(Code code, Line line, List<String> asked) {
+    Line closer = using(code, line, asked);
+    String see = closer.equals(line) ? "$0" : "see line " + closer.number();
     return inMethod(code, line)
+        .map(method -> method.replaceFirst("lines .*", see))
         .or(() -> code.text(line).map(own -> "line " + line.number() + ": " + own.strip()));
   }
 
@@ -108,6 +111,17 @@ public record Snippet(List<Row> rows) {
   /** The number of the first line that {@link #inOneRow} names. */
   public static int first(Code code, Line line) {
     return method(code, line).map(Statement::first).orElse(line.number());
+  }
+
+  /** In such a method, the first statement that uses all of some names; else the line itself. */
+  public static Line using(Code code, Line line, List<String> names) {
+    return statements(code, line.file()).stream()
+        .filter(one -> one.first() > first(code, line) && one.first() < line.number())
+        .filter(one -> !names.isEmpty() && !one.text().contains("\"")) // A text is only logged.
+        .filter(one -> names.stream().allMatch(one.text()::contains))
+        .findFirst()
+        .map(one -> new Line(line.file(), one.first()))
+        .orElse(line);
   }
 
   /** The head of the method, if a line only returns a variable. */

@@ -17,6 +17,7 @@ import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Snippet;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 
 /** Boxes beside each other: the steps of a proof or of an outcome, or what one can choose from. */
 final class Boxes extends VBox {
@@ -118,8 +119,9 @@ final class Boxes extends VBox {
       box.setUserData(point);
       if (point == cause && broken != null) {
         box.getStyleClass().add("cause");
+        List<String> asked = Wording.partsAsked(run.timeline(), run.index());
         Line.of(broken.where())
-            .flatMap(line -> Snippet.inOneRow(run.code(), line))
+            .flatMap(line -> Snippet.inOneRow(run.code(), line, asked))
             .map(code -> withLine ? code : code.replaceFirst(":.*", ""))
             .ifPresent(code -> words.getChildren().add(source(code)));
       }

@@ -8,14 +8,32 @@ import org.junit.jupiter.api.Test;
 
 class SnippetTest {
   @Test
+  void inAMethodTheLineThatUsesWhatIsAskedAboutComesCloser() {
+    List<String> lines =
+        List.of(
+            "Reply append(Args args) {",
+            "  log(\"got \" + args.prevIndex() + args.prevTerm());",
+            "  int index = args.prevIndex();",
+            "  Reply reply = new Reply(has(args.prevIndex(), args.prevTerm()));",
+            "  return reply;",
+            "}");
+    Code code = new Code(Map.of("Server.java", lines), false, false);
+    Code.Line blamed = new Code.Line("Server.java", 5);
+    assertThat(Snippet.inOneRow(code, blamed, List.of("prevIndex", "prevTerm")))
+        .contains("Server.append, see line 4");
+    assertThat(Snippet.inOneRow(code, blamed, List.of("lastIndex")))
+        .contains("Server.append, lines 1 to 5");
+  }
+
+  @Test
   void aLineThatOnlyReturnsAVariableStandsForItsMethod() {
     List<String> lines =
         List.of(
             "Reply vote(Args args) {", "  Reply reply = new Reply(true);", "  return reply;", "}");
     Code code = new Code(Map.of("Server.java", lines), false, false);
-    assertThat(Snippet.inOneRow(code, new Code.Line("Server.java", 3)))
+    assertThat(Snippet.inOneRow(code, new Code.Line("Server.java", 3), List.of()))
         .hasValue("Server.vote, lines 1 to 3");
-    assertThat(Snippet.inOneRow(code, new Code.Line("Server.java", 2)))
+    assertThat(Snippet.inOneRow(code, new Code.Line("Server.java", 2), List.of()))
         .hasValue("line 2: Reply reply = new Reply(true);");
   }
 
