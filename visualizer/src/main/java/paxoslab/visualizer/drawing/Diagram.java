@@ -245,12 +245,11 @@ public final class Diagram {
   }
 
   /** The index of the next event, backwards if negative: in a proof's picture, one of its own. */
-  public int next(DrawingOptions frame, int present, Look look, int by) {
+  public int next(DrawingOptions frame, int now, Look look, int by) {
     Box lanes = lanesAlone(new Sketch(frame, measure), look);
-    BitSet few =
-        Objects.requireNonNullElse(framing.near(frame, lanes, present, look).kept(), new BitSet());
-    int next = by > 0 ? few.nextSetBit(present + 1) : few.previousSetBit(present - 1);
-    return next < 0 ? present + by : next;
+    BitSet few = framing.near(frame, lanes, now, look).kept();
+    int next = few == null ? -1 : by > 0 ? few.nextSetBit(now + 1) : few.previousSetBit(now - 1);
+    return next < 0 ? now + by : next;
   }
 
   /** Of the lanes without the rest of a picture. */

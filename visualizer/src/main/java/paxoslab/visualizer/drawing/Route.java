@@ -56,18 +56,15 @@ record Route(Arrow arrow, List<Point> points) {
     double column = view.columnWidth();
     boolean stays = arrow.end() < 0 || arrow.isLost();
     double least = start.x() + (stays ? STUMP : 0.6) * column;
-    // What a cut stops is lost before that heals.
-    int heals = cut(arrow, view.timeline()).filter(any -> arrow.isLost()).map(Cut::end).orElse(-1);
-    least = heals < 0 ? least : Math.max(start.x() + 0.3 * column, Math.min(least, view.x(heals)));
     double endX = stays ? least : Math.max(view.x(arrow.end()), least);
     if (arrow.loopback()) {
       double height = Math.min(view.laneHeight() * 0.3, Math.max(10, (endX - start.x()) * 0.35));
       return new Route(arrow, List.of(start, new Point(endX, start.y()))).bow(0, -height);
     }
     double way = view.y(arrow.to()) - start.y();
-    double runs = view.x(view.timeline().size()) - start.x();
-    boolean ack = view.timeline().table().isAck(arrow.start());
-    if (arrow.outcome() == Outcome.IN_FLIGHT && runs < LATE * column && !ack) {
+    Timeline run = view.timeline();
+    boolean ends = view.x(run.size()) - start.x() < LATE * column;
+    if (ends && arrow.outcome() == Outcome.IN_FLIGHT && !run.table().isAck(arrow.start())) {
       return new Route(arrow, List.of(start, new Point(endX, start.y() + way)));
     }
     double share =
@@ -78,6 +75,10 @@ record Route(Arrow arrow, List<Point> points) {
           case UNHEARD -> UNHEARD_AT;
         };
     double end = stays ? start.x() + (endX - start.x()) * share / LOST_AT : endX;
+    // What a cut stops is lost before that heals.
+    int heals = cut(arrow, run).filter(any -> arrow.isLost()).map(Cut::end).orElse(run.size());
+    double last = heals == run.size() ? end : view.x(heals) - SHORTEST * view.scale();
+    end = Math.min(end, Math.max(last, start.x() + 0.3 * column));
     return new Route(arrow, List.of(start, new Point(end, start.y() + way * share)));
   }
 

@@ -87,12 +87,11 @@ public record Theme(
     return mixed(ink, text, equals(LIGHT) ? 0.6 : 0.68);
   }
 
-  /**
-   * The colour of a message: that of rejects, of its sender's term if it has one, or of its phase.
-   */
+  /** The colour of rejects, of a sender's term, or of a phase; in a lab, a copy stands out. */
   int message(Arrow arrow, Timeline timeline) {
     int term = timeline.roles().at(arrow.start(), arrow.from()).number();
-    return arrow.rejected() ? reject : term < 0 ? phase(arrow.phase()) : term(term);
+    int plain = arrow.copy() && !timeline.isPaxos() ? accept : phase(arrow.phase());
+    return arrow.rejected() ? reject : term < 0 ? plain : term(term);
   }
 
   /** The same ink, only {@code share} (0 to 1) as strong over the ground. */

@@ -14,7 +14,7 @@ final class Keys {
       """
       Move
       Space             play or pause
-      ← →               one event back or on
+      ← →               one event back or on, or one of the proof
       Shift+← →         the same peer's last or next event
       Home End          first or last event
       V  Shift+V        next or previous broken rule
