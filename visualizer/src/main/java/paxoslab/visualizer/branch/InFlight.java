@@ -1,7 +1,6 @@
 package paxoslab.visualizer.branch;
 
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A message under way, and the ends that somebody can choose for it.
@@ -24,9 +23,5 @@ public record InFlight(
   /** False if somebody has put it off, or if nothing depends on it. */
   public boolean isUrgent() {
     return due == 0 && !isPolite;
-  }
-
-  public Optional<Change> end(Change.Kind kind) {
-    return ends.stream().filter(end -> end.kind() == kind).findFirst();
   }
 }

@@ -204,8 +204,7 @@ final class Offers {
       Map<String, Long> edits = new LinkedHashMap<>();
       for (int i = 0; i < waiting.size(); i++) {
         int wait = i;
-        Map<String, Long> own =
-            waiting.get(i).end(Kind.DELIVER).map(Change::choices).orElse(Map.of());
+        Map<String, Long> own = waiting.get(i).ends().get(0).choices();
         own.forEach((key, takes) -> edits.put(key, takes == 0 ? 0 : takes + wait));
       }
       String text =

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
@@ -80,10 +79,10 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
     HBox row = Styles.styled(new HBox(Styles.label(deed)), deed.split(" ")[0]);
     Styles.toggle(row, "many", shown.timeline().peerLanes().size() > 7);
     Map<Integer, String> votes = new HashMap<>();
-    ballot.votes(phase, false).forEach(no -> votes.put(no.from(), "no"));
     // A value is chosen whether its proposer hears of that or not; a promise counts once it has.
-    Stream<Arrow> yes = ballot.votes(phase, true).filter(a -> a.isHeard() || phase == Phase.ACCEPT);
-    yes.forEach(one -> votes.put(one.from(), "yes"));
+    Predicate<Arrow> counts = vote -> vote.isHeard() || phase == Phase.ACCEPT;
+    ballot.votes(phase, false).filter(counts).forEach(no -> votes.put(no.from(), "no"));
+    ballot.votes(phase, true).filter(counts).forEach(yes -> votes.put(yes.from(), "yes"));
     for (int peer : shown.timeline().peerLanes()) {
       String vote = votes.getOrDefault(peer, "silent");
       row.getChildren().add(Styles.label(shown.timeline().laneName(peer), "vote", vote));

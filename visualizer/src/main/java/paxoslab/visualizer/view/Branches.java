@@ -129,7 +129,7 @@ final class Branches {
     } else if (session != null) {
       left = window.index();
       show(session, session.shown(), session.isByHand() ? left : lastChoice(session));
-    } else if (window.watches() && playing.work().isDone()) {
+    } else if (window.watches() && playing.work.isDone()) {
       open();
     }
   }
@@ -210,7 +210,7 @@ final class Branches {
   /** Does what a key asks for, after what is being played; false if it asks for nothing here. */
   boolean press(KeyEvent key) {
     // Whoever knows the question may answer it before it is shown.
-    Runnable early = Keys.digit(key) > 0 && !playing.work().isDone() ? () -> press(key) : null;
+    Runnable early = Keys.digit(key) > 0 && !playing.work.isDone() ? () -> press(key) : null;
     Runnable action = isOn() ? asking.press(key) : early;
     if (action != null) {
       playing.inTurn(action);

@@ -20,17 +20,14 @@ import paxoslab.visualizer.branch.NoWhatIfException;
 final class Playing {
   private final Consumer<String> say;
   private final Executor background;
-  private CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
   private final Queue<Runnable> waiting = new ArrayDeque<>();
+
+  /** Ends when what is being played was shown, or said to have failed. */
+  CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
 
   Playing(String thread, Consumer<String> say) {
     this.say = say;
     this.background = new Background(thread);
-  }
-
-  /** Ends when what is being played was shown, or said to have failed. */
-  CompletableFuture<Void> work() {
-    return work;
   }
 
   /** Does something as soon as nothing is being played: no key press is lost. */

@@ -9,7 +9,7 @@ import paxoslab.visualizer.playback.HappenedBefore;
 /** Dims all but some events, in the picture for a desk and in that for a class. */
 record Spotlight(LabPane window, LanesView lanes, SlideView slide) {
   private void on(@Nullable BitSet events) {
-    lanes.look(lanes.look().dimming(events));
+    lanes.look(lanes.look.dimming(events));
     slide.repaint();
   }
 
@@ -19,7 +19,7 @@ record Spotlight(LabPane window, LanesView lanes, SlideView slide) {
 
   /** The events that are not dimmed; null if none is. */
   @Nullable BitSet lit() {
-    return lanes.look().lit();
+    return lanes.look.lit();
   }
 
   /**

@@ -59,7 +59,7 @@ final class Transport {
     LanesView lanes = window.screens.desk.lanes;
     boolean seen = window.screens.shown() == window.screens.desk;
     int now = window.index();
-    goTo(seen ? lanes.diagram().next(lanes.frame(), now, lanes.look(), by) : now + by);
+    goTo(seen ? lanes.diagram().next(lanes.frame(), now, lanes.look, by) : now + by);
   }
 
   /** Stops playing, and goes where a playhead can go. */

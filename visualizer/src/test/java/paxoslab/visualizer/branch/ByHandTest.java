@@ -30,6 +30,10 @@ class ByHandTest {
     return run.at(run.lastStep()).waiting().stream().map(InFlight::text).toList();
   }
 
+  private static Change end(InFlight message, Kind kind) {
+    return message.ends().stream().filter(end -> end.kind() == kind).findFirst().orElseThrow();
+  }
+
   private static InFlight find(Branch run, String text) {
     return run.at(run.lastStep()).waiting().stream()
         .filter(message -> message.text().equals(text))
@@ -40,7 +44,7 @@ class ByHandTest {
   private static Branch deliver(WhatIf live, Branch run, String... messages) {
     Branch last = run;
     for (String message : messages) {
-      last = live.play(last, find(last, message).end(Kind.DELIVER).orElseThrow());
+      last = live.play(last, end(find(last, message), Kind.DELIVER));
     }
     return last;
   }
@@ -92,8 +96,7 @@ class ByHandTest {
   void aDroppedMessageNeverArrives() throws Exception {
     WhatIf live = begin();
     Branch started = live.play(live.original(), LiveStep.start(0, 0, "x"));
-    Branch run =
-        live.play(started, find(started, "prepare 3 from p0 to p1").end(Kind.DROP).orElseThrow());
+    Branch run = live.play(started, end(find(started, "prepare 3 from p0 to p1"), Kind.DROP));
     assertThat(run.title()).isEqualTo("drop prepare 3 from p0 to p1");
     assertThat(waiting(run)).containsExactly("prepare 3 from p0 to p2");
     assertThat(run.trace().events()).anyMatch(e -> e instanceof TraceEvent.Drop);
@@ -103,8 +106,7 @@ class ByHandTest {
   void aDelayedMessageComesWhenTimePasses() throws Exception {
     WhatIf live = begin();
     Branch started = live.play(live.original(), LiveStep.start(0, 0, "x"));
-    Branch run =
-        live.play(started, find(started, "prepare 3 from p0 to p1").end(Kind.DELAY).orElseThrow());
+    Branch run = live.play(started, end(find(started, "prepare 3 from p0 to p1"), Kind.DELAY));
     assertThat(run.title()).isEqualTo("delay prepare 3 from p0 to p1 by 1 s");
     assertThat(waiting(run)).as("it is still under way").hasSize(2);
     assertThat(run.trace().events()).isEqualTo(started.trace().events());
@@ -117,15 +119,13 @@ class ByHandTest {
   void aRequestCanArriveTwice() throws Exception {
     WhatIf live = begin();
     Branch started = live.play(live.original(), LiveStep.start(0, 0, "x"));
-    Branch run =
-        live.play(started, find(started, "prepare 3 from p0 to p1").end(Kind.TWICE).orElseThrow());
+    Branch run = live.play(started, end(find(started, "prepare 3 from p0 to p1"), Kind.TWICE));
     assertGoesOn(run, started);
     assertThat(run.trace().events())
         .filteredOn(e -> e instanceof TraceEvent.Deliver d && d.to() == 1)
         .hasSize(2);
     assertThat(waiting(run)).contains("prepare 3 from p0 to p2").anyMatch(s -> s.contains("p1 to"));
-    Branch on =
-        live.play(run, find(run, "prepare 3 from p0 to p2").end(Kind.DELIVER).orElseThrow());
+    Branch on = live.play(run, end(find(run, "prepare 3 from p0 to p2"), Kind.DELIVER));
     assertGoesOn(on, run);
   }
 
@@ -216,7 +216,7 @@ class ByHandTest {
     WhatIf live = begin();
     Branch run = live.play(live.original(), LiveStep.start(1, 4, "a/b \"c\""));
     run = deliver(live, run, waiting(run).get(0));
-    run = live.play(run, find(run, waiting(run).get(0)).end(Kind.DROP).orElseThrow());
+    run = live.play(run, end(find(run, waiting(run).get(0)), Kind.DROP));
     run = live.passToNext(run).orElseThrow();
     run = live.play(run, LiveStep.start(0, 4, ""));
     Path file = directory.resolve("live.jsonl.gz");

@@ -40,7 +40,9 @@ class ChoiceArrowsTest {
   private void choose(Kind end, String message) {
     var waiting = run.at(run.lastStep()).waiting().stream();
     var found = waiting.filter(one -> one.text().equals(message)).findFirst().orElseThrow();
-    run = live.play(run, found.end(end).orElseThrow());
+    run =
+        live.play(
+            run, found.ends().stream().filter(one -> one.kind() == end).findFirst().orElseThrow());
   }
 
   private List<Mark.Words> words(int columns) {

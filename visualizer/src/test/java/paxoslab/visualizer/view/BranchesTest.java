@@ -41,7 +41,7 @@ class BranchesTest {
   /** Presses a key, and waits until what that plays has been played. */
   static void press(LabPane pane, KeyCode key) throws Exception {
     Toolkit.onScreen(() -> Toolkit.press(pane.getCenter(), key));
-    pane.branches.playing.work().get(60, TimeUnit.SECONDS);
+    pane.branches.playing.work.get(60, TimeUnit.SECONDS);
   }
 
   private LabPane opened(int index) throws Exception {
@@ -146,7 +146,7 @@ class BranchesTest {
           Toolkit.press(pane.getCenter(), KeyCode.DIGIT2);
         });
     for (int turn = 0; turn < 4; turn++) {
-      pane.branches.playing.work().get(60, TimeUnit.SECONDS);
+      pane.branches.playing.work.get(60, TimeUnit.SECONDS);
       Toolkit.onScreen(() -> {});
     }
     assertThat(said(pane).heading()).matches("If .* is lost, .*");
@@ -277,7 +277,7 @@ class BranchesTest {
           pane.open(other);
           go.countDown();
         });
-    pane.branches.playing.work().get(60, TimeUnit.SECONDS);
+    pane.branches.playing.work.get(60, TimeUnit.SECONDS);
     Toolkit.onScreen(
         () -> {
           assertThat(pane.screens.compares()).isFalse();

@@ -264,7 +264,7 @@ class LectureTest {
           opened.complete(pane);
         });
     LabPane pane = opened.join();
-    pane.branches.playing.work().get(60, TimeUnit.SECONDS);
+    pane.branches.playing.work.get(60, TimeUnit.SECONDS);
     Toolkit.onScreen(
         () -> {
           assertThat(pane.screens.wantsAll()).as("large, for a class").isTrue();

@@ -63,8 +63,7 @@ class WhatIfPictureTest {
 
   private static Drawing lower(LabPane pane) throws Exception {
     LanesView lanes = pane.screens.compare.lower;
-    return onScreen(
-        () -> pane.run().diagram().drawLanes(lanes.frame(), pane.index(), lanes.look()));
+    return onScreen(() -> pane.run().diagram().drawLanes(lanes.frame(), pane.index(), lanes.look));
   }
 
   /** The words of the legend, or of the picture. */
@@ -136,7 +135,7 @@ class WhatIfPictureTest {
   void theTableHasAProposersOwnAcceptanceWithItsRequest() throws Exception {
     LabPane pane = after("docs/gallery/02-adoption", SECOND_STOP, KeyCode.DIGIT1);
     Timeline run = pane.screens.compare.compared().timeline();
-    BitSet kept = Objects.requireNonNull(pane.screens.compare.lower.look().kept());
+    BitSet kept = Objects.requireNonNull(pane.screens.compare.lower.look.kept());
     int last = new Excerpt(run, -1, 0, Tale.NONE).last(kept);
     assertThat(run.acceptors().at(last, 0, 2).na()).isEqualTo(5);
   }
