@@ -34,8 +34,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
 
   private static final String TWO = "Two values";
   private static final String SOON = "The rule breaks before your choice makes a difference.";
-  private static final String UNSEEN =
-      "The red step is still a mistake, but no message exposes it.";
+  private static final String UNSEEN = "The red step is still a mistake, but nothing exposes it.";
   private static final String HARMLESS =
       "In this order of messages, the mistake happens to do no harm.";
   private static final String NEEDED =

@@ -87,9 +87,10 @@ public record HandWords(String heading, String detail) {
         timeline.arrows().ending(first).anyMatch(a -> a.isHeard() && Round.isSpare(timeline, a));
     String fate = change.fate() + (spare ? ", but a majority has answered already" : "");
     fate += change.kind() == Change.Kind.DELAY ? ", and waits. Tab asks about it again" : "";
+    String why = run.trace().findings().isEmpty() ? " has a majority of promises, so it" : "";
     return IntStream.range(first, timeline.size())
         .filter(i -> timeline.carries(i) != null && !(timeline.event(first) instanceof Call))
-        .mapToObj(i -> told(captions.at(i)))
+        .mapToObj(i -> told(captions.at(i)).replaceFirst(" sends accept", why + "$0"))
         .findFirst()
         .orElse(Evidence.asHeadline(plain(change.words()) + " " + fate).strip() + ".");
   }

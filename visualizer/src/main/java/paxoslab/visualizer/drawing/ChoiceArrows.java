@@ -133,9 +133,10 @@ final class ChoiceArrows extends Marks {
     labels.atOrBeside(sign, apart, Side.AFTER, way, name(arrow), large, theme.text(), rank);
   }
 
-  /** By hand it points to its receiver, unless it only confirms a decision, or crowds a proof. */
+  /** By hand it points to its receiver, unless nothing depends on it, or it crowds a proof. */
   private void underWay(Arrow arrow) {
-    boolean polite = arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isLate(arrow);
+    boolean idle = arrow.phase() == Phase.DECIDE || Round.isSpare(timeline, arrow);
+    boolean polite = arrow.kind() == Kind.REPLY && idle && (!isLate(arrow) || arrow.end() >= 0);
     int sent = arrow.start();
     Point from = view.at(sent, arrow.from());
     boolean crowds = look.parts() || !plan.findings().isEmpty();
@@ -175,8 +176,8 @@ final class ChoiceArrows extends Marks {
     boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
     boolean outer = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
     next |= arrow.kind() == Kind.REPLY && timeline.isPaxosAlone();
-    double own =
-        next && (outer || (!timeline.isPaxosAlone() && arrow.kind() == Kind.REQUEST)) ? 1.6 : 0.4;
+    outer |= !timeline.isPaxosAlone() && arrow.kind() == Kind.REQUEST;
+    double own = next && outer ? 1.6 : 0.4;
     boolean late = !isSeen(arrow.end());
     double share = look.isByHand() ? (late ? 1.25 : 1) : isChosen(arrow) ? own : next ? 1.2 : 0.5;
     double column = view.x(arrow.start()) + share * view.columnWidth();
@@ -216,9 +217,7 @@ final class ChoiceArrows extends Marks {
     Point lane = view.at(arrow.end(), arrow.to());
     Point from = setsOut(arrow, lane.x());
     Point tip = tip(arrow, from, lane, numbered ? FindingMarks.DISC : ChoiceMarks.VOTE);
-    boolean passed = waits.containsKey(arrow) && look.isByHand() && !look.parts();
-    String fate = isLate(arrow) ? ", late" : passed ? ", overtaken" : "";
-    name(arrow, point(arrow, from, tip, width(arrow), 0), fate);
+    name(arrow, point(arrow, from, tip, width(arrow), 0), isLate(arrow) ? ", late" : "");
     if (waits.containsKey(arrow) && isChosen(arrow) && arrow.isDelayed(timeline)) {
       clock(from, plan.says(arrow.end(), "1 s late") ? "" : "1 s late");
     }
@@ -332,8 +331,11 @@ final class ChoiceArrows extends Marks {
       int ballot = timeline.matter().ballot(arrow.start());
       // In its message's colour, a word isn't taken for that of a neighbour.
       int ink = theme.words(theme.message(arrow, timeline));
+      // Where it leaves, a turn may have a word already.
+      boolean free =
+          strip.steps().turns().keySet().stream().noneMatch(i -> plan.isWith(i, arrow.start()));
       boolean asks =
-          arrow.kind() == Kind.REQUEST && fate.isEmpty() && arrow.phase() != Phase.DECIDE;
+          arrow.kind() == Kind.REQUEST && fate.isEmpty() && arrow.phase() != Phase.DECIDE && free;
       Word word = new Word(text + fate, ballot, asks, ink, tells ? TELLS : usual);
       words.computeIfAbsent(word, any -> new ArrayList<>()).add(line);
     }
@@ -347,11 +349,10 @@ final class ChoiceArrows extends Marks {
     boolean alike = beside && Objects.equals(timeline.carries(own), timeline.carries(sent));
     boolean told = plan.says(sent, text) || plan.says(sent, Plan.AGAIN);
     // With a second proposer, a dot says enough of a vote.
-    boolean plain = arrow.kind() == Kind.REPLY && !text.contains(" had ");
+    boolean plain = arrow.kind() == Kind.REPLY && !text.matches(".* (had|reports) .*");
     boolean crowded = !look.isByHand() || (!look.parts() && proposals.cardinality() > 1);
     boolean polite = plain && crowded && timeline.isPaxosAlone();
-    boolean adopts = strip.steps().turns().keySet().stream().anyMatch(i -> plan.isWith(i, sent));
-    polite |= look.isByHand() && (adopts || (arrow.phase() == Phase.DECIDE && arrow.isHeard()));
+    polite |= look.isByHand() && arrow.phase() == Phase.DECIDE && arrow.isHeard();
     return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
   }
 
@@ -377,10 +378,12 @@ final class ChoiceArrows extends Marks {
     // The value that comes with a promise is news, and its word may stand at another lane.
     String had = timeline.laneName(arrow.from()) + " had $2 at $1";
     label = label.replaceFirst("promise \\d+, had (\\d+) (.*)", had);
-    boolean decides =
-        look.parts() && !look.isByHand() && arrow.isHeard() && plan.isNumbered(arrow.end());
-    String none = timeline.laneName(arrow.from()) + " had no value";
-    label = decides && !isChosen(arrow) ? label.replaceFirst("promise \\d+$", none) : label;
+    boolean outcome = look.parts() && !look.isByHand() && !isChosen(arrow);
+    String none = timeline.laneName(arrow.from()) + " reports no value";
+    label =
+        outcome && arrow.isHeard() && plan.isNumbered(arrow.end())
+            ? label.replaceFirst("promise \\d+$", none)
+            : label;
     label = timeline.table().isAck(arrow.start()) ? "ack" : label;
     return arrow.copy() ? "a copy" : label.replaceFirst("(?<=^refused),.*|(?<=^heartbeat) .*", "");
   }

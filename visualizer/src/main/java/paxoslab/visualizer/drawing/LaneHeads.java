@@ -175,8 +175,8 @@ final class LaneHeads extends Marks {
       Font font = sketch.font(16, changed);
       boolean counts = holdings.heads().get(i).equals(timeline.roles().time());
       Roles.Role role = timeline.roles().at(plan.present(), lane);
-      // On a slide, its ribbon may have no room to say who leads.
-      boolean leads = counts && role.leads() && look.proof() == null;
+      // Unless only a proof is drawn, its ribbon may have no room to say who leads.
+      boolean leads = counts && role.leads() && (look.proof() == null || look.kept() == null);
       String held = holdings.at(plan.present(), lane, i) + (leads ? " leads" : "");
       String text = sketch.fit(held, font, left(i + 1) - left(i) - sketch.px(4));
       if (changed) {

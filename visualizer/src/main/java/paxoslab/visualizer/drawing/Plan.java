@@ -265,15 +265,10 @@ record Plan(
 
   /** The instance that the present event or the last one before it speaks of; -1 for none. */
   int lastInstance() {
-    int asked = look.message() < 0 ? -1 : timeline.acceptors().instance(look.message());
-    if (asked >= 0) {
-      return asked;
-    }
     int broken = focus.map(finding -> timeline.indexOf(finding.at())).orElse(-1);
-    if (broken >= 0
-        && Silence.endsAt(present, timeline)
-        && timeline.acceptors().instance(broken) >= 0) {
-      return timeline.acceptors().instance(broken);
+    int about = look.message() < 0 && Silence.endsAt(present, timeline) ? broken : look.message();
+    if (about >= 0 && timeline.acceptors().instance(about) >= 0) {
+      return timeline.acceptors().instance(about);
     }
     List<Integer> recent =
         timeline.size() == 0 ? List.of() : timeline.acceptors().recentInstances(present, 1);

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
@@ -56,14 +57,12 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
     Node promised = votes(ballot, Phase.PREPARE, "promises heard");
     VBox card = new VBox(title, new FlowPane(promised, votes(ballot, Phase.ACCEPT, "accepted")));
     Predicate<InFlight> own = one -> ballot.has(shown.timeline().indexOf(one.message()));
-    List<InFlight> waiting = branches.asking.moment.waiting().stream().filter(own).toList();
-    InFlight next =
-        waiting.stream()
-            .max(Comparator.comparing(InFlight::isUrgent).thenComparing(InFlight::due))
-            .orElse(null);
+    Stream<InFlight> all = branches.asking.moment.waiting().stream();
+    List<InFlight> waiting = all.filter(own.and(one -> !one.isPolite())).toList();
+    InFlight next = waiting.stream().max(Comparator.comparing(InFlight::isUrgent)).orElse(null);
     if (asked != null && own.test(asked)) {
       card.getStyleClass().add("here");
-    } else if (next != null && !next.isPolite() && isFree()) {
+    } else if (next != null && isFree()) {
       Runnable turns = () -> branches.asking.about(next);
       branches.asking.offered.put(key, turns);
       String words = waiting.size() + " waiting (key " + key + ")";

@@ -22,6 +22,7 @@ import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
+import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
@@ -215,10 +216,12 @@ final class CompareView extends BorderPane {
     lower.strip(run, run.index(), look.in(strip));
   }
 
-  /** By hand every message is somebody's choice, so all are drawn. */
+  /** By hand all messages are drawn, except a yes that comes after the majority. */
   private static BitSet played(Timeline timeline) {
     BitSet all = timeline.selection().all();
     all.or(timeline.arrows().events(arrow -> !arrow.loopback()));
+    var heard = timeline.arrows().stream().filter(reply -> reply.isHeard() && !reply.rejected());
+    heard.filter(yes -> Round.isSpare(timeline, yes)).forEach(yes -> all.clear(yes.end()));
     return all;
   }
 

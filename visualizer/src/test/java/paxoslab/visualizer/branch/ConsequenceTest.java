@@ -174,7 +174,7 @@ class ConsequenceTest {
     String run = "labs/raft/gallery/forgotten-vote";
     Consequence came = of(run, "drop \"vote in term 1?\" from s0 to s1");
     assertThat(came.detail())
-        .startsWith("The red step is still a mistake, but no message exposes it.");
+        .startsWith("The red step is still a mistake, but nothing exposes it.");
     assertThat(came.inShort(false)).isEqualTo("Mistake hidden");
     assertThat(came.inShort(true)).isEqualTo("s1's mistake shows");
     assertThat(of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0").detail())

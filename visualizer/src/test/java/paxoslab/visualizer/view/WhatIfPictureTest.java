@@ -90,7 +90,7 @@ class WhatIfPictureTest {
     LabPane pane = after("docs/gallery/02-adoption", THIRD_STOP, KeyCode.DIGIT2);
     assertThat(lower(pane).marks(Mark.Words.class))
         .extracting(Mark.Words::text)
-        .contains("p1 had no value");
+        .contains("p1 reports no value");
   }
 
   @Test
