@@ -133,10 +133,9 @@ final class ChoiceArrows extends Marks {
     labels.atOrBeside(sign, apart, Side.AFTER, way, name(arrow), large, theme.text(), rank);
   }
 
-  /** By hand it points to its receiver, unless nothing depends on it, or it crowds a proof. */
+  /** By hand it points to its receiver, unless it only confirms a decision, or crowds a proof. */
   private void underWay(Arrow arrow) {
-    boolean idle = arrow.phase() == Phase.DECIDE || Round.isSpare(timeline, arrow);
-    boolean polite = arrow.kind() == Kind.REPLY && idle && (!isLate(arrow) || arrow.end() >= 0);
+    boolean polite = arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isLate(arrow);
     int sent = arrow.start();
     Point from = view.at(sent, arrow.from());
     boolean crowds = look.parts() || !plan.findings().isEmpty();
@@ -145,10 +144,13 @@ final class ChoiceArrows extends Marks {
     Point to = shortOf(arrow, from, from.x() + view.columnWidth());
     if (isChosen(arrow) && !arrow.copy() && look.steps().endsLate()) {
       late(arrow);
-    } else if (isChosen(arrow) ? !arrow.copy() : waits && isLate(arrow)) {
+    } else if (isChosen(arrow) ? !arrow.copy() : waits && isLate(arrow) && arrow.end() < 0) {
       stops(arrow);
     } else if (!look.isByHand() && !look.parts() && tells) {
       name(arrow, point(arrow, from, to, 2, 4), ""); // The run may go on with it.
+    } else if (waits && Round.isSpare(timeline, arrow)) {
+      Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
+      sketch.dashed(from, tip, 2.5, 2, ink(arrow)); // Whether it arrives makes no difference.
     } else if (waits) {
       name(arrow, point(arrow, from, to, 2, 4), "");
     }

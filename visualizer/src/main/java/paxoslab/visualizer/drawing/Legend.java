@@ -61,6 +61,7 @@ final class Legend extends Marks {
       // There each message has its word, and so has its loss.
       sign("learn", at -> sketch.diamond(at, 8 * unit, theme.decided()));
       line("on its way", theme.second(), 4);
+      line("reply not needed", theme.second(), 2);
       return;
     }
     // A loss that somebody has chosen has its word.
@@ -77,7 +78,7 @@ final class Legend extends Marks {
         sign("timeout", at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));
       }
     } else if (look.kept() == null || sketch.hasDashes()) {
-      line("on its way", theme.second(), 4);
+      line(look.proof() == null ? "on its way" : "on its way, or to come", theme.second(), 4);
     }
     boolean table = look.strip() == null && view.area().x() > LaneHeads.names(sketch, timeline);
     if (!timeline.table().log().isEmpty()) {

@@ -122,7 +122,12 @@ final class Asking {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));
       boxes.addAll(Boxes.of(slide, branches.window, false));
     } else if (end && broken == null && now.isByHand()) {
-      boxes.addAll(shown.number() == 0 ? cards.all(1) : idle(over));
+      // Letters, as the digit that delivers each message shall stop here.
+      Node idle =
+          over
+              ? offer("R", "Start again", branches::restart)
+              : offer("J", "Let time pass, until a peer times out", branches::passToNextTimeout);
+      boxes.addAll(shown.number() == 0 ? cards.all(1) : List.of(idle));
     }
     // A rule that only one of two clusters breaks doesn't end the run.
     boolean shows = words.lower().broken() || (message == null && breaks(now));
@@ -163,16 +168,6 @@ final class Asking {
       view.draw(sent, choice);
     }
     branches.tools.legend.paint(view.lower::legend);
-  }
-
-  /** Without a question the boxes have letters: the digit that delivers messages shall stop. */
-  private List<Node> idle(boolean over) {
-    List<Node> boxes = new ArrayList<>();
-    Optional<InFlight> older = moment.waiting().stream().filter(one -> !one.isPolite()).findFirst();
-    older.ifPresent(one -> boxes.add(offer("D", "Go on with older messages", () -> about(one))));
-    Node waits = offer("J", "Let time pass, until a peer times out", branches::passToNextTimeout);
-    boxes.add(over ? offer("R", "Start again", branches::restart) : waits);
-    return boxes;
   }
 
   private void choose(Change change) {

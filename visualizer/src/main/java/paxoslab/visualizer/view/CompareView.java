@@ -216,7 +216,7 @@ final class CompareView extends BorderPane {
     lower.strip(run, run.index(), look.in(strip));
   }
 
-  /** By hand all messages are drawn, except a yes that comes after the majority. */
+  /** By hand all messages are drawn; a yes that comes after the majority stays a stub. */
   private static BitSet played(Timeline timeline) {
     BitSet all = timeline.selection().all();
     all.or(timeline.arrows().events(arrow -> !arrow.loopback()));
