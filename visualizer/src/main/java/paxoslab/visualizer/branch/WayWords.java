@@ -201,8 +201,7 @@ final class WayWords {
   /** Adds the end of a late message that comes after all steps, unless it outdates the table. */
   Tale withEnd(Tale tale) {
     Optional<Arrow> last = idle().filter(a -> tale.events().stream().allMatch(i -> i < a.end()));
-    boolean told = tale.isHidden(); // There it has to be seen why the message does no harm.
-    last = last.filter(a -> told || !a.isHeard() || way.refusal(a).isPresent() || !changes(a));
+    last = last.filter(a -> !a.isHeard() || way.refusal(a).isPresent() || !changes(a));
     return last.filter(a -> !a.copy()).map(one -> tale.ending(end(one))).orElse(tale);
   }
 
