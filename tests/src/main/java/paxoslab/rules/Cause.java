@@ -33,9 +33,7 @@ public enum Cause {
   EQUAL_BALLOT("What does {p}'s comparison say if the two ballots are equal?"),
 
   // Why an answer lacks what the peer knew; rules of the acceptor and of the learner.
-  STATE_LOST(
-      "What does this line change at {p}: does it remove what {p} had stored, or make other code"
-          + " overlook it?"),
+  STATE_LOST("What had {p} stored before this line, and which later answer still depends on that?"),
   STATE_UNSTORED(
       "What does {p} store before it says yes at this line, and what does it store at its other"
           + " yes?"),

@@ -201,7 +201,7 @@ class EvidenceTest {
     Timeline run = run("It lost that.", "Acceptor.prepare, Acceptor.java:36", ANSWER);
     Finding lost = run.trace().findings().get(0).because(Cause.STATE_LOST.id());
     assertThat(Wording.question(lost, run))
-        .startsWith("What does line 36 of Acceptor.java change at p1:");
+        .startsWith("What had p1 stored before line 36 of Acceptor.java,");
   }
 
   @Test
