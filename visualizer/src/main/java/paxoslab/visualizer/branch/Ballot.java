@@ -53,7 +53,7 @@ public record Ballot(Timeline run, int proposer, PrepareArgs prepare) {
     String instance = prepare.seq() == 0 ? "" : " of instance " + prepare.seq();
     IntStream own = IntStream.range(0, run.size()).filter(this::has);
     Optional<Proposal> asks = own.boxed().flatMap(i -> Proposal.at(i, run).stream()).findFirst();
-    String value = asks.map(one -> ": " + one.value()).orElse("");
+    String value = asks.map(one -> (one.adopts() ? " adopts " : ": ") + one.value()).orElse("");
     return run.laneName(proposer) + "'s ballot " + prepare.n() + instance + value;
   }
 }

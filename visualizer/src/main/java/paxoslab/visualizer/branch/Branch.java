@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveRun;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
@@ -51,14 +52,14 @@ public final class Branch {
   /** One of its ends as an answer to the question about it. */
   public String answer(Change end) {
     String same = number == 0 ? ", as it ran" : ", as before";
-    boolean sooner = end.kind() == Change.Kind.DELIVER && !isByHand();
-    sooner = sooner && message(end).ends().stream().noneMatch(Change::asItRan);
-    String how = end.asItRan() ? same : sooner ? " sooner" : "";
-    return "It " + end.fate() + how;
+    boolean heard =
+        timeline.arrows().leaving(timeline.indexOf(end.message())).anyMatch(Arrow::isHeard);
+    boolean plain = end.kind() == Change.Kind.DELIVER && (!heard || message(end).ends().size() > 4);
+    return !end.asItRan() ? "It " + end.fate() : plain ? unchanged() : "It " + end.fate() + same;
   }
 
-  /** The answer that leaves it as it is, where none of a message's ends does. */
-  public String unchanged() {
+  /** The answer that leaves it as it is, where there is no more to say, or no room for more. */
+  String unchanged() {
     return number == 0 ? "As it ran" : "Before this choice";
   }
 

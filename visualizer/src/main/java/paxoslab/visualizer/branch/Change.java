@@ -1,6 +1,7 @@
 package paxoslab.visualizer.branch;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import paxoslab.explore.LiveRun;
 import paxoslab.trace.Choice;
@@ -26,6 +27,8 @@ public record Change(Kind kind, String words, int message, int after, Map<String
     DELAY,
     /** It arrives, and so does a copy of it. */
     TWICE,
+    /** It arrives before others that came first in the recorded run. */
+    SOONER,
     /** In a live run, somebody calls a peer or kills it. */
     STEP,
     /** In a live run, virtual time passes. */
@@ -39,6 +42,7 @@ public record Change(Kind kind, String words, int message, int after, Map<String
       case DROP -> "drop " + words;
       case DELAY -> "delay " + words + " by 1 s";
       case TWICE -> "deliver " + words + " twice";
+      case SOONER -> "deliver " + words + " sooner";
       case STEP, WAIT -> words;
     };
   }
@@ -50,14 +54,14 @@ public record Change(Kind kind, String words, int message, int after, Map<String
       case DROP -> "is lost";
       case DELAY -> "is 1 s late";
       case TWICE -> "comes twice";
+      case SOONER -> "arrives sooner";
       case STEP, WAIT -> "";
     };
   }
 
   /** The beginning of a sentence that says what came of it. */
   public String condition() {
-    String when = kind == Kind.DELIVER ? " sooner" : "";
-    return "If " + words + " " + fate() + when + ", ";
+    return "If " + words + " " + fate() + ", ";
   }
 
   /** The key that chooses it. */
@@ -73,6 +77,17 @@ public record Change(Kind kind, String words, int message, int after, Map<String
   /** A change at the end of a run by hand. */
   static Change of(Branch run, Kind kind, String words, Map<String, Long> choices) {
     return new Change(kind, words, TraceEvent.NONE, run.timeline().size() - 1, choices);
+  }
+
+  /** By hand, delivers some messages, each a microsecond after the one before. */
+  public static Change together(Branch run, List<InFlight> some) {
+    Map<String, Long> edits = new LinkedHashMap<>();
+    for (InFlight one : some) {
+      int wait = some.indexOf(one);
+      one.ends().get(0).choices().forEach((key, t) -> edits.put(key, t == 0 ? 0 : t + wait));
+    }
+    String text = some.size() == 1 ? some.get(0).text() : "all " + some.size() + " messages";
+    return of(run, Kind.DELIVER, text, edits);
   }
 
   /** The same in a run by hand, which then has come to a virtual time in microseconds. */

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import paxoslab.diagnose.Names;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Arrow;
@@ -14,9 +15,11 @@ import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.ProofPoint;
+import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Snippet;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 
 /**
  * The outcome of a choice: the first difference between a branch and the run before it.
@@ -72,6 +75,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     Tale own = told.tale("", cause);
     Tale lower = told.withEnd(own.after(upper, parting));
 
+    boolean missed = change.kind() == Change.Kind.DROP || change.kind() == Change.Kind.DELAY;
     String result;
     String detail;
     if (lower.broken()) {
@@ -94,20 +98,20 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       } else {
         String why = first.same() ? SOON : cause.isEmpty() ? told.despite() : early;
         boolean students = again && Stops.of(noted).notes().isEmpty();
-        String at = students && broke != null ? where(broke, code) : "";
+        String at = students && broke != null ? where(broke, was, code) : "";
         String rest = at.isEmpty() ? "" : " The code is wrong" + at + ".";
-        detail = why.isEmpty() && rest.isEmpty() ? LIGHT : why + rest;
+        String bare = again && missed ? needless(is) : rest.isEmpty() ? LIGHT : "";
+        detail = (why.isEmpty() ? bare : why) + rest;
       }
     } else if (broke != null) {
       result = "the mistake stays hidden";
-      boolean missed = change.kind() == Change.Kind.DROP || change.kind() == Change.Kind.DELAY;
       Arrow usual = missed ? before.chosen() : null;
       String why =
           usual != null && usual.isHeard() ? NEEDED.formatted(was.laneName(usual.to())) : HARMLESS;
-      detail = (lower.wrong().isEmpty() ? why : UNSEEN) + STILL + where(broke, code) + ".";
+      detail = (lower.wrong().isEmpty() ? why : UNSEEN) + STILL + where(broke, was, code) + ".";
     } else {
       result = first.same() ? "nothing changes" : result(before, after);
-      detail = told.reason() + (after.endsLike(before) ? "" : unharmed(before, after, question));
+      detail = told.reason() + (after.endsLike(before) ? "" : unharmed(was, is, question));
     }
     String heading = Evidence.asHeadline(change.condition() + result);
     String when = broke != null || lower.broken() ? "" : after.when(before);
@@ -122,15 +126,12 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   /** How one of the two runs ends, in as few words as tell them apart. */
   public String inShort(boolean without) {
     String end = tale(without).verdict();
-    String who = end.matches("[ps]\\d+ .*") ? end.split(" ")[0] : "";
     if (tale(without).broken() && before.verdict().startsWith(TWO)) {
       return end.startsWith(TWO) ? TWO + " chosen" : "One value, rule broken";
     } else if (!without && end.equals(before.verdict())) {
       return after.broken() ? "Same mistake" : when.isEmpty() ? "Same outcome" : "Same, " + when;
     } else if (tale(without).broken()) {
-      boolean alike = !without && before.verdict().endsWith(end.substring(who.length()));
-      String shows = who.isEmpty() ? "A rule breaks" : who + "'s mistake shows";
-      return alike ? "Same mistake, by " + who : shows;
+      return "A rule breaks";
     }
     return tale(without).isHidden() ? "Mistake hidden" : end.replaceFirst(", whose .*", "");
   }
@@ -139,6 +140,14 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   public String without() {
     String end = before.verdict();
     return before.title() + ", " + Character.toLowerCase(end.charAt(0)) + end.substring(1);
+  }
+
+  /** Why a rule breaks without a message: a commit has its majority all the same. */
+  private static String needless(Timeline run) {
+    List<String> who = Round.counted(run).stream().map(ack -> run.laneName(ack.from())).toList();
+    return 2 * (who.size() + 1) > run.peerLanes().size() && !who.isEmpty()
+        ? "The leader counts itself, " + Names.listed(who) + ": that is still a majority."
+        : "The other messages are enough to show the mistake.";
   }
 
   /** Names the server that breaks the same rule, if the verdict does. */
@@ -167,10 +176,12 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   }
 
   /** The line to blame, after a comma; or "". */
-  private static String where(Finding broke, Code code) {
+  private static String where(Finding broke, Timeline run, Code code) {
     // Where two values are reported, no line is to blame.
     boolean blames = !broke.rule().equals(Rules.AGREEMENT.id());
-    Optional<Line> line = Line.of(broke.where()).filter(any -> blames);
+    List<String> asked = Wording.partsAsked(run, run.indexOf(broke));
+    var line =
+        Line.of(broke.where()).filter(any -> blames).map(at -> Snippet.using(code, at, asked));
     Optional<String> method = line.flatMap(at -> Snippet.inMethod(code, at)).map(", in "::concat);
     return method.or(() -> line.map(at -> ", at " + at.file() + ":" + at.number())).orElse("");
   }
@@ -200,7 +211,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   private static String question(Way was, Way is) {
     Stream<Milestone> other =
         was.ahead().stream()
-            .filter(one -> was.run().isPaxos() || isAnswer(one, was.run()))
+            .filter(one -> was.run().isPaxos() || was.run().isClient(was.run().lane(one.index())))
             .filter(one -> is.to(one.question()).goal() != null)
             .filter(one -> !one.isSameAs(is.to(one.question()).goal()));
     return Stream.of(other, needing(was), needing(is), was.ahead().stream(), is.ahead().stream())
@@ -218,27 +229,14 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     return is.to(question).successor().filter(differs).map(Milestone::question).orElse(question);
   }
 
-  private static boolean isAnswer(Milestone one, Timeline run) {
-    return run.isClient(run.lane(one.index()));
-  }
-
   private static Stream<Milestone> needing(Way way) {
     return way.ahead().stream().limit(NEAR).filter(one -> way.to(one.question()).needsChosen());
   }
 
-  /** A sentence on the result that stays although the answer to a question changes; or "". */
-  private static String unharmed(Way was, Way is, String question) {
-    Timeline run = was.run();
-    Optional<String> chosen = Milestone.chosen(run).filter(any -> run.isPaxosAlone());
-    if (chosen.isPresent() && chosen.equals(Milestone.chosen(is.run()))) {
-      return question.startsWith(Milestone.CHOSEN) ? "" : " In both runs, " + chosen.get() + ".";
-    }
-    Milestone goal = was.goal();
-    // Where logs tell the story, the picture has no clients.
-    boolean hidden = !run.table().log().isEmpty() && goal != null && !isAnswer(goal, run);
-    String what = hidden ? " The entry is committed" : " The client gets its answer";
-    Stream<Milestone> first = was.ahead().stream().filter(one -> isAnswer(one, run)).limit(1);
-    boolean alike = first.anyMatch(one -> is.to(one.question()).endsLike(was.to(one.question())));
-    return alike ? what + " as early as before." : "";
+  /** A sentence on the value that stays although the answer to a question changes; or "". */
+  private static String unharmed(Timeline was, Timeline is, String question) {
+    Optional<String> chosen = Milestone.chosen(was).filter(any -> was.isPaxosAlone());
+    boolean same = chosen.equals(Milestone.chosen(is)) && !question.startsWith(Milestone.CHOSEN);
+    return chosen.filter(any -> same).map(" In both runs, %s."::formatted).orElse("");
   }
 }

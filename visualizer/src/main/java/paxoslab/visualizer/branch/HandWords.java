@@ -23,16 +23,27 @@ public record HandWords(String heading, String detail) {
   /** Those at its end, with the question about a message under way; that is empty for none. */
   public static HandWords of(Branch run, String question) {
     if (run.number() == 0) {
-      String heading = "Propose a value: then you decide what becomes of each message";
-      return new HandWords(
-          heading, "Each peer has ballots of its own. What it sends to itself arrives at once.");
+      String how = "Let a peer propose, then decide what becomes of each message.";
+      return new HandWords("You are the network: can you get two different values chosen?", how);
     }
     Optional<String> chosen = Milestone.chosen(run.timeline()).map(v -> learned(run.timeline(), v));
     String idle = chosen.orElse("Nothing is chosen, and no message is due");
     Stream<InFlight> older = run.parent().orElseThrow().at(0).waiting().stream();
     boolean waits = run.title().contains(" start(0") && older.anyMatch(InFlight::isUrgent);
-    String first = waits ? " You decide about its messages first; the older ones wait." : "";
-    return new HandWords(question.isEmpty() ? idle : question, news(run) + first);
+    String first = waits ? " The older messages wait, until you let their proposer go on." : "";
+    String last = turn(run).orElseGet(() -> "Last step: " + lastStep(run) + first);
+    boolean over = isOver(run.timeline()) && !isOver(run.parent().orElseThrow().timeline());
+    return new HandWords(question.isEmpty() ? idle : question, over ? moral(run.timeline()) : last);
+  }
+
+  /** Why one of several proposers hasn't got its value chosen; else what to try next. */
+  private static String moral(Timeline run) {
+    Stream<String> adoptions = turns(run).keySet().stream().map(i -> adopts(run, i));
+    Stream<Ballot> all = run.peerLanes().stream().flatMap(peer -> Ballot.last(run, peer).stream());
+    Stream<String> losers = all.filter(Ballot::isOutbid).map(one -> run.laneName(one.proposer()));
+    Stream<String> losses = losers.map("a majority promised a higher ballot than %s's."::formatted);
+    var why = Stream.concat(adoptions, losses).findFirst().map("No second value: "::concat);
+    return why.orElse("Next, let a second peer propose before the first one has finished.");
   }
 
   /** The news of the last step, if a value is chosen or adopted there. */
@@ -72,12 +83,12 @@ public record HandWords(String heading, String detail) {
   private static String lastStep(Branch run) {
     Timeline timeline = run.timeline();
     int first = run.parent().orElseThrow().timeline().size();
+    boolean silent = timeline.where(e -> e instanceof Send).length() <= first;
     // The first of many messages doesn't tell what came of all.
     Change change = Objects.requireNonNull(run.change());
-    if (change.words().startsWith("all ")) {
+    if (change.words().startsWith("all ") && silent) {
       return change.words().substring("all ".length()) + " have arrived.";
     }
-    boolean silent = timeline.where(e -> e instanceof Send).length() <= first;
     boolean proposes = change.words().contains(" start(0");
     if (silent && proposes && learners(timeline).contains(timeline.lane(first))) {
       return plain(change.words()) + ", but knows the decision, and sends nothing.";

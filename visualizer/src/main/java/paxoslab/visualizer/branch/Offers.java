@@ -148,9 +148,7 @@ final class Offers {
           fixed.add(why);
         }
       }
-      List<InFlight> prompt = waiting.stream().filter(one -> one.due() == 0).toList();
-      Change all = byHand && !prompt.isEmpty() ? all(prompt) : null;
-      return new Moment(waiting, all, List.copyOf(fixed));
+      return new Moment(waiting, List.copyOf(fixed));
     }
 
     private InFlight inFlight(Arrow arrow, boolean arrives) {
@@ -162,13 +160,9 @@ final class Offers {
         makeRoom(arrow, next);
       }
       List<Change> ends = new ArrayList<>();
-      if (arrives) {
-        // What a peer sends itself meanwhile makes no other run.
-        Predicate<Arrow> first = a -> !a.loopback() && a.end() > last && a.end() < arrow.end();
-        boolean soon = heard && timeline.time(arrow.end()) - now < Milestone.AT_ONCE;
-        boolean follows = heard && arrow.end() == last + 1;
-        boolean ranSo = follows || (soon && timeline.arrows().stream().noneMatch(first));
-        ends.add(change(Kind.DELIVER, words, arrow, ranSo, next));
+      boolean ran = !byHand && !arrow.isLost();
+      if (arrives || ran) {
+        ends.add(change(Kind.DELIVER, words, arrow, ran, next));
       }
       ends.add(change(Kind.DROP, words, arrow, arrow.isLost(), dropped(arrow, sent)));
       long due = heard && !byHand ? timeline.time(arrow.end()) : now;
@@ -184,12 +178,20 @@ final class Offers {
         twice.put(loss(arrow).twiceKey(), 1L);
         ends.add(change(Kind.TWICE, words, arrow, false, twice));
       }
+      // What a peer sends itself meanwhile makes no other run.
+      Predicate<Arrow> first = a -> !a.loopback() && a.end() > last && a.end() < arrow.end();
+      boolean soon = heard && timeline.time(arrow.end()) - now < Milestone.AT_ONCE;
+      boolean follows = heard && arrow.end() == last + 1;
+      if (ran && arrives && !follows && (!soon || timeline.arrows().stream().anyMatch(first))) {
+        ends.add(change(Kind.SOONER, words, arrow, false, next));
+      }
       long takes = byHand ? choices.getOrDefault(loss(arrow).timeKey(), 0L) : 0;
       long comes = takes < Arrow.DELAY ? 0 : sent + takes;
       boolean polite = words.startsWith("the reply \"ok\"");
       polite |= byHand && Round.isSpare(timeline, arrow);
       int id = loss(arrow).event();
-      return new InFlight(words, id, arrow.from(), arrow.to(), polite, comes, ends);
+      int ballot = timeline.matter().ballot(arrow.start());
+      return new InFlight(words, id, ballot, arrow.from(), arrow.to(), polite, comes, ends);
     }
 
     /** One end of a message; without edits if it ran so. */
@@ -197,19 +199,6 @@ final class Offers {
         Kind kind, String text, Arrow arrow, boolean ranSo, Map<String, Long> edits) {
       int message = loss(arrow).event();
       return new Change(kind, text, message, last, ranSo ? Map.of() : edits);
-    }
-
-    /** Each a microsecond after the one before. */
-    private Change all(List<InFlight> waiting) {
-      Map<String, Long> edits = new LinkedHashMap<>();
-      for (int i = 0; i < waiting.size(); i++) {
-        int wait = i;
-        Map<String, Long> own = waiting.get(i).ends().get(0).choices();
-        own.forEach((key, takes) -> edits.put(key, takes == 0 ? 0 : takes + wait));
-      }
-      String text =
-          waiting.size() == 1 ? waiting.get(0).text() : "all " + waiting.size() + " messages";
-      return new Change(Kind.DELIVER, text, TraceEvent.NONE, last, edits);
     }
 
     private Losses.Loss loss(Arrow arrow) {

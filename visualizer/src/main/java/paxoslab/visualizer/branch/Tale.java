@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Evidence;
@@ -84,9 +84,8 @@ public record Tale(
     steps.stream().filter(s -> s.index() >= parting).forEach(s -> all.put(s.index(), s.words()));
     Stream<ProofPoint> shared = other.steps.stream().filter(step -> step.index() < parting);
     shared.forEach(step -> all.put(step.index(), step.words()));
-    // A proof's first step does no harm yet.
-    Stream<Integer> made = other.wrong.stream().sorted().skip(1).filter(i -> i < parting);
-    Set<Integer> red = made.collect(Collectors.toSet());
+    Set<Integer> red = new TreeSet<>(other.wrong).headSet(parting);
+    red.remove(other.steps.get(0).index()); // A proof's first step does no harm yet.
     return new Tale(title, given, verdict, broken, numbered(all), red);
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -68,6 +69,7 @@ final class WayWords {
       boolean waits = way.delay(other) > 0;
       return waits ? run.laneName(chosen.to()) + " has to wait for that message." : "";
     }
+    boolean hastens = way.choice() == Kind.DELIVER || way.choice() == Kind.SOONER;
     Arrow retry = way.retry(other).orElse(null);
     Arrow sibling = way.sibling(other).orElse(null);
     String asker = run.laneName(Way.asker(chosen));
@@ -84,7 +86,7 @@ final class WayWords {
       return run.laneName(retry.from()) + does;
     } else if (sibling != null) {
       return enough(sibling);
-    } else if (!way.endsLike(other) || other.needsChosen() || way.choice() == Kind.DELIVER) {
+    } else if (!way.endsLike(other) || other.needsChosen() || hastens) {
       return "";
     }
     if (other.refusal(chosen).isEmpty()) {
@@ -174,10 +176,9 @@ final class WayWords {
       for (ProofPoint step : ProofPoint.of(broken, run)) {
         steps.merge(step.index(), step.words(), (first, second) -> first + ". " + second);
       }
-      // Where an entry came from long before the choice, the logs tell.
-      steps.keySet().removeIf(i -> i < way.parting() && run.table().told(i).startsWith("adds "));
     }
-    Set<Integer> proof = broken == null ? Set.of() : Set.copyOf(steps.keySet());
+    int from = broken == null ? run.size() : twice ? 0 : ProofPoint.wrongFrom(broken, run);
+    Set<Integer> proof = Set.copyOf(new TreeSet<>(steps.keySet()).tailSet(from));
     if (broken != null && (twice || Milestone.choosesTwice(other.run()))) {
       Tale.addDecisions(steps, run, 0);
       // One value that is chosen is no mistake, and neither is what a mistake ignores.

@@ -158,12 +158,6 @@ public final class WhatIf {
     return keep(run, Change.of(run, Kind.STEP, step.text(), edits).until(now(run)));
   }
 
-  /** Lets virtual time pass, in microseconds. */
-  public Branch pass(Branch run, long micros) {
-    String time = micros < 1_000 ? micros + " µs" : Math.round(micros / 1e3) + " ms";
-    return keep(run, Change.of(run, Kind.WAIT, time + " pass", Map.of()).until(now(run) + micros));
-  }
-
   /**
    * Lets virtual time pass until the next timer or timeout; empty if there is none within an hour.
    */
@@ -175,7 +169,10 @@ public final class WhatIf {
           again(change.in(run.trace())).events().stream().skip(run.timeline().size());
       Optional<TraceEvent> next = added.filter(event -> event.t() > now(run)).findFirst();
       if (next.isPresent()) {
-        return Optional.of(pass(run, next.get().t() - now(run)));
+        long micros = next.get().t() - now(run);
+        String time = micros < 1_000 ? micros + " µs" : Math.round(micros / 1e3) + " ms";
+        Change passes = Change.of(run, Kind.WAIT, time + " pass", Map.of());
+        return Optional.of(keep(run, passes.until(next.get().t())));
       }
     }
     return Optional.empty();

@@ -59,12 +59,14 @@ final class ChoiceArrows extends Marks {
 
   void draw() {
     int earlier = 0;
+    double edge = view.area().x() + view.columnWidth(); // Of an arrow, only a head has room there.
     List<Arrow> seen =
         timeline.arrows().stream().filter(a -> isSeen(a.start()) && !a.loopback()).toList();
     for (Arrow arrow : seen.stream().filter(a -> a.start() != strip.asked()).toList()) {
       if (!isSeen(arrow.end())) {
         underWay(arrow);
-      } else if (!view.shows(arrow.end())) {
+      } else if (!view.shows(arrow.end())
+          || (!view.shows(arrow.start()) && view.x(arrow.end()) < edge)) {
         earlier++;
       } else if (arrow.isHeard() || (isChosen(arrow) && !arrow.isLost())) {
         arrives(arrow);
@@ -75,7 +77,12 @@ final class ChoiceArrows extends Marks {
     // The sign of the question keeps off all other messages, so it comes last.
     seen.stream().filter(a -> a.start() == strip.asked()).forEach(this::asked);
     words.forEach(this::write);
-    earlier(earlier);
+    if (earlier > 0) {
+      String text = "◂ " + earlier + " earlier message" + (earlier == 1 ? "" : "s");
+      Point corner = new Point(view.area().x(), view.area().bottom() + sketch.px(10));
+      sketch.words(corner.x(), corner.y(), text, font, theme.second());
+      labels.reserve(new Box(0, corner.y() - font.size(), sketch.frame().width(), font.size()));
+    }
   }
 
   private boolean isSeen(int index) {
@@ -98,16 +105,6 @@ final class ChoiceArrows extends Marks {
     boolean yes = timeline.isPaxosAlone() && !arrow.rejected() && isSeen(arrow.end());
     boolean spare = yes && Round.isSpare(timeline, arrow);
     return !own && (spare || (arrow.isLost() && look.parts())) ? theme.faint(ink, 0.7) : ink;
-  }
-
-  /** Says how many messages have moved out of sight. */
-  private void earlier(int messages) {
-    if (messages > 0) {
-      String text = "◂ " + messages + " earlier message" + (messages == 1 ? "" : "s");
-      Point corner = new Point(view.area().x(), view.area().bottom() + sketch.px(10));
-      sketch.words(corner.x(), corner.y(), text, font, theme.second());
-      labels.reserve(new Box(0, corner.y() - font.size(), sketch.frame().width(), font.size()));
-    }
   }
 
   // ---- ways ----
@@ -150,7 +147,7 @@ final class ChoiceArrows extends Marks {
       name(arrow, point(arrow, from, to, 2, 4), ""); // The run may go on with it.
     } else if (waits && Round.isSpare(timeline, arrow)) {
       Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
-      sketch.dashed(from, tip, 2.5, 2, ink(arrow)); // Whether it arrives makes no difference.
+      sketch.line(from, tip, 1.5, theme.muted()); // Whether it arrives makes no difference.
     } else if (waits) {
       name(arrow, point(arrow, from, to, 2, 4), "");
     }
@@ -177,8 +174,8 @@ final class ChoiceArrows extends Marks {
     // Unless it is played by hand, its way parts from those of the messages that arrive.
     boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
     boolean outer = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
-    next |= arrow.kind() == Kind.REPLY && timeline.isPaxosAlone();
-    outer |= !timeline.isPaxosAlone() && arrow.kind() == Kind.REQUEST;
+    next |= arrow.kind() == Kind.REPLY && !arrow.isOfClient(timeline);
+    outer |= !timeline.isPaxosAlone() && !timeline.isClient(arrow.to());
     double own = next && outer ? 1.6 : 0.4;
     boolean late = !isSeen(arrow.end());
     double share = look.isByHand() ? (late ? 1.25 : 1) : isChosen(arrow) ? own : next ? 1.2 : 0.5;
@@ -254,7 +251,7 @@ final class ChoiceArrows extends Marks {
     double ahead = AHEAD * (view.laneHeight() - bar(arrow)) + bar(arrow);
     double high = Math.abs(lane.y() - from.y());
     // Everybody knows where a peer's reply goes, so it crosses no other lane.
-    boolean brief = arrow.kind() == Kind.REPLY && timeline.isPaxosAlone();
+    boolean brief = arrow.kind() == Kind.REPLY && !arrow.isOfClient(timeline);
     return lane.toward(from, (ahead + (brief ? Math.max(0, high - view.laneHeight()) : 0)) / high);
   }
 
@@ -333,13 +330,15 @@ final class ChoiceArrows extends Marks {
       int ballot = timeline.matter().ballot(arrow.start());
       // In its message's colour, a word isn't taken for that of a neighbour.
       int ink = theme.words(theme.message(arrow, timeline));
-      // Where it leaves, a turn may have a word already.
+      // Where it leaves, a turn may have a word already; by hand, that is enough.
       boolean free =
           strip.steps().turns().keySet().stream().noneMatch(i -> plan.isWith(i, arrow.start()));
       boolean asks =
-          arrow.kind() == Kind.REQUEST && fate.isEmpty() && arrow.phase() != Phase.DECIDE && free;
-      Word word = new Word(text + fate, ballot, asks, ink, tells ? TELLS : usual);
-      words.computeIfAbsent(word, any -> new ArrayList<>()).add(line);
+          arrow.kind() == Kind.REQUEST && fate.isEmpty() && arrow.phase() != Phase.DECIDE;
+      Word word = new Word(text + fate, ballot, asks && free, ink, tells ? TELLS : usual);
+      if (free || !asks || !look.isByHand()) {
+        words.computeIfAbsent(word, any -> new ArrayList<>()).add(line);
+      }
     }
   }
 
@@ -347,7 +346,8 @@ final class ChoiceArrows extends Marks {
   private boolean isSaid(Arrow arrow, String text) {
     int sent = arrow.start();
     int own = look.isByHand() ? strip.asked() : strip.message();
-    boolean beside = plan.isWith(own, sent) || (look.isByHand() && own >= 0 && arrow.end() < 0);
+    boolean before = look.isByHand() ? arrow.end() < 0 : sent < own && arrow.kind() == Kind.REQUEST;
+    boolean beside = plan.isWith(own, sent) || (own >= 0 && before);
     boolean alike = beside && Objects.equals(timeline.carries(own), timeline.carries(sent));
     boolean told = plan.says(sent, text) || plan.says(sent, Plan.AGAIN);
     // With a second proposer, a dot says enough of a vote.

@@ -58,7 +58,8 @@ final class ChoiceMarks extends Marks {
       if (adopts && isInner(timeline.lane(index))) {
         labels.ahead(at, words, font, ink, 2 * TURN);
       } else {
-        labels.at(at, sketch.px(RING), side, words, font, ink, adopts ? 2 * TURN : TURN);
+        labels.at(
+            at, sketch.px(RING), side, words, font, ink, words.equals(REFUSES) ? TURN : 3 * TURN);
       }
     }
   }
@@ -100,7 +101,7 @@ final class ChoiceMarks extends Marks {
       labels.reserve(Box.around(at, sketch.px(2 * RING), sketch.px(2 * RING)));
       int lane = timeline.lane(index);
       if (isInner(lane)) {
-        labels.ahead(at, "chosen", sketch.font(15, true), ink, 2 * TURN);
+        labels.ahead(at, chosen.words().replace(" is ", " "), sketch.font(15, true), ink, 2 * TURN);
       } else {
         Side side = lane == 0 ? Side.MIDDLE : Side.BELOW;
         labels.at(at, sketch.px(RING), side, chosen.words(), sketch.font(17, true), ink, 2 * TURN);

@@ -48,9 +48,6 @@ public final class Diagram {
 
   private static final double HIGH_STAMP = 260;
 
-  /** A picture needs so much height for each server that has its log below its name. */
-  private static final double ROW_WITH_LOG = 82;
-
   private static final int CROWDED = 7;
   private static final int FEW = 5;
 
@@ -112,9 +109,6 @@ public final class Diagram {
     Sketch sketch = new Sketch(frame, measure);
     Plan plan = plan(sketch, lanesAlone(sketch, look), present, look);
     drawRun(plan);
-    if (lacksTable(sketch, look)) {
-      new LastColumn(plan).draw(frame.width());
-    }
     if (look.strip() == null && !LaneHeads.isNarrow(sketch)) {
       legend(plan, frame);
     }
@@ -149,21 +143,19 @@ public final class Diagram {
    * has words.
    */
   public Drawing drawSmall(DrawingOptions size) {
-    Stops stops = Stops.of(timeline);
-    boolean lecture = !stops.notes().isEmpty();
-    Look look = lecture ? Look.ALL.lecture(stops, null, timeline) : Look.ALL.forClass(timeline);
-    look = lecture ? look.marking(List.of()) : look; // No words beside it explain numbers.
     int last = Math.max(0, timeline.size() - 1);
     double scale = Math.max(SMALL, Math.min(size.width() / WIDE_STAMP, size.height() / HIGH_STAMP));
     boolean wordy = scale >= WORDY;
+    Look look = Look.ofStamp(timeline, wordy);
     scale = wordy ? Math.max(scale, 0.92) : scale; // Letters of 13 pixels can be read.
     DrawingOptions frame = new DrawingOptions(size.width(), size.height(), size.theme(), scale);
     Sketch sketch = new Sketch(frame, measure);
     double names = wordy ? LaneHeads.names(sketch, timeline) : 0;
     Box lanes = new Box(names, 0, frame.width() - names, frame.height()).grown(-BEFORE / 2);
     Viewport view = framing.view(frame, lanes, last, look);
-    Plan plan = Plan.of(sketch, view, new Labels(sketch, lanes), last, look, look.kept());
-    plan.labels().leads = false;
+    Labels labels = new Labels(sketch, lanes.grown(BEFORE / 2));
+    labels.leads = false;
+    Plan plan = Plan.of(sketch, view, labels, last, look, look.kept());
     drawMarks(plan, true);
     if (wordy) {
       new LaneHeads(plan, names).draw();
@@ -274,20 +266,9 @@ public final class Diagram {
         look.strip() == null
             ? aboveObject(sketch, lanes(sketch, 0, LaneHeads.isNarrow(sketch) ? -LEGEND : 0))
             : lanes(sketch, HEAD_OF_STRIP - strip(), FOOT_OF_STRIP - RULER - LEGEND);
-    if (!lacksTable(sketch, look)) {
-      return lanes;
-    }
-    double left = LaneHeads.names(sketch, timeline);
-    double right = lanes.right() - LastColumn.width(sketch, timeline, look);
-    return new Box(left, lanes.y(), Math.max(1, right - left), lanes.height());
-  }
-
-  /** True where words or code take the table's place, or logs have no room between its rows. */
-  private boolean lacksTable(Sketch sketch, Look look) {
-    boolean low = sketch.frame().height() < sketch.px(ROW_WITH_LOG) * timeline.peerLanes().size();
-    return look.isOfClusters()
-        || LaneHeads.isNarrow(sketch)
-        || (low && !timeline.table().log().isEmpty());
+    // The words beside two clusters take the table's place.
+    double left = look.isOfClusters() ? LaneHeads.names(sketch, timeline) : lanes.x();
+    return new Box(left, lanes.y(), Math.max(1, lanes.right() - left), lanes.height());
   }
 
   private Box lanes(Sketch sketch, double above, double below) {

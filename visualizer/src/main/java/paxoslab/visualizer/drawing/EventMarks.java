@@ -206,7 +206,10 @@ final class EventMarks extends Marks {
       // The call of start beside it has the number, too.
       boolean named = timeline.hasClients() || plan.manyInstances();
       String prefix = named ? "#" + r.seq() + " learned " : "learns ";
-      return prefix + timeline.words(r.value(), Wording.LABEL_VALUE);
+      // By hand, the signs of the later ones say enough.
+      boolean again =
+          look.isByHand() && !named && timeline.where(EventMarks::chosen).nextSetBit(0) < i;
+      return again ? "" : prefix + timeline.words(r.value(), Wording.LABEL_VALUE);
     } else if (timeline.table().beginsElection(i)) {
       return "election timeout";
     } else if (e instanceof TraceEvent.Kill) {
@@ -228,7 +231,7 @@ final class EventMarks extends Marks {
 
   /** The word for a peer's stop. */
   static String stopped(TraceEvent stop, Timeline timeline) {
-    return timeline.run().comesBack(stop) ? "crashed" : "killed";
+    return timeline.run().comesBack(stop) ? "crashed" : "stopped";
   }
 
   /** All that a peer gives up waiting for at one time, such as {@code no reply from p1, p2}. */

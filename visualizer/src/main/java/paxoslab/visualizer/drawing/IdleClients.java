@@ -49,7 +49,7 @@ final class IdleClients {
     Mark.Font font = sketch.font(14, false);
     String words = words(view);
     double left = sketch.px(LaneHeads.INSET);
-    double wide = sketch.width(words, font) + sketch.px(10);
+    double wide = words.isEmpty() ? 0 : sketch.width(words, font) + sketch.px(10);
     sketch.box(new Box(left, row.y(), wide, row.height()), 0, sketch.theme().ground());
     double baseline = row.y() + row.height() / 2 + font.size() * 0.36;
     sketch.words(left, baseline, words, font, sketch.theme().muted());

@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.Fate;
@@ -39,6 +37,11 @@ final class LaneHeads extends Marks {
 
   private static final double DISK = 300;
 
+  /** From this width on logs have a column, as wide as so many short entries need. */
+  private static final double WITH_LOG = 930;
+
+  private static final double[] LOG = {0, 112, 138, 178};
+
   /** So many events are searched for what a run has to show there. */
   private static final int EARLY = 2_000;
 
@@ -53,7 +56,6 @@ final class LaneHeads extends Marks {
 
   static final int VALUE = 14;
   private static final int HELD = 36;
-  private static final int RECENT = 5;
 
   /** So far such a line may reach over the lanes, which begin with free room. */
   private static final double BESIDE = 16;
@@ -68,10 +70,10 @@ final class LaneHeads extends Marks {
   private static final double BELOW_LANE = 12;
 
   private final double width;
+  private final double logs;
   private final double firstColumn = sketch.px(INSET + NAME);
   private final int instance;
   private final Holdings holdings;
-  private final List<Integer> others;
 
   /** The baseline of the next line below the name of a lane, and where there is no room for one. */
   private double next;
@@ -81,10 +83,9 @@ final class LaneHeads extends Marks {
   LaneHeads(Plan plan, double width) {
     super(plan);
     this.width = width;
+    this.logs = width - logColumn(sketch, timeline);
     this.instance = timeline.foldsPaxos() ? TraceEvent.NONE : plan.lastInstance();
     this.holdings = new Holdings(timeline, instance);
-    boolean many = timeline.acceptors().manyInstances();
-    this.others = many ? timeline.acceptors().recentInstances(plan.present(), RECENT) : List.of();
   }
 
   /** How wide they are in a picture: names alone where there is little room, or nothing else. */
@@ -93,7 +94,8 @@ final class LaneHeads extends Marks {
     if (isNarrow(sketch) || columns == 0) {
       return names(sketch, timeline);
     } else if (!Holdings.areVotes(timeline)) {
-      return sketch.px(INSET + NAME + columns * (timeline.foldsPaxos() ? KEY : COLUMN));
+      return sketch.px(INSET + NAME + columns * (timeline.foldsPaxos() ? KEY : COLUMN))
+          + logColumn(sketch, timeline);
     }
     List<TraceEvent> early = timeline.trace().events().subList(0, Math.min(timeline.size(), EARLY));
     double vote =
@@ -105,6 +107,14 @@ final class LaneHeads extends Marks {
     boolean roomy = sketch.frame().width() > sketch.px(ROOMY);
     boolean disks = roomy && early.stream().anyMatch(TraceEvent.Disk.class::isInstance);
     return Math.max(disks ? sketch.px(DISK) : 0, sketch.px(INSET + NAME + COLUMN + BESIDE) + vote);
+  }
+
+  /** The width of the logs' own column; 0 without room for it: then they stand below the names. */
+  private static double logColumn(Sketch sketch, Timeline run) {
+    var logs = run.peerLanes().stream().map(lane -> run.table().log().shown(run.size(), lane));
+    var sizes = logs.map(log -> log.stream().mapToInt(one -> 1 + one.text().length() / 5).sum());
+    int most = sketch.frame().width() < sketch.px(WITH_LOG) ? 0 : sizes.reduce(0, Math::max);
+    return sketch.px(LOG[Math.min(most, LOG.length - 1)]);
   }
 
   static boolean isNarrow(Sketch sketch) {
@@ -161,11 +171,12 @@ final class LaneHeads extends Marks {
       sketch.fitted(
           left(i), baseline, left(i + 1) - left(i), holdings.heads().get(i), font, theme.muted());
     }
+    sketch.fitted(logs, baseline, width - logs, timeline.table().log().head(), font, theme.muted());
   }
 
   /** Where a column begins; the last one takes the rest. */
   private double left(int column) {
-    return column == holdings.heads().size() ? width : firstColumn + sketch.px(column * COLUMN);
+    return column == holdings.heads().size() ? logs : firstColumn + sketch.px(column * COLUMN);
   }
 
   /** A value that the present event has changed stands on the ground of what happens now. */
@@ -175,8 +186,8 @@ final class LaneHeads extends Marks {
       Font font = sketch.font(16, changed);
       boolean counts = holdings.heads().get(i).equals(timeline.roles().time());
       Roles.Role role = timeline.roles().at(plan.present(), lane);
-      // Unless only a proof is drawn, its ribbon may have no room to say who leads.
-      boolean leads = counts && role.leads() && (look.proof() == null || look.kept() == null);
+      // In a picture of a whole run, its ribbon may have no room to say who leads.
+      boolean leads = counts && role.leads() && (look.isForClass() || look.kept() == null);
       String held = holdings.at(plan.present(), lane, i) + (leads ? " leads" : "");
       String text = sketch.fit(held, font, left(i + 1) - left(i) - sketch.px(4));
       if (changed) {
@@ -242,11 +253,10 @@ final class LaneHeads extends Marks {
         next += sketch.px(LINE);
       }
       line("", timeline.acceptors().forgetting().at(plan.present(), lane), false, theme.text());
-      if (second) {
-        line("", others(lane), false, theme.muted());
-      }
     }
-    if (!timeline.table().log().isEmpty()) {
+    if (logs < width) {
+      new LogBoxes(plan).draw(plan.present(), lane, logs, width - sketch.px(14), baseline);
+    } else if (!timeline.table().log().isEmpty()) {
       log(lane, stopped, baseline);
     }
     // Until a crash, the disk of a lab's server says the same as its columns.
@@ -303,15 +313,6 @@ final class LaneHeads extends Marks {
     double left = firstColumn + sketch.px(stopped ? 6 : 0);
     new LogBoxes(plan).draw(plan.present(), lane, left, width, next);
     next += sketch.px(LINE + 4);
-  }
-
-  /** Such as {@code also learned #0, #2}: of the other instances spoken of lately. */
-  private String others(int lane) {
-    Predicate<Integer> knows =
-        o -> timeline.acceptors().at(plan.present(), o, lane).chosen() != null;
-    Stream<Integer> learned = others.stream().filter(o -> o != instance && knows.test(o)).sorted();
-    String known = learned.map(other -> "#" + other).collect(Collectors.joining(", "));
-    return known.isEmpty() ? "" : "also learned " + known;
   }
 
   /** What a peer's store and disk hold. */

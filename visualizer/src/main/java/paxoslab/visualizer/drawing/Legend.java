@@ -61,7 +61,7 @@ final class Legend extends Marks {
       // There each message has its word, and so has its loss.
       sign("learn", at -> sketch.diamond(at, 8 * unit, theme.decided()));
       line("on its way", theme.second(), 4);
-      line("reply not needed", theme.second(), 2);
+      line("reply not needed", theme.muted(), 0);
       return;
     }
     // A loss that somebody has chosen has its word.
@@ -82,7 +82,7 @@ final class Legend extends Marks {
     }
     boolean table = look.strip() == null && view.area().x() > LaneHeads.names(sketch, timeline);
     if (!timeline.table().log().isEmpty()) {
-      entries.add(new Entry("log: " + time + " and entry, filled if committed", 0, at -> {}));
+      entries.add(new Entry("a filled log entry is committed", 0, at -> {}));
     } else if (table && Holdings.areVotes(timeline) && timeline.acceptors().manyInstances()) {
       entries.add(new Entry("#%d: instance %<d".formatted(plan.lastInstance()), 0, at -> {}));
     }

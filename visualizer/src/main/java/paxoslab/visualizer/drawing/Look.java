@@ -3,8 +3,10 @@ package paxoslab.visualizer.drawing;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Notes.Note;
 import paxoslab.visualizer.playback.Stops;
@@ -80,6 +82,23 @@ public record Look(
 
   public static Look ofProof(boolean alone) {
     return new Look(null, false, null, null, null, true, null, alone);
+  }
+
+  /** For a stamp: a run's proof; or its lecture, as in a textbook unless bars need words. */
+  static Look ofStamp(Timeline run, boolean wordy) {
+    Stops stops = Stops.of(run);
+    Set<Integer> proof = Evidence.of(run).numbers().keySet();
+    if (stops.notes().isEmpty()) {
+      return ALL.forClass(run)
+          .keeping(proof.isEmpty() ? run.selection().all() : run.selection().alone(proof));
+    }
+    Look whole = ALL.lecture(stops, null, run).marking(List.of()); // No words explain numbers.
+    BitSet kept = Objects.requireNonNull(whole.kept);
+    kept.andNot(run.arrows().events(Arrow::loopback));
+    Axis axis = new Columns(run, kept, Set.of(), null).axis();
+    Strip strip = new Strip(axis, 0, -1, new Strip.Choice(false, false, List.of()));
+    boolean bars = run.parts().isPresent() || (wordy && run.hasClients());
+    return bars ? whole : ALL.keeping(kept).marking(wordy ? List.of() : null).in(strip);
   }
 
   public Look in(Strip newStrip) {

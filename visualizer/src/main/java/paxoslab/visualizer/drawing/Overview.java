@@ -13,6 +13,7 @@ import paxoslab.trace.TraceEvent.Result;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -92,9 +93,11 @@ public final class Overview {
       }
     }
     Evidence proof = focus.map(finding -> Evidence.of(finding, timeline)).orElse(Evidence.NONE);
+    int from = focus.map(finding -> ProofPoint.wrongFrom(finding, timeline)).orElse(0);
     for (Map.Entry<Integer, Integer> step : proof.steps().entrySet()) {
       Point at = new Point(x(frame, step.getValue()), middle);
-      FindingMarks.disc(sketch, at, step.getKey().toString(), 9, frame.theme().violation());
+      int ink = step.getValue() >= from ? frame.theme().violation() : frame.theme().text();
+      FindingMarks.disc(sketch, at, step.getKey().toString(), 9, ink);
     }
   }
 

@@ -222,12 +222,12 @@ record Plan(
     boolean asks = event instanceof TraceEvent.Send && !timeline.isClient(timeline.lane(index));
     boolean differs = index >= Objects.requireNonNull(look.strip()).parting();
     boolean tells = (asks && !leads) || (focus.isEmpty() && timeline.bringsValue(index) && differs);
-    Record first = look.message() < 0 ? null : timeline.carries(look.message());
+    int request = look.message() < 0 ? -1 : timeline.matter().sentAt(look.message());
+    Record first = timeline.carries(request);
     String words =
         sent != null && tells ? timeline.label(sent) : EventWords.inShort(event, timeline);
     boolean same = first != null && words.equals(timeline.label(first));
-    boolean again =
-        same && differs && asks && timeline.lane(look.message()) == timeline.lane(index);
+    boolean again = same && differs && asks && timeline.lane(request) == timeline.lane(index);
     return Milestone.decisions(timeline, timeline.acceptors().instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
         .map(Milestone::words)
@@ -270,10 +270,8 @@ record Plan(
     if (about >= 0 && timeline.acceptors().instance(about) >= 0) {
       return timeline.acceptors().instance(about);
     }
-    List<Integer> recent =
-        timeline.size() == 0 ? List.of() : timeline.acceptors().recentInstances(present, 1);
-    int first = look.strip() != null && timeline.isPaxosAlone() ? 0 : -1;
-    return recent.isEmpty() ? first : recent.get(0);
+    int recent = timeline.size() == 0 ? -1 : timeline.acceptors().lastInstance(present);
+    return Math.max(recent, look.strip() != null && timeline.isPaxosAlone() ? 0 : -1);
   }
 
   /** The colour of a value that is chosen: once that breaks a rule, it is red. */

@@ -44,9 +44,6 @@ record Viewport(
   /** Steps narrower than this can't be told apart. */
   private static final double DENSE = 10;
 
-  /** The places of three lanes if the first server has stopped before the picture begins. */
-  private static final double[] GONE = {0.4, 1.2, 2.55};
-
   /** So far from an event a click still means it. */
   private static final double NEAR = 28;
 
@@ -150,11 +147,7 @@ record Viewport(
     if (isFolded(lane)) {
       return thinRow().y() + thinRow().height() / 2;
     }
-    int stops = timeline().killedAt(0);
-    boolean gone = stops < timeline().size() && axis.at(stops) <= 0;
-    boolean three = gone && timeline().laneNames().size() - folded.cardinality() == GONE.length;
-    double place = three ? GONE[place(lane)] : place(lane) + 0.5;
-    return rows == null ? area.y() + place * laneHeight() : rows.y(lane);
+    return rows == null ? area.y() + (place(lane) + 0.5) * laneHeight() : rows.y(lane);
   }
 
   /** How many lanes that aren't folded stand above a lane. */

@@ -1,7 +1,6 @@
 package paxoslab.visualizer.playback;
 
 import java.util.BitSet;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
@@ -109,10 +108,10 @@ public final class Acceptors {
     return ofNone ? TraceEvent.NONE : timeline.matter().instance(index);
   }
 
-  /** The instances spoken of at or before the event, latest first, at most {@code limit}. */
-  public List<Integer> recentInstances(int index, int limit) {
+  /** The instance that is spoken of last at or before an event; -1 for none. */
+  public int lastInstance(int index) {
     IntStream recent = IntStream.rangeClosed(0, Math.min(index, LOOK_BACK)).map(i -> index - i);
-    return recent.mapToObj(this::instance).filter(one -> one >= 0).distinct().limit(limit).toList();
+    return recent.map(this::instance).filter(one -> one >= 0).findFirst().orElse(-1);
   }
 
   public boolean manyInstances() {
@@ -128,11 +127,6 @@ public final class Acceptors {
     return events.map(this::instance).filter(i -> i >= 0).distinct().limit(2).count() > 1;
   }
 
-  private boolean losesState(int peer) {
-    return timeline.trace().findings().stream()
-        .anyMatch(f -> f.peer() == peer && Cause.STATE_LOST.id().equals(f.cause()));
-  }
-
   /** The state after an event that tells something of this peer, from the one before. */
   private AcceptorState after(AcceptorState before, TraceEvent event, @Nullable Request<?> asked) {
     if (event instanceof TraceEvent.Result result) {
@@ -146,7 +140,8 @@ public final class Acceptors {
       }
       // Unless it lost what it was seen to accept, a promise may be wrong, and not its state.
       boolean hides = answer.na() < before.na() || EventWords.isDishonest(reply, timeline);
-      boolean known = hides && !losesState(reply.from());
+      var own = timeline.trace().findings().stream().filter(f -> f.peer() == reply.from());
+      boolean known = hides && own.noneMatch(f -> Cause.STATE_LOST.id().equals(f.cause()));
       if (EventWords.isLoss(reply, timeline)) {
         return before.reports(-1, null).promised(prepare.n());
       }

@@ -15,7 +15,6 @@ import paxoslab.trace.Finding;
  * and the messages that changed something.
  */
 record Replicated(Timeline timeline) {
-
   /** True for a run whose servers have logs, unless the topic is how they vote. */
   boolean isAbout(Collection<Integer> topic) {
     return !timeline.table().log().isEmpty()

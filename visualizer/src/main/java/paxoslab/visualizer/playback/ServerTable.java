@@ -317,7 +317,7 @@ public final class ServerTable {
   }
 
   /** True for a request for a vote, and for all that becomes of it. */
-  boolean isOfElection(int index) {
+  public boolean isOfElection(int index) {
     return asksForVote(timeline.matter().sentAt(index));
   }
 

@@ -91,14 +91,12 @@ public record Snippet(List<Row> rows) {
 
   /**
    * A line with its number. One that only returns a variable says nothing of the mistake, so there
-   * it is the method with its lines, or with the one that uses what is asked about.
+   * it is the one that uses what is asked about, or else the method with its lines.
    */
-  public static Optional<String> inOneRow(Code code, Line line, List<String> asked) {
-    Line closer = using(code, line, asked);
-    String see = closer.equals(line) ? "$0" : "see line " + closer.number();
-    return inMethod(code, line)
-        .map(method -> method.replaceFirst("lines .*", see))
-        .or(() -> code.text(line).map(own -> "line " + line.number() + ": " + own.strip()));
+  public static Optional<String> inOneRow(Code code, Line blamed, List<String> asked) {
+    Line line = using(code, blamed, asked);
+    String place = line.file() + ":" + line.number() + "  ";
+    return inMethod(code, line).or(() -> code.text(line).map(own -> place + own.strip()));
   }
 
   /** The method and its lines so far, if a line only returns what they have computed. */
@@ -108,15 +106,11 @@ public record Snippet(List<Row> rows) {
         .map(m -> type + "." + m.name() + ", lines " + m.first() + " to " + line.number());
   }
 
-  /** The number of the first line that {@link #inOneRow} names. */
-  public static int first(Code code, Line line) {
-    return method(code, line).map(Statement::first).orElse(line.number());
-  }
-
   /** In such a method, the first statement that uses all of some names; else the line itself. */
   public static Line using(Code code, Line line, List<String> names) {
+    int head = method(code, line).map(Statement::first).orElse(line.number());
     return statements(code, line.file()).stream()
-        .filter(one -> one.first() > first(code, line) && one.first() < line.number())
+        .filter(one -> one.first() > head && one.first() < line.number())
         .filter(one -> !names.isEmpty() && !one.text().contains("\"")) // A text is only logged.
         .filter(one -> names.stream().allMatch(one.text()::contains))
         .findFirst()

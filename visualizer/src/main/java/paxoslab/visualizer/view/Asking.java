@@ -16,6 +16,7 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
+import paxoslab.junit.ProjectRoot;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
@@ -26,6 +27,7 @@ import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.branch.TwoClusters;
+import paxoslab.visualizer.branch.WithoutRule;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Slide;
@@ -105,9 +107,6 @@ final class Asking {
     BallotCards cards = new BallotCards(branches, shown, message);
     List<Node> boxes = new ArrayList<>();
     if (message != null) {
-      if (!now.isByHand() && message.ends().stream().noneMatch(Change::asItRan)) {
-        boxes.add(offer("R", shown.unchanged(), () -> showUnchanged(message)));
-      }
       for (Change change : message.ends()) {
         boxes.add(answer(shown, change, () -> choose(change)));
       }
@@ -128,6 +127,10 @@ final class Asking {
               ? offer("R", "Start again", branches::restart)
               : offer("J", "Let time pass, until a peer times out", branches::passToNextTimeout);
       boxes.addAll(shown.number() == 0 ? cards.all(1) : List.of(idle));
+      Stream<WithoutRule> rules =
+          over ? WithoutRule.all(ProjectRoot.ofProcess()).stream() : Stream.empty();
+      String two = "Two values need a broken rule: switch one off";
+      rules.limit(1).forEach(one -> boxes.add(offer("O", two, () -> branches.without(one.rule()))));
     }
     // A rule that only one of two clusters breaks doesn't end the run.
     boolean shows = words.lower().broken() || (message == null && breaks(now));
@@ -195,8 +198,8 @@ final class Asking {
 
   /** The box for an end of a message, with the sign that the picture gives it. */
   HBox answer(Branch run, Change end, Runnable action) {
-    Icon sign = List.of(Icon.ARRIVES, Icon.CLOSE, Icon.LATE, Icon.TWICE).get(end.kind().ordinal());
-    return Boxes.signed(offer(end.key(), run.answer(end), action), sign);
+    List<Icon> signs = List.of(Icon.ARRIVES, Icon.CLOSE, Icon.LATE, Icon.TWICE, Icon.SOONER);
+    return Boxes.signed(offer(end.key(), run.answer(end), action), signs.get(end.kind().ordinal()));
   }
 
   /** The message that is asked about. */
@@ -249,7 +252,6 @@ final class Asking {
     if (key.isShortcutDown()) {
       return switch (key.getCode()) {
         case Z -> branches::undo;
-        case Y -> branches::redo;
         case S -> branches::save;
         default -> null;
       };
@@ -262,11 +264,21 @@ final class Asking {
       case LEFT -> branches.isByHand() ? null : () -> move(-1);
       case RIGHT -> branches.isByHand() ? null : () -> move(1);
       case TAB -> outcomeOf == null ? () -> next(key.isShiftDown() ? -1 : 1) : this::further;
-      case ENTER -> key.getTarget() instanceof ButtonBase ? null : branches::deliverAll;
+      case ENTER -> key.getTarget() instanceof ButtonBase ? null : this::deliverAll;
       case J -> branches.isByHand() ? branches::passToNextTimeout : null;
       case S -> branches.isByHand() ? branches.tools::ask : null;
       default -> offered.get(key.getCode().getName());
     };
+  }
+
+  /** By hand, delivers what isn't late of the ballot that is asked about. */
+  void deliverAll() {
+    Branch run = branches.now().shown();
+    Predicate<InFlight> own = one -> asked().orElseThrow().ballot() == one.ballot();
+    List<InFlight> due = moment.waiting().stream().filter(own.and(one -> one.due() == 0)).toList();
+    if (run.isByHand() && !due.isEmpty()) {
+      branches.play(Change.together(run, due));
+    }
   }
 
   /** Goes to where an earlier or a later message is under way; from an outcome, without it. */

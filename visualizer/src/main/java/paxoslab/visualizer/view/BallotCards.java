@@ -42,6 +42,7 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
         cards.add(Boxes.signed(branches.asking.offer(key, words, starts), Icon.ADD));
       }
     }
+    cards.sort(Comparator.comparing(HBox.class::isInstance)); // Rivals stand side by side.
     return cards;
   }
 
@@ -62,10 +63,10 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
     InFlight next = waiting.stream().max(Comparator.comparing(InFlight::isUrgent)).orElse(null);
     if (asked != null && own.test(asked)) {
       card.getStyleClass().add("here");
-    } else if (next != null && isFree()) {
+    } else if (next != null && isFree() && !(ballot.isChosen() && asked == null)) {
       Runnable turns = () -> branches.asking.about(next);
       branches.asking.offered.put(key, turns);
-      String words = waiting.size() + " waiting (key " + key + ")";
+      String words = "Let " + shown.timeline().laneName(ballot.proposer()) + " go on: key " + key;
       title.getChildren().addAll(Styles.space(), Styles.label(words, "key"));
       Styles.clickable(card, ballot.words(), turns, "waits");
     }

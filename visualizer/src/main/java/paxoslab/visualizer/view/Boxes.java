@@ -8,7 +8,6 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.Tale;
@@ -16,13 +15,14 @@ import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Snippet;
-import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 
 /** Boxes beside each other: the steps of a proof or of an outcome, or what one can choose from. */
 final class Boxes extends VBox {
   /** More in a row are too narrow for words. */
   private static final int ROW = 5;
+
+  private static final int LONG = 50;
 
   Boxes() {
     getStyleClass().add("boxes");
@@ -99,9 +99,9 @@ final class Boxes extends VBox {
   static List<Node> of(Slide slide, LabPane window, boolean withLine) {
     RunScreen run = window.run();
     Finding broken = slide.broken();
+    int from = broken == null ? Integer.MAX_VALUE : ProofPoint.wrongFrom(broken, run.timeline());
     Finding own = run.code().staffs() ? null : broken;
-    ProofPoint cause =
-        own == null ? null : cause(slide.boxes(), run.places().of(own), run.timeline());
+    ProofPoint cause = own == null ? null : ProofPoint.cause(slide.boxes(), own, run.timeline());
     List<Node> boxes = new ArrayList<>();
     for (ProofPoint point : slide.boxes()) {
       int number = point.number();
@@ -112,37 +112,31 @@ final class Boxes extends VBox {
         boxes.add(choice(key, point.words(), () -> window.lecture.choose(number), state));
         continue;
       }
-      VBox words = new VBox(Styles.text(point.words()));
-      HBox box = box(number > 0 ? Styles.disc("" + number) : new Region(), words);
+      Region sign = number > 0 ? Styles.disc("" + number) : new Region();
+      HBox box = Styles.styled(box(sign, new VBox(Styles.text(point.words()))), "mark");
       Runnable goThere = () -> window.player.goTo(point.index());
-      Styles.clickable(box, point.words(), goThere, "mark", broken == null ? "kept" : "wrong");
+      Styles.clickable(box, point.words(), goThere, point.index() < from ? "kept" : "wrong");
       box.setUserData(point);
+      box.setStyle("-fx-pref-width: " + 0.25 * point.words().length() + "em;");
       if (point == cause && broken != null) {
         box.getStyleClass().add("cause");
         List<String> asked = Wording.partsAsked(run.timeline(), run.index());
         Line.of(broken.where())
             .flatMap(line -> Snippet.inOneRow(run.code(), line, asked))
-            .map(code -> withLine ? code : code.replaceFirst(":.*", ""))
-            .ifPresent(code -> words.getChildren().add(source(code)));
+            .map(code -> withLine ? code : code.replaceFirst("  .*", ""))
+            .ifPresent(code -> source(box, code));
       }
       boxes.add(box);
     }
     return boxes;
   }
 
-  /** The frame of its box alone would be taken for the present step. */
-  private static Label source(String code) {
-    Label source = Styles.text(code, "source");
-    source.setGraphic(Styles.label("Cause:", "tag"));
-    return source;
-  }
-
-  /** The step in which the line ran, else the one that says why, else the last. */
-  private static @Nullable ProofPoint cause(List<ProofPoint> points, int ran, Timeline timeline) {
-    return points.stream()
-        .filter(point -> ran >= 0 && timeline.column(point.index()) == timeline.column(ran))
-        .findFirst()
-        .or(() -> points.stream().filter(ProofPoint::reason).findFirst())
-        .orElse(points.isEmpty() ? null : points.get(points.size() - 1));
+  /** The frame alone would be taken for the present step. A long line gets a row of its own. */
+  private static void source(HBox box, String code) {
+    List<String> rows = List.of(code.split("  ", code.length() > LONG ? 2 : 1));
+    rows.forEach(row -> words(box).getChildren().add(Styles.text(row, "source")));
+    ((Label) words(box).getChildren().get(1)).setGraphic(Styles.label("Cause:", "tag"));
+    Styles.toggle(box, "long", rows.size() > 1);
+    box.setStyle("-fx-pref-width: " + Math.min(66, 10 + code.length() / 2) + "em;");
   }
 }

@@ -242,11 +242,6 @@ final class Branches {
     play(from -> Optional.of(from.tree().play(from.shown(), step)));
   }
 
-  /** Delivers all that waits in a run by hand. */
-  void deliverAll() {
-    Optional.ofNullable(asking.moment.all()).ifPresent(this::play);
-  }
-
   void passToNextTimeout() {
     play(from -> from.tree().passToNext(from.shown()));
   }
@@ -285,15 +280,6 @@ final class Branches {
     now().shown().parent().ifPresentOrElse(before -> show(now(), before, now().back()), asksAgain);
   }
 
-  /** The run that was played last from the one that is shown. */
-  private Optional<Branch> next() {
-    return now().tree().children(now().shown()).reduce((earlier, later) -> later);
-  }
-
-  void redo() {
-    next().ifPresent(next -> show(now(), next, next.lastStep()));
-  }
-
   /** The rest that can be done, and the runs that were played so far. */
   List<MenuItem> offered() {
     Session now = now();
@@ -304,9 +290,6 @@ final class Branches {
       items.addAll(tools.network(now.shown(), asking.asked()));
     } else if (now.shown().number() > 0 && !asking.compares) {
       items.add(Styles.item("Keep this choice, and make another (Tab)", asking::further));
-    }
-    if (next().isPresent()) {
-      items.add(Styles.item("Redo (Ctrl+Y)", this::redo));
     }
     if (now.shown().number() > 0) {
       items.add(Styles.item("Save this run (Ctrl+S)", this::save));

@@ -13,7 +13,7 @@ final class Cards extends GridPane {
   static final int FEW = 2;
 
   /** A narrower page has room for two cards in a row, and not for three. */
-  private static final double NARROW = 700;
+  private static final double NARROW = 800;
 
   Cards(List<? extends Node> cards) {
     getStyleClass().add("cards");

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
@@ -22,6 +23,7 @@ import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
+import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Slide;
 import paxoslab.visualizer.playback.Stops;
@@ -165,12 +167,13 @@ final class CompareView extends BorderPane {
     kept.or(others.get(0, parting.index()));
     others.or(kept.get(0, parting.index()));
     Axis own = Axis.of(run.timeline(), kept, Set.of());
-    Axes axes = Axes.asLong(own, Axis.of(compared().timeline(), others, Set.of()));
-    double place = run.timeline().size() == 0 ? 0 : axes.own.at(run.index());
-    int shown =
-        run.playhead().atEnd() ? others.length() : axes.theirs.firstFrom(Math.nextUp(place));
-    lower.strip(run, run.index(), Look.ALL.keeping(kept).in(new Strip(axes.own, place, -1, null)));
-    Look theirs = Look.ALL.keeping(others).in(new Strip(axes.theirs, place, -1, null));
+    Axis its = Axis.of(compared().timeline(), others, Set.of());
+    double length = Math.max(own.length(), its.length());
+    double place = run.timeline().size() == 0 ? 0 : own.at(run.index());
+    int shown = run.playhead().atEnd() ? others.length() : its.firstFrom(Math.nextUp(place));
+    Look ours = Look.ALL.keeping(kept).in(new Strip(own.until(length), place, -1, null));
+    lower.strip(run, run.index(), ours);
+    Look theirs = Look.ALL.keeping(others).in(new Strip(its.until(length), place, -1, null));
     upper.strip(compared(), Math.max(0, shown - 1), theirs);
   }
 
@@ -211,7 +214,9 @@ final class CompareView extends BorderPane {
     Look look = (proves ? Look.ALL : Look.ALL.marking(past)).keeping(kept);
     Map<Integer, String> words = own ? Evidence.told(timeline, timeline.size()) : Map.of();
     Map<Integer, String> turns = HandWords.turns(timeline);
-    var told = new Strip.Steps(Set.copyOf(past), words, turns, -1, false);
+    int from =
+        Evidence.main(timeline.trace()).map(f -> ProofPoint.wrongFrom(f, timeline)).orElse(0);
+    var told = new Strip.Steps(new TreeSet<>(past).tailSet(from), words, turns, -1, false);
     Strip strip = new Strip(axis.until(length), place, message, choice, -1, told);
     lower.strip(run, run.index(), look.in(strip));
   }
@@ -228,9 +233,10 @@ final class CompareView extends BorderPane {
   /** Draws two clusters that get the same messages, with the steps that are told of each. */
   void drawClusters(Strip.Choice choice) {
     Axis own = axis(run.timeline(), said.lower(), said.upper(), choice);
-    Axes axes = Axes.asLong(own, axis(compared().timeline(), said.upper(), said.lower(), choice));
-    drawCluster(lower, run, said.lower(), axes.own, choice);
-    drawCluster(upper, compared(), said.upper(), axes.theirs, choice);
+    Axis its = axis(compared().timeline(), said.upper(), said.lower(), choice);
+    double length = Math.max(own.length(), its.length());
+    drawCluster(lower, run, said.lower(), own.until(length), choice);
+    drawCluster(upper, compared(), said.upper(), its.until(length), choice);
   }
 
   private void drawCluster(LanesView in, RunScreen of, Tale tale, Axis axis, Strip.Choice choice) {
@@ -264,14 +270,6 @@ final class CompareView extends BorderPane {
   /** The index of the first event of the step in which the open run parts from the other. */
   private int fork() {
     return run.timeline().firstOfStep(Math.min(parting.index(), run.timeline().size() - 1));
-  }
-
-  /** The places of the events of the open run and of the other one. */
-  private record Axes(Axis own, Axis theirs) {
-    static Axes asLong(Axis own, Axis theirs) {
-      double length = Math.max(own.length(), theirs.length());
-      return new Axes(own.until(length), theirs.until(length));
-    }
   }
 
   /** The places of a cluster, with room for its numbers; before the two part, for all. */

@@ -109,9 +109,7 @@ final class EventList extends BorderPane {
     List<String> all = new ArrayList<>(USUAL);
     all.addAll(settings.filters());
     filters.getItems().clear();
-    for (String text : all) {
-      filters.getItems().add(Styles.plainItem(text, () -> field.setText(text)));
-    }
+    all.forEach(text -> filters.getItems().add(Styles.plainItem(text, () -> field.setText(text))));
     MenuItem save =
         Styles.item("Save this filter", () -> settings.addFilter(field.getText().strip()));
     save.setDisable(field.getText().isBlank());

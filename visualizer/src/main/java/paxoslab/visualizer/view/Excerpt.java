@@ -21,6 +21,7 @@ import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -52,8 +53,10 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Stream<Integer> shared = told().stream().filter(step -> hidden && step < parting);
     shared.forEach(step -> words.put(step, EventWords.inShort(original.event(step), original)));
     words.values().removeIf(String::isEmpty);
-    Map<Integer, String> turns = HandWords.turns(run).tailMap(parting);
+    Map<Integer, String> turns = new HashMap<>(HandWords.turns(run).tailMap(parting));
     run.arrows().stream().filter(this::commits).forEach(ack -> turns.put(ack.end(), "commits"));
+    List<Arrow> acks = Round.counted(run);
+    acks.forEach(a -> turns.put(a.end(), acks.indexOf(a) + 2 + " of " + run.peerLanes().size()));
     boolean endsLate = tale.steps().size() > tale.events().size();
     return new Strip.Steps(tale.wrong(), words, turns, tale.outcome(), endsLate);
   }
@@ -104,6 +107,10 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return !run.isPaxos() && asked.anyMatch(one -> one.result() == index && one.call() < parting);
   }
 
+  private List<Integer> with(List<Integer> events) {
+    return Stream.concat(events.stream(), Stream.of(message).filter(i -> i >= 0)).toList();
+  }
+
   private boolean isBeside(int sent) {
     return message >= 0 && sent >= 0 && run.column(sent) == run.column(message);
   }
@@ -129,6 +136,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     }
     // Both runs shall be seen to commit, or the choice would seem to bring that about.
     kept.or(run.arrows().events(this::commits));
+    Round.counted(run).forEach(ack -> ack.addTo(kept));
     BitSet all = run.selection().all();
     int end = Math.max(parting, kept.length());
     // A server's term or log would change without a cause, so there all that matters is drawn.
@@ -145,11 +153,16 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     kept.or(run.arrows().events(heard.and(a -> timeout(a) >= 0).and(rival)));
     kept.or(run.arrows().events(heard.and(this::isFellow)));
     addReplies(kept, withClients ? first : run.size());
-    Predicate<Arrow> asks = a -> a.kind() == Arrow.Kind.REQUEST && told().contains(a.start());
+    List<Integer> columns = told().stream().filter(i -> i < message).map(run::column).toList();
+    Predicate<Arrow> twin = a -> !run.isPaxos() && columns.contains(run.column(a.start()));
+    Predicate<Arrow> asks =
+        twin.or(a -> told().contains(a.start())).and(a -> a.kind() == Arrow.Kind.REQUEST);
     Predicate<Arrow> beside = a -> isBeside(a.start());
     kept.or(run.arrows().events(heard.and(asks.or(beside.and(a -> kept.get(a.end()))))));
-    kept.or(run.arrows().events(a -> a.start() == message || (beside.test(a) && a.isLost())));
-    Predicate<Arrow> own = a -> a.start() == message || told().contains(a.end());
+    Predicate<Arrow> missed = asks.and(a -> a.isLost() && a.start() < message);
+    Predicate<Arrow> chosen = a -> a.start() == message;
+    kept.or(run.arrows().events(missed.or(beside.and(Arrow::isLost)).or(chosen)));
+    Predicate<Arrow> own = chosen.or(a -> told().contains(a.end()));
     Predicate<Arrow> stands = a -> kept.get(a.start()) && timeout(a) >= 0;
     Stream<Arrow> arrived = run.arrows().stream().filter(own.or(stands).and(heard));
     arrived.forEach(a -> a.refusal(run).ifPresent(no -> no.addTo(kept)));
@@ -159,8 +172,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     List<Integer> numbered = told().stream().map(run::firstOfStep).toList();
     // A server's messages to itself, and its losses elsewhere, would hide what matters.
     for (Arrow a : run.arrows()) {
-      boolean alive = run.killedAt(a.to()) > a.start() && run.isPaxos();
-      boolean tells = a.start() == message || (beside.test(a) && alive && tale.wrong().isEmpty());
+      boolean alive = run.killedAt(a.to()) > a.start() && run.isPaxos() && tale.wrong().isEmpty();
+      boolean tells = chosen.or(missed).test(a) || (beside.test(a) && alive);
       boolean hides = a.loopback() ? !numbered.contains(a.end()) : !a.isHeard() && !tells;
       // An ack would crowd a step of a proof, and one that commits nothing would cross others.
       boolean idle = run.matter().sentAt(a.start()) == message && !commits(a);
@@ -178,6 +191,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Predicate<Arrow> fails = a -> a.rejected() || a.refusal(run).isPresent();
     Predicate<Arrow> after = a -> a.start() >= leads && a.start() < end;
     kept.andNot(run.arrows().events(after.and(fails)));
+    // So would an election before a mistake about logs.
+    boolean logs = tale.broken() && with(told()).stream().noneMatch(run.table()::isOfElection);
+    kept.andNot(run.arrows().events(a -> logs && run.table().isOfElection(a.start())));
     told().forEach(kept::set);
     addTimeouts(kept);
     return withClients ? kept : run.selection().withoutClients(kept, told());
@@ -215,12 +231,13 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return cause >= 0 && run.table().beginsElection(cause) ? cause : -1;
   }
 
-  /** True in Paxos for the round of a chosen reply: another peer may make the majority. */
+  /** True for the round of a chosen reply: another server may make the majority. */
   private boolean isFellow(Arrow one) {
     boolean replies = message >= 0 && run.event(message) instanceof TraceEvent.Reply;
     int at = one.start();
     boolean round = replies && Objects.equals(run.matter().asked(message), run.matter().asked(at));
-    return round && run.isPaxosAlone() && !tale.broken() && one.phase() != Phase.DECIDE;
+    boolean votes = run.isPaxosAlone() && !tale.broken() && one.phase() != Phase.DECIDE;
+    return round && (votes || run.table().isAck(message));
   }
 
   /** The index of the event with which the message's step begins; for a reply, its request's. */
@@ -267,12 +284,11 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
 
   /** The last steps up to an event; where some of them have numbers, those alone. */
   BitSet before(int now, List<Integer> numbered) {
-    BitSet kept = until(now);
+    BitSet kept = numbered.isEmpty() ? until(now) : run.selection().alone(numbered);
     // A short run is drawn whole, as in its lecture.
     int steps = first(kept, 2 * ASKED) == 0 ? 2 * ASKED : ASKED;
-    kept.clear(0, message < 0 ? 0 : Math.min(first(kept, steps), begin()));
+    kept.clear(0, message < 0 || !numbered.isEmpty() ? 0 : Math.min(first(kept, steps), begin()));
     if (!numbered.isEmpty()) {
-      kept = run.selection().alone(numbered);
       kept.or(run.arrows().events(a -> a.start() == message));
       kept.or(run.isPaxos() ? kept : run.selection().only(Evidence.of(run).numbers().keySet()));
     }
@@ -283,13 +299,21 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Stream<Arrow> lost = run.arrows().stream().filter(a -> a.isLost() && !stays.test(a));
     lost.map(Arrow::end).filter(i -> i >= 0).forEach(kept::clear);
     addRequest(kept, message);
+    kept.or(run.arrows().events(a -> a.isHeard() && a.end() <= now && isFellow(a)));
     addTimeouts(kept);
     // A client's answer needs the majority that came before it.
     IntStream causes =
         message < 0 ? IntStream.empty() : Origins.withReplies(run, List.of(message)).stream();
     causes.filter(i -> i >= begin() && !run.isPaxos()).forEach(kept::set);
+    // A refusal whose request is out of sight would explain nothing.
+    Stream<Integer> noes = run.arrows().stream().filter(Arrow::rejected).map(Arrow::start);
+    noes.filter(no -> no < begin() && !kept.get(Math.max(0, run.matter().sentAt(no))))
+        .forEach(no -> kept.clear(run.firstOfStep(no), no + 1));
     addReplies(kept, run.size());
     numbered.forEach(kept::set);
+    if (!numbered.isEmpty()) {
+      run.selection().dropElections(kept, with(numbered));
+    }
     boolean clients = needsClients() || numbered.stream().anyMatch(i -> run.isClient(run.lane(i)));
     return clients ? kept : run.selection().withoutClients(kept, numbered);
   }

@@ -149,8 +149,8 @@ final class HandTools extends VBox {
       String text = HandWords.plain(one.text()) + (one.due() > 0 ? ", which is late" : "");
       items.add(Styles.plainItem(text, () -> branches.asking.about(one)));
     }
-    if (branches.asking.moment.all() != null) {
-      items.add(Styles.item("Deliver all that are due (Enter)", branches::deliverAll));
+    if (branches.isByHand()) {
+      items.add(Styles.item("Deliver all of this ballot (Enter)", branches.asking::deliverAll));
     }
     return items;
   }

@@ -38,10 +38,10 @@ final class Keys {
       Try it
       W                 what if a message came now, later or never?
       L                 play by hand: start a run, or go on with it
-      1 2 3 4  Tab      choose a message's end; ask about the next message
-      5 6 7  Enter      by hand: a peer's ballot; deliver all messages
+      1 to 5  Tab       choose a message's end; ask about the next message
+      5 6 7  Enter      by hand: a peer's ballot; deliver all its messages
       S  J              by hand: propose any value; next timeout
-      Ctrl+Z Y S        undo, redo, save
+      Ctrl+Z Ctrl+S     undo, save
 
       Window
       G                 the gallery, and the runs opened last

@@ -29,12 +29,7 @@ record Outcome(Asking asking, Branches branches, Map<Branch, Map<Change, Consequ
       known.put(change, came);
     }
     List<Node> boxes = new ArrayList<>();
-    List<Change> ends = asked.message(change).ends();
-    if (ends.stream().noneMatch(Change::asItRan)) {
-      HBox box = asking.offer("R", asked.unchanged(), () -> asking.compare(true));
-      boxes.add(Boxes.tried(box, came, true, before));
-    }
-    for (Change end : ends) {
+    for (Change end : asked.message(change).ends()) {
       boolean old = end.asItRan();
       boolean here = old || end.kind() == change.kind();
       Runnable leads = here ? () -> asking.compare(old) : () -> branches.instead(end);

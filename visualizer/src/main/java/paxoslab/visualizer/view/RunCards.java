@@ -86,12 +86,13 @@ record RunCards(Consumer<Path> open, Executor background) {
       List<Slide> slides = Stops.of(run).slides(run);
       String words =
           slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(slides.size() - 1).sentence();
+      String last = words.replaceFirst(".*[.!?] ", "").replaceFirst("(?<![.!?])$", ".");
       String faulty = run.trace().failure().isPresent() ? "Faulty code. " : "";
       Platform.runLater(
           () -> {
             picture.paint(diagram::drawSmall);
             if (lecture || !words.isEmpty()) {
-              label.setText(lecture && !words.isEmpty() ? faulty + lastSentence(words) : words);
+              label.setText(lecture && !words.isEmpty() ? faulty + last : words);
             }
           });
     } catch (IOException e) {
@@ -101,10 +102,6 @@ record RunCards(Consumer<Path> open, Executor background) {
       Thread reader = Thread.currentThread();
       reader.getUncaughtExceptionHandler().uncaughtException(reader, e);
     }
-  }
-
-  private static String lastSentence(String words) {
-    return words.replaceFirst(".*[.!?] ", "").replaceFirst("(?<![.!?])$", ".");
   }
 
   /** The id of its lesson says nothing here. */

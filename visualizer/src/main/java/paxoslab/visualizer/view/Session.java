@@ -64,19 +64,21 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     Timeline run = shown.timeline();
     String next = upcoming();
     int proposed = run.where(TraceEvent.Call.class::isInstance).length();
-    // By hand the oldest round since the last proposal comes first, unless it was put off: its
-    // requests, then a reported value. If a neighbour comes before another peer, no replies cross.
+    int last = shown.change() == null ? -1 : run.indexOf(shown.change().message());
+    // By hand the same ballot goes on, or else the last proposal's oldest round: its requests, then
+    // a reported value. If a neighbour comes before another peer, no replies cross.
     ToIntFunction<InFlight> sent = message -> run.indexOf(message.message());
     Comparator<InFlight> order =
         isByHand()
             ? Comparator.comparing(InFlight::isUrgent)
+                .thenComparing(one -> last >= 0 && one.ballot() == run.matter().ballot(last))
                 .thenComparing(one -> sent.applyAsInt(one) >= proposed)
                 .thenComparing(one -> -run.column(run.matter().sentAt(sent.applyAsInt(one))))
                 .thenComparing(one -> run.event(sent.applyAsInt(one)) instanceof TraceEvent.Send)
                 .thenComparing(one -> run.bringsValue(sent.applyAsInt(one)))
                 .thenComparing(one -> -Math.abs(one.from() - one.to()))
             : Comparator.<InFlight, Boolean>comparing(message -> matters(run, message))
-                .thenComparing(message -> message.ends().get(0).asItRan())
+                .thenComparing(InFlight::comesNext)
                 .thenComparing(shown::needs)
                 .thenComparingInt(one -> run.column(sent.applyAsInt(one)));
     Optional<InFlight> prepared = waiting.stream().filter(message -> message.has(next)).findFirst();

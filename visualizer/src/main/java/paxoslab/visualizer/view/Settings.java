@@ -40,16 +40,6 @@ final class Settings {
     return Boolean.parseBoolean(values.getProperty(key, String.valueOf(usual)));
   }
 
-  /** A share from 0 to 1, such as the place of a divider. */
-  double share(String key, double usual) {
-    try {
-      double share = Double.parseDouble(values.getProperty(key, String.valueOf(usual)));
-      return share > 0 && share < 1 ? share : usual;
-    } catch (NumberFormatException e) {
-      return usual;
-    }
-  }
-
   void set(String key, Object value) {
     values.setProperty(key, String.valueOf(value));
   }

@@ -110,7 +110,9 @@ class ByHandTest {
     assertThat(run.title()).isEqualTo("delay prepare 3 from p0 to p1 by 1 s");
     assertThat(waiting(run)).as("it is still under way").hasSize(2);
     assertThat(run.trace().events()).isEqualTo(started.trace().events());
-    run = live.pass(run, 1_000_000);
+    for (int timeouts = 0; timeouts < 20 && LiveRun.now(run.trace()) < 1_000_000; timeouts++) {
+      run = live.passToNext(run).orElseThrow();
+    }
     assertThat(run.trace().events())
         .anyMatch(e -> e instanceof TraceEvent.Deliver d && d.to() == 1 && d.t() == 1_000_000);
   }
@@ -170,12 +172,12 @@ class ByHandTest {
   void allThatWaitsArrivesInOrder() throws Exception {
     WhatIf live = begin();
     Branch run = live.play(live.original(), LiveStep.start(0, 0, "x"));
-    run = live.play(run, run.at(run.lastStep()).all());
+    run = live.play(run, Change.together(run, run.at(run.lastStep()).waiting()));
     assertThat(run.title()).isEqualTo("deliver all 2 messages");
     assertThat(waiting(run)).containsExactly("promise 3 from p1 to p0", "promise 3 from p2 to p0");
     while (!(isDecided(run, 0) && isDecided(run, 1) && isDecided(run, 2))) {
       assertThat(waiting(run)).isNotEmpty();
-      run = live.play(run, run.at(run.lastStep()).all());
+      run = live.play(run, Change.together(run, run.at(run.lastStep()).waiting()));
     }
   }
 

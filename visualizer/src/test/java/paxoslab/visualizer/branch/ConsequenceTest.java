@@ -176,7 +176,7 @@ class ConsequenceTest {
     assertThat(came.detail())
         .startsWith("The red step is still a mistake, but nothing exposes it.");
     assertThat(came.inShort(false)).isEqualTo("Mistake hidden");
-    assertThat(came.inShort(true)).isEqualTo("s1's mistake shows");
+    assertThat(came.inShort(true)).isEqualTo("A rule breaks");
     assertThat(of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0").detail())
         .startsWith("As it ran, the mistake showed only because p0 got this message in time.");
   }
@@ -229,10 +229,10 @@ class ConsequenceTest {
   }
 
   @Test
-  void aFollowerGetsALostEntryLaterAndTheClientDoesNotWait() throws Exception {
+  void aFollowerGetsALostEntryLater() throws Exception {
     Consequence came = of("labs/raft/gallery/02-one-word", "drop entry \"a\" from s0 to s2");
     assertThat(came.heading()).matches(".*s2 gets \"a\" into its log anyway, \\d+ ms later");
-    assertThat(came.detail()).contains("The entry is committed as early as before");
+    assertThat(came.detail()).isEqualTo("s0 waits, and tries again.");
   }
 
   /** The copy moves later timeouts, so that the next election takes one term more. */
@@ -336,6 +336,14 @@ class ConsequenceTest {
   void aRefusalThatIsNotHeardLetsTheOtherBallotWin() throws Exception {
     Consequence came = of("docs/gallery/05-duel", "drop accept 3 \"left\" from p0 to p1");
     assertThat(came.detail()).startsWith("p0 waits for the answer").endsWith("so ballot 4 wins.");
+  }
+
+  @Test
+  void aCommitWithoutTheLostAckNamesItsMajority() throws Exception {
+    Consequence came =
+        of("labs/raft/gallery/figure-8", "drop the ack of entry \"old\" from s4 to s1");
+    assertThat(came.detail())
+        .startsWith("The leader counts itself, s2 and s3: that is still a majority.");
   }
 
   @Test

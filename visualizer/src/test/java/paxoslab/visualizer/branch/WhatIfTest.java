@@ -161,7 +161,7 @@ class WhatIfTest {
     int last = Boolean.getBoolean("lab.nightly") ? 400 : 300;
     for (int index = 250; index < last; index += 11) {
       for (Change change : Runs.changes(original, index).subList(0, 12)) {
-        if (change.kind() == Kind.DELIVER || change.kind() == Kind.TWICE) {
+        if (change.kind() != Kind.DROP && change.kind() != Kind.DELAY) {
           Branch branch = whatIf.play(original, change);
           assertSameUpTo(branch, original, change.after());
           boolean next = isArrival(branch.timeline().event(change.after() + 1), change.message());
@@ -184,7 +184,8 @@ class WhatIfTest {
   void aMessageArrivesAsItRanIfOnlyAPeersOwnMessagesComeBeforeIt() throws Exception {
     List<InFlight> prepares = reference("A01").original().at(0).waiting();
     assertThat(prepares)
-        .extracting(one -> one.ends().get(0).asItRan())
+        .allMatch(one -> one.ends().get(0).asItRan())
+        .extracting(InFlight::comesNext)
         .containsExactly(true, false);
   }
 
@@ -192,7 +193,7 @@ class WhatIfTest {
   void messagesThatArriveAtOnceAreNoObstacle() throws Exception {
     WhatIf whatIf = reference("A01");
     Branch original = whatIf.original();
-    Change change = find(original, "deliver promise 3 from p1 to p0");
+    Change change = find(original, "deliver promise 3 from p1 to p0 sooner");
     assertThat(original.timeline().event(change.after() + 1).t())
         .as("another message arrives at the same moment")
         .isEqualTo(original.timeline().event(change.after()).t());
@@ -267,7 +268,7 @@ class WhatIfTest {
   void aSavedBranchIsPlayedAgainAndBranchesOn() throws Exception {
     WhatIf whatIf = reference("B02");
     Branch one = whatIf.play(whatIf.original(), Runs.changes(whatIf.original(), 20).get(1));
-    Branch two = whatIf.play(one, Runs.changes(one, partsAt(one) + 3).get(0));
+    Branch two = whatIf.play(one, Runs.changes(one, partsAt(one) + 3).get(1));
     Path file = directory.resolve("branches/two.jsonl");
     TraceWriter.write(file, two.trace());
     Trace read = TraceReader.read(file).trace();

@@ -58,12 +58,12 @@ class DiagramTest {
   }
 
   @Test
-  void besideTheCodeAPictureStillHasEveryStepAndWhatEachPeerHasAccepted() throws IOException {
+  void aNarrowPictureHasEveryStepInsteadOfTheTable() throws IOException {
     Timeline timeline = new Timeline(gallery("04-why-the-highest"));
     int broken = timeline.indexOf(timeline.trace().failure().orElseThrow());
     DrawingOptions frame = new DrawingOptions(530, 380, Theme.DARK, 1);
     assertThat(texts(new Diagram(timeline, MEASURE).drawLanes(frame, broken, Look.ALL)))
-        .contains("1", "2", "accepted", "\"v0\" at 6")
+        .contains("1", "2", "p0")
         .doesNotContain("promised");
   }
 

@@ -50,6 +50,22 @@ class LabPictureTest {
   }
 
   @Test
+  void inAWidePictureALogStandsInItsServersRow() throws IOException {
+    List<Mark.Words> words = draw(run("raft", "figure-8")).marks(Mark.Words.class);
+    Mark.Words entry = words.stream().filter(one -> one.text().equals("new")).findFirst().get();
+    assertThat(words)
+        .filteredOn(one -> one.text().equals("s0") && one.left().x() < entry.left().x())
+        .hasSizeGreaterThan(1) // Its name, and its vote.
+        .allMatch(one -> Math.abs(one.left().y() - entry.left().y()) < entry.font().size() / 2);
+  }
+
+  @Test
+  void theColumnOfLogsHasRoomForASnapshot() throws IOException {
+    assertThat(texts(draw(run("snapshots", "late-snapshot"))))
+        .contains("snapshot 20", "snapshot 10");
+  }
+
+  @Test
   void raftsServersHaveTermsVotesAndLeaders() throws IOException {
     assertThat(texts(draw(run("raft", "forgotten-vote"))))
         .contains("s1 voted twice in term 1")
@@ -388,8 +404,8 @@ class LabPictureTest {
     List<Mark.Words> words = draw(run("raft", "figure-8")).marks(Mark.Words.class);
     for (int term = 1; term <= 3; term++) {
       int ink = Theme.DARK.words(Theme.DARK.term(term));
-      String number = String.valueOf(term);
-      assertThat(words).anyMatch(word -> word.text().equals(number) && word.ink() == ink);
+      String number = "term " + term;
+      assertThat(words).anyMatch(word -> word.text().contains(number) && word.ink() == ink);
     }
     assertThat(List.of(1, 2, 3, 4).stream().map(Theme.DARK::term)).doesNotHaveDuplicates();
   }

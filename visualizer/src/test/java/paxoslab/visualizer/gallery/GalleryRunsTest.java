@@ -50,8 +50,10 @@ class GalleryRunsTest {
     while (Runs.changes(original, asked).isEmpty()) {
       asked--;
     }
-    Branch other = whatIf.play(original, Runs.changes(original, asked).get(0));
-    assertThat(other.trace().events()).isNotEqualTo(original.trace().events());
+    // A message that the run no longer delivers may be lost without a trace.
+    assertThat(Runs.changes(original, asked))
+        .map(change -> whatIf.play(original, change).trace().events())
+        .anyMatch(events -> !events.equals(original.trace().events()));
   }
 
   @Test

@@ -156,13 +156,13 @@ class AcceptorsTest {
   }
 
   @Test
-  void theInstanceSpokenOfLastComesFirst() {
+  void theLastInstanceIsThatOfTheLatestEvent() {
     int first = builder.start(0, 4, "x");
     int second = builder.start(0, 7, "y");
 
     Acceptors acceptors = new Acceptors(new Timeline(builder.build()));
-    assertThat(acceptors.recentInstances(second, 5)).containsExactly(7, 4);
-    assertThat(acceptors.recentInstances(first, 5)).containsExactly(4);
+    assertThat(acceptors.lastInstance(second)).isEqualTo(7);
+    assertThat(acceptors.lastInstance(first)).isEqualTo(4);
     assertThat(acceptors.manyInstances()).isTrue();
   }
 

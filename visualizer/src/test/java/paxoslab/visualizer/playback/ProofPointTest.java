@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.trace.Finding;
-import paxoslab.trace.Trace;
 import paxoslab.visualizer.sample.TraceBuilder;
 
 /** What the boxes above a run say: each step of a proof in words of its own, in order of time. */
@@ -16,8 +15,8 @@ class ProofPointTest {
   private static final int SECOND = 6;
   private static final int THIRD = 9;
 
-  /** In a run of three promises of p1, of ballots 3, 5 and 7. */
-  private static List<String> said(String text, Integer... marks) {
+  /** A run of three promises of p1, of ballots 3, 5 and 7. */
+  private static Timeline run(String text, Integer... marks) {
     TraceBuilder b = new TraceBuilder("T", "test", 2);
     int start = b.start(0, 0, "x");
     for (int ballot : new int[] {3, 5, 7}) {
@@ -25,9 +24,13 @@ class ProofPointTest {
       b.reply(b.after(1_000).deliver(send), new PrepareReply(true, ballot, -1, null));
     }
     b.finding("promise-honest", THIRD, 1, text, List.of(marks));
-    Trace run = b.build();
-    Finding finding = run.findings().get(0).marking(List.of(marks));
-    return ProofPoint.of(finding, new Timeline(run)).stream()
+    return new Timeline(b.build());
+  }
+
+  private static List<String> said(String text, Integer... marks) {
+    Timeline run = run(text, marks);
+    Finding finding = run.trace().findings().get(0).marking(List.of(marks));
+    return ProofPoint.of(finding, run).stream()
         .map(point -> point.number() + " " + point.words())
         .toList();
   }
@@ -46,6 +49,16 @@ class ProofPointTest {
     assertThat(said(text, FIRST, THIRD))
         .containsExactly(
             "1 p1 promised ballot 3", "2 p1 then promised ballot 7", "0 In between, it crashed");
+  }
+
+  @Test
+  void theStepsBeforeTheCauseAreNotWrong() {
+    String text = "p1 promised ballot 3, but promised ballot 7. It lost that (event 6).";
+    Timeline run = run(text, FIRST, SECOND, THIRD);
+    Finding finding = run.trace().findings().get(0).marking(List.of(FIRST, SECOND, THIRD));
+    assertThat(ProofPoint.wrongFrom(finding, run))
+        .isGreaterThan(run.indexOf(FIRST))
+        .isLessThanOrEqualTo(run.indexOf(SECOND));
   }
 
   @Test

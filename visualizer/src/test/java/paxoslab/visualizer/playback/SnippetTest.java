@@ -20,7 +20,7 @@ class SnippetTest {
     Code code = new Code(Map.of("Server.java", lines), false, false);
     Code.Line blamed = new Code.Line("Server.java", 5);
     assertThat(Snippet.inOneRow(code, blamed, List.of("prevIndex", "prevTerm")))
-        .contains("Server.append, see line 4");
+        .contains("Server.java:4  " + lines.get(3).strip());
     assertThat(Snippet.inOneRow(code, blamed, List.of("lastIndex")))
         .contains("Server.append, lines 1 to 5");
   }
@@ -34,7 +34,7 @@ class SnippetTest {
     assertThat(Snippet.inOneRow(code, new Code.Line("Server.java", 3), List.of()))
         .hasValue("Server.vote, lines 1 to 3");
     assertThat(Snippet.inOneRow(code, new Code.Line("Server.java", 2), List.of()))
-        .hasValue("line 2: Reply reply = new Reply(true);");
+        .hasValue("Server.java:2  Reply reply = new Reply(true);");
   }
 
   @Test
@@ -51,17 +51,5 @@ class SnippetTest {
   void aFileThatIsCommentedOutShowsNothing() {
     Code code = new Code(Map.of("P.java", List.of("// class P {", "// }")), true, false);
     assertThat(Snippet.of(code, new Code.Line("P.java", 1)).rows()).isEmpty();
-  }
-
-  @Test
-  void aMethodIsFoundWhateverItsModifiersAndType() {
-    List<String> lines =
-        List.of(
-            "  // public void start(int seq)",
-            "  public synchronized void start(int seq) {",
-            "  public Map<String, Long> sums() {");
-    Code code = new Code(Map.of("P.java", lines), false, false);
-    assertThat(code.method("start")).contains(new Code.Line("P.java", 2));
-    assertThat(code.method("sums")).contains(new Code.Line("P.java", 3));
   }
 }

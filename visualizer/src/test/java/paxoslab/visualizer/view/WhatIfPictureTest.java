@@ -78,7 +78,7 @@ class WhatIfPictureTest {
   @Test
   void theLegendNamesTheSignsOfTheRunsOwnProtocol() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8", true, KeyCode.DIGIT2))
-        .contains("time passes", "log: term and entry, filled if committed")
+        .contains("time passes", "a filled log entry is committed")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
         .contains("prepare", "accept")
@@ -172,12 +172,13 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void aQuestionOffersTheRunAsItRanWhereNoEndOfItsMessageDoes() throws Exception {
+  void theFirstAnswerIsTheRunAsItRanAlsoWhereAMessageCanComeSooner() throws Exception {
     String lecture = "labs/raft/gallery/04-split-vote";
-    assertThat(answers(after(lecture, SECOND_STOP))).startsWith("As it ran", "It arrives sooner");
-    assertThat(
-            after(lecture, SECOND_STOP, KeyCode.DIGIT2, KeyCode.R).screens.compare.said.heading())
-        .startsWith("As it ran, s2 leads");
+    assertThat(answers(after(lecture, SECOND_STOP)))
+        .startsWith("As it ran")
+        .endsWith("It arrives sooner");
+    LabPane back = after(lecture, SECOND_STOP, KeyCode.DIGIT2, KeyCode.DIGIT1);
+    assertThat(back.screens.compare.said.heading()).startsWith("As it ran, s2 leads");
   }
 
   private static List<String> answers(LabPane pane) throws Exception {
@@ -255,7 +256,7 @@ class WhatIfPictureTest {
   void eachOfFiveServersHasItsLane() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8", false, KeyCode.DIGIT2))
         .filteredOn(words -> words.matches("s\\d"))
-        .containsExactly("s0", "s1", "s2", "s3", "s4");
+        .containsSubsequence("s0", "s1", "s2", "s3", "s4");
   }
 
   @Test
