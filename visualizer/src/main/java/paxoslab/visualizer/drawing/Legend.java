@@ -82,7 +82,7 @@ final class Legend extends Marks {
     }
     boolean table = look.strip() == null && view.area().x() > LaneHeads.names(sketch, timeline);
     if (!timeline.table().log().isEmpty()) {
-      entries.add(new Entry("a filled log entry is committed", 0, at -> {}));
+      entries.add(new Entry("filled entry: known to be committed", 0, at -> {}));
     } else if (table && Holdings.areVotes(timeline) && timeline.acceptors().manyInstances()) {
       entries.add(new Entry("#%d: instance %<d".formatted(plan.lastInstance()), 0, at -> {}));
     }

@@ -88,6 +88,7 @@ final class LabPane extends BorderPane {
   /** The run that was shown last is this file's; {@code anywhere} if nobody said where to begin. */
   void opened(Path path, boolean anywhere) {
     file = path;
+    lecture.answered.clear();
     lecture.open(path);
     // A lecture begins at its beginning, a search for a mistake where it shows.
     if (anywhere && !lecture.isEmpty()) {

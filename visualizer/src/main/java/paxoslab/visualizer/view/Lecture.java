@@ -25,7 +25,9 @@ final class Lecture {
   private @Nullable Notes notes;
   private String whyNone = NO_FILE;
   Stops stops = Stops.NONE;
-  private final Set<Integer> answered = new HashSet<>();
+
+  /** The indexes of the stops whose answer is shown; it stays so after a what-if. */
+  final Set<Integer> answered = new HashSet<>();
 
   Lecture(LabPane window) {
     this.window = window;
@@ -52,7 +54,6 @@ final class Lecture {
     notes = null;
     whyNone = NO_FILE;
     stops = Stops.NONE;
-    answered.clear();
   }
 
   /** The notes to write into; null if no note can be kept, and then it says why. */

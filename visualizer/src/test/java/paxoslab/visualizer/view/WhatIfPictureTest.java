@@ -78,7 +78,7 @@ class WhatIfPictureTest {
   @Test
   void theLegendNamesTheSignsOfTheRunsOwnProtocol() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8", true, KeyCode.DIGIT2))
-        .contains("time passes", "a filled log entry is committed")
+        .contains("time passes", "filled entry: known to be committed")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
         .contains("prepare", "accept")
@@ -179,6 +179,14 @@ class WhatIfPictureTest {
         .endsWith("It arrives sooner");
     LabPane back = after(lecture, SECOND_STOP, KeyCode.DIGIT2, KeyCode.DIGIT1);
     assertThat(back.screens.compare.said.heading()).startsWith("As it ran, s2 leads");
+  }
+
+  @Test
+  void aQuestionThatWasAnsweredStaysSoAfterAWhatIf() throws Exception {
+    List<KeyCode> toAnswer = Collections.nCopies(5, KeyCode.PAGE_DOWN);
+    LabPane pane = after("docs/gallery/02-adoption", toAnswer, KeyCode.DIGIT2, KeyCode.PAGE_DOWN);
+    assertThat(pane.lecture.here()).isNotNull().matches(stop -> !stop.ask().isEmpty());
+    assertThat(pane.lecture.waits()).isFalse();
   }
 
   private static List<String> answers(LabPane pane) throws Exception {
