@@ -28,7 +28,12 @@ final class Agreement extends Monitor {
                   name(first.peer()),
                   Brief.of(first.value()),
                   first.peer() == result.peer() ? " before it crashed" : "");
-      report(result.seq(), result, text, first.id());
+      report(
+          result.seq(),
+          result,
+          text,
+          step(first, "reported %s", Brief.of(first.value())),
+          step(result, "reports %s as chosen", Brief.of(result.value())));
     }
   }
 }

@@ -280,7 +280,8 @@ record AnswerCause(StoreChecks store, ServerLog log) {
   static Optional<Finding> told(
       Finding finding, TraceEvent shows, String reason, Cause cause, TraceEvent... more) {
     String text = "%s. So %s".formatted(reason, finding.text());
-    return Optional.of(shownAt(shows, finding.saying(text), cause, more));
+    return Optional.of(
+        shownAt(shows, finding.extended(text, new Finding.Step(shows.id(), reason)), cause, more));
   }
 
   /** The finding at the peer and the line of the event that shows its cause. */

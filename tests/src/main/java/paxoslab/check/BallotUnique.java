@@ -16,7 +16,12 @@ final class BallotUnique extends Monitor {
       String text =
           "%s uses ballot %d for instance %d, although %s already uses it."
               .formatted(name(send.from()), round.ballot, round.instance.seq, name(first.proposer));
-      report(round.instance.seq, send, text, first.began);
+      report(
+          round.instance.seq,
+          send,
+          text,
+          step(first.began, first.proposer, "uses ballot %d", round.ballot),
+          step(send, "uses ballot %d, too", round.ballot));
     }
   }
 }

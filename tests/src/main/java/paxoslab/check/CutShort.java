@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.SeqArgs;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Finding.Step;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -75,10 +76,11 @@ record CutShort(Header header, List<TraceEvent> events, RunIndex index) {
   private Finding told(Finding finding, Disk write) {
     Send request = handled(write).orElseThrow();
     int ballot = Messages.ballot(request.msg());
+    String who = header.nodes().get(write.peer()).name();
     String text =
         " %s had crashed while it handled %s%s, after it wrote %s = %s."
             .formatted(
-                header.nodes().get(write.peer()).name(),
+                who,
                 Messages.name(request.msg()).replace("Args", "").toLowerCase(Locale.ROOT),
                 ballot < 0 ? "" : " " + ballot,
                 write.name(),
@@ -90,6 +92,13 @@ record CutShort(Header header, List<TraceEvent> events, RunIndex index) {
             .findFirst()
             .orElse(write.id());
     Finding halfWritten = finding.because(Cause.HALF_WRITTEN.id());
-    return Lives.with(halfWritten, text, write.at(), request.id(), write.id(), crash);
+
+    List<Step> steps =
+        List.of(
+            new Step(
+                write.id(),
+                "%s wrote %s = %s".formatted(who, write.name(), Brief.of(write.value()))),
+            new Step(crash, who + " crashed before it had answered"));
+    return Lives.with(halfWritten, text, steps, write.at(), request.id(), write.id(), crash);
   }
 }

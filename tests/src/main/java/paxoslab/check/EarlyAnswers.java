@@ -78,9 +78,13 @@ final class EarlyAnswers {
             call ->
                 AnswerCause.shownAt(
                     call,
-                    finding.saying(
+                    finding.extended(
                         "%s called done(%d) before instance %2$d was decided. Later %s"
-                            .formatted(name(call.peer()), call.seq(), finding.text())),
+                            .formatted(name(call.peer()), call.seq(), finding.text()),
+                        new Finding.Step(
+                            call.id(),
+                            "%s called done(%d) before that instance was decided"
+                                .formatted(name(call.peer()), call.seq()))),
                     Cause.SERVER_DONE_EARLY));
   }
 

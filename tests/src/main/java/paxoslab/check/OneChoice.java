@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import paxoslab.api.AcceptArgs;
 import paxoslab.rules.Rules;
+import paxoslab.trace.Finding.Step;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
@@ -46,7 +47,22 @@ final class OneChoice extends Monitor {
       evidence.addAll(votes.values());
       evidence.addAll(before.values());
       int proposer = handling.send.from();
-      report(args.seq(), reply.id(), proposer, reply.at(), text, evidence, null);
+      report(
+          args.seq(),
+          reply.id(),
+          proposer,
+          reply.at(),
+          text,
+          evidence,
+          null,
+          chosen(first),
+          chosen(now));
     }
+  }
+
+  private static Step chosen(Accepted last) {
+    return new Step(
+        last.at(),
+        "A majority accepted %s at ballot %d".formatted(Brief.of(last.value()), last.ballot()));
   }
 }

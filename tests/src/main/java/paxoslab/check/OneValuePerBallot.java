@@ -31,7 +31,24 @@ final class OneValuePerBallot extends Monitor {
                     args.n(),
                     Brief.of(round.value()));
         Cause cause = tasks.isEmpty() ? null : Cause.SHARED_PROPOSAL;
-        report(args.seq(), send, text + tasks, evidence(round), cause);
+        report(
+            args.seq(),
+            send,
+            text + tasks,
+            evidence(round),
+            cause,
+            step(
+                round.firstAccept,
+                round.proposer,
+                "sent ballot %d with %s",
+                args.n(),
+                Brief.of(round.value())),
+            step(
+                send,
+                "sends accept %d with %s%s",
+                args.n(),
+                Brief.of((Value) args.v()),
+                further(tasks)));
         return;
       }
     }

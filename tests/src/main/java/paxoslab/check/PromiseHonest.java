@@ -1,5 +1,6 @@
 package paxoslab.check;
 
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.PrepareReply;
@@ -45,7 +46,19 @@ final class PromiseHonest extends Monitor {
                 reported,
                 handling.ballot(),
                 learned);
-    report(handling.seq(), handling.reply(), text, owed.at(), handling.deliver, told);
+    report(
+        handling.seq(),
+        handling.reply(),
+        text,
+        List.of(owed.at(), handling.deliver, told),
+        null,
+        step(owed.at(), handling.peer(), "accepted %s", pair(owed.ballot(), owed.value())),
+        step(told, handling.peer(), "learned %s from a choose", Brief.of(va)),
+        step(
+            handling.reply(),
+            "reported %s when it promised ballot %d",
+            reported,
+            handling.ballot()));
   }
 
   private boolean mayReport(Handling handling, int na, @Nullable Value va) {

@@ -1,5 +1,6 @@
 package paxoslab.check;
 
+import java.util.List;
 import paxoslab.rules.Rules;
 
 /**
@@ -21,7 +22,18 @@ final class PromiseKept extends Monitor {
       String text =
           ", although meanwhile it had promised ballot %d without reporting this acceptance.";
       reportYes(
-          handling, text.formatted(overtaken.ballot()), null, handling.deliver, overtaken.at());
+          handling,
+          text.formatted(overtaken.ballot()),
+          null,
+          List.of(handling.deliver, overtaken.at()),
+          step(handling.deliver, handling.peer(), "began to handle accept %d", handling.ballot()),
+          step(
+              overtaken.at(),
+              handling.peer(),
+              "promised ballot %d meanwhile, without reporting ballot %d",
+              overtaken.ballot(),
+              handling.ballot()),
+          step(handling.reply(), "then accepted ballot %d", handling.ballot()));
     }
   }
 }

@@ -1,5 +1,6 @@
 package paxoslab.check;
 
+import java.util.List;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 
@@ -28,7 +29,20 @@ final class PromiseRises extends Monitor {
       String text =
           " to %s, but it had %s %s."
               .formatted(name(handling.send.from()), had, name(before.sender()));
-      reportYes(handling, text, Cause.EQUAL_BALLOT, before.at());
+      reportYes(
+          handling,
+          text,
+          Cause.EQUAL_BALLOT,
+          List.of(before.at()),
+          step(
+              before.at(),
+              handling.peer(),
+              "%s %s's ballot %d",
+              did(before.byAccept()),
+              name(before.sender()),
+              before.ballot()),
+          step(
+              handling.reply(), "then promised the same ballot to %s", name(handling.send.from())));
     }
   }
 }

@@ -1,5 +1,6 @@
 package paxoslab.check;
 
+import java.util.List;
 import paxoslab.rules.Rules;
 
 /**
@@ -25,15 +26,18 @@ final class RefusesFreshBallot extends Monitor {
             : own
                 ? "ballot %d to %s".formatted(n, name(now.sender()))
                 : "nothing above " + now.ballot();
+    String request = handling.isPrepare() ? "prepare" : "accept";
     String text =
         "%s has promised %s for instance %d, but refuses %s %d."
-            .formatted(
-                name(handling.peer()),
-                promised,
-                handling.seq(),
-                handling.isPrepare() ? "prepare" : "accept",
-                n);
-    report(handling.seq(), handling.reply(), text, handling.deliver, now.at());
+            .formatted(name(handling.peer()), promised, handling.seq(), request, n);
+    report(
+        handling.seq(),
+        handling.reply(),
+        text,
+        List.of(handling.deliver, now.at()),
+        null,
+        step(now.at(), handling.peer(), "has promised %s", promised),
+        step(handling.reply(), "refuses %s %d", request, n));
   }
 
   /**

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
+import paxoslab.trace.Finding.Step;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
@@ -76,7 +77,22 @@ final class ValueAdopted extends Monitor {
     String other = otherReading(round, highest);
     // Where it asked the others, it should have asked itself.
     String where = other.isEmpty() || !round.ownPromise.isUnasked() ? send.at() : round.beganAt;
-    report(args.seq(), send.id(), send.from(), where, text + other + why, evidence, cause);
+    report(
+        args.seq(),
+        send.id(),
+        send.from(),
+        where,
+        text + other + why,
+        evidence,
+        cause,
+        step(
+            accepted,
+            highest.acceptor(),
+            "accepted %s at ballot %d",
+            Brief.of(highest.va()),
+            highest.na()),
+        new Step(highest.at(), "The promises demand " + Brief.of(highest.va())),
+        step(send, "sends accept %d with %s%s", args.n(), Brief.of(value), further(other + why)));
   }
 
   /**

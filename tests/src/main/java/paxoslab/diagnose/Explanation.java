@@ -144,7 +144,9 @@ public final class Explanation {
 
   /** The student's line and the event, or empty. */
   public String where() {
-    int lost = lostAt();
+    Optional<Finding.Step> blamed =
+        finding.blamed().filter(step -> finding.law() != null && step.event() < finding.at());
+    int lost = blamed.map(Finding.Step::event).orElseGet(this::lostAt);
     String event =
         finding.at() == TraceEvent.NONE
             ? null

@@ -25,6 +25,9 @@ public final class Verdict {
   /** The most letters that the last row of a class reads at a glance. */
   public static final int LONGEST = 60;
 
+  /** So many letters fit into two lines of a small window, and most often into one. */
+  private static final int WIDE = 110;
+
   private static final String TWO_VALUES = "Two values were chosen";
 
   private static final Map<String, String> WORDS =
@@ -153,6 +156,19 @@ public final class Verdict {
   /** The verdict on a finding, on one line and without a full stop. */
   public static String of(Finding finding, Trace trace) {
     return Brief.oneLine(verdict(finding, trace));
+  }
+
+  /**
+   * The same for a wide line. A clause alone, or a rule's title, may name nothing that is wrong, so
+   * there it is the whole fault.
+   */
+  public static String inFull(Finding finding, Trace trace) {
+    String brief = of(finding, trace);
+    String fault = Brief.oneLine(FAULT.split(finding.text(), 2)[0]);
+    boolean titled = finding.ruleInWords().map(RuleEntry::title).filter(brief::equals).isPresent();
+    // The sentence about a late write begins with all that is wrong.
+    boolean cut = fault.startsWith(brief + ",") && !Cause.WRITTEN_LATE.id().equals(finding.cause());
+    return (titled || cut) && fault.length() <= WIDE ? fault : brief;
   }
 
   private static String verdict(Finding finding, Trace trace) {

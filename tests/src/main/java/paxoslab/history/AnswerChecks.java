@@ -15,6 +15,7 @@ import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Finding.Step;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -216,12 +217,9 @@ public abstract class AnswerChecks {
     evidence.add(again.call());
     String renumbered = renumbered(sends);
     String also = alsoOf(again, evidence);
-    String text =
-        "%s took effect more than once: %s %s. %s sent %s %s%s%s%s."
+    String sent =
+        "%s sent %s %s%s%s%s"
             .formatted(
-                words(again),
-                misfit == again ? "it" : words(misfit),
-                shows,
                 name(again.call().peer()),
                 call(again),
                 sends.size() == 1 ? "once" : sends.size() + " times",
@@ -231,6 +229,9 @@ public abstract class AnswerChecks {
                         + " the network delivered it %d times".formatted(arrivals)
                     : "",
                 also);
+    String text =
+        "%s took effect more than once: %s %s. %s."
+            .formatted(words(again), misfit == again ? "it" : words(misfit), shows, sent);
     // With several numbers it is the client that makes many operations of one.
     if (!renumbered.isEmpty()) {
       text = name(again.call().peer()) + " asked again with a new number, so " + text;
@@ -240,7 +241,11 @@ public abstract class AnswerChecks {
     if (applied != null) {
       evidence.add(applied);
     }
-    Finding finding = finding(once, misfit, line, text, evidence);
+    List<Step> steps =
+        List.of(
+            new Step((line == null ? again.call() : line).id(), sent),
+            new Step(misfit.result().id(), words(misfit) + " " + shows));
+    Finding finding = finding(once, misfit, line, text, evidence).saying(text, steps);
     return (applied == null ? finding : finding.shownBy(finding.evidence(), applied.at()))
         .because(line == null ? null : Cause.RENUMBERED.id())
         .marking(

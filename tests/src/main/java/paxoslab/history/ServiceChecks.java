@@ -14,6 +14,7 @@ import paxoslab.history.Model.State;
 import paxoslab.rules.Cause;
 import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Finding.Step;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -252,7 +253,17 @@ public final class ServiceChecks extends AnswerChecks {
         finding
             .saying(
                 "%s answered %s differently when asked again: first %s, then %s%s"
-                    .formatted(name(last.from()), words(one), Brief.of(right), Brief.of(told), why))
+                    .formatted(name(last.from()), words(one), Brief.of(right), Brief.of(told), why),
+                List.of(
+                    new Step(
+                        first.id(),
+                        "%s answered %s to %s"
+                            .formatted(name(last.from()), Brief.of(right), words(one))),
+                    new Step(
+                        last.id(),
+                        "%s was asked again, and answered %s%s"
+                            .formatted(
+                                name(last.from()), Brief.of(told), why.replaceFirst("\\.$", "")))))
             .at(one.result().id(), last.from())
             .because(Cause.REPEATED_READ.id())
             .shownBy(proof, last.at())

@@ -71,7 +71,9 @@ final class Correction {
         .map(
             line ->
                 finding
-                    .saying("%s A change at %s repairs it.".formatted(finding.text(), line))
+                    .saying(
+                        "%s A change at %s repairs it.".formatted(finding.text(), line),
+                        finding.steps())
                     .shownBy(finding.evidence(), line));
   }
 

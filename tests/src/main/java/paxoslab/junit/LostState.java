@@ -303,7 +303,8 @@ final class LostState {
             found ->
                 found.saying(
                     "%s Its answer changed at %s."
-                        .formatted(finding.text().replaceFirst("(?<!\\.)$", "."), found.where())));
+                        .formatted(finding.text().replaceFirst("(?<!\\.)$", "."), found.where()),
+                    finding.steps()));
   }
 
   private Finding told(Loss loss) {
@@ -329,8 +330,12 @@ final class LostState {
     // The promise that binds the peer, its loss, and the wrong answer: nothing in between matters.
     List<Integer> marks =
         finding.marks().stream().filter(id -> id < event || id == finding.at()).toList();
+    String step =
+        text.replaceFirst("^It", index.name(finding.peer()))
+            .replaceAll(" \\(event \\d+\\)|\\.$", "")
+            .replace("since event " + event, "since this step");
     return finding
-        .saying(finding.text() + " " + text)
+        .extended(finding.text() + " " + text, new Finding.Step(event, step))
         .shownBy(
             FailedRun.with(finding.evidence(), event),
             loss.line() == null ? finding.where() : loss.line())

@@ -246,7 +246,9 @@ record MisappliedOperation(
   private Finding told(Finding finding, @Nullable String line, String text, Cause cause) {
     return finding
         .at(finding.at(), get.answer().from())
-        .saying(finding.text() + text)
+        .extended(
+            finding.text() + text,
+            new Finding.Step(get.answer().id(), text.strip().replaceFirst("\\.$", ""), true))
         .shownBy(finding.evidence(), line)
         .because(cause.id());
   }

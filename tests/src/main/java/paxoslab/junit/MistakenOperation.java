@@ -10,6 +10,7 @@ import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Finding.Step;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.LabRequest;
@@ -103,6 +104,10 @@ final class MistakenOperation {
                     && !reply.reply().equals(answer.msg()));
   }
 
+  private String asked(Send send) {
+    return run.index.name(send.from()) + "'s " + StoreText.request(send.msg());
+  }
+
   private Finding told(Reply before) {
     Send other = sent(before);
     boolean reused = isReused(other);
@@ -116,16 +121,14 @@ final class MistakenOperation {
                     StoreText.request(request.msg()),
                     server,
                     run.finding.text())
-            : "%s took %s's %s for %s's %s, which it had answered before. So %s"
-                .formatted(
-                    server,
-                    run.index.name(request.from()),
-                    StoreText.request(request.msg()),
-                    run.index.name(other.from()),
-                    StoreText.request(other.msg()),
-                    run.finding.text());
+            : "%s took %s for %s, which it had answered before. So %s"
+                .formatted(server, asked(request), asked(other), run.finding.text());
     return run.finding
-        .saying(text)
+        .extended(
+            text,
+            new Step(before.id(), "%s answered %s".formatted(server, asked(other))),
+            new Step(
+                answer.id(), "%s took %s for that operation".formatted(server, asked(request))))
         .at(run.finding.at(), reused ? request.from() : answer.from())
         .because((reused ? Cause.NUMBER_REUSED : Cause.TAKEN_FOR_ANOTHER).id())
         .shownBy(

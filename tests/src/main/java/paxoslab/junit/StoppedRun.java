@@ -246,7 +246,8 @@ final class StoppedRun {
                     .saying(
                         "%s That is probably why %s."
                             .formatted(
-                                noticed.text().replaceFirst("(?<!\\.)$", "."), suspected().text()))
+                                noticed.text().replaceFirst("(?<!\\.)$", "."), suspected().text()),
+                        noticed.steps())
                     .shownBy(noticed.evidence(), noticed.where())
                     .because(noticed.rule()));
   }

@@ -1,7 +1,9 @@
 package paxoslab.trace;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
@@ -24,6 +26,8 @@ import paxoslab.rules.Severity;
  *     and stories point at these. Empty where no event matters more than the others
  * @param law the rule in words if it is a lab's own; null if the catalogue has it. Ids of laws
  *     belong to their lab, so two labs may use the same one
+ * @param steps the proof in the order of time, as pictures number it; empty if the sentence is all
+ *     that the finding says
  */
 public record Finding(
     String rule,
@@ -35,10 +39,30 @@ public record Finding(
     @Nullable String where,
     @Nullable String cause,
     List<Integer> marks,
-    @Nullable RuleEntry law) {
+    @Nullable RuleEntry law,
+    List<Step> steps) {
+
+  /**
+   * One event of a proof, in words that need no other step's.
+   *
+   * @param text without a full stop
+   * @param blamed true if the finding's line belongs to this step, although it shows at another
+   */
+  public record Step(int event, String text, boolean blamed) {
+    public Step(int event, String text) {
+      this(event, text, false);
+    }
+  }
+
   public Finding {
     evidence = List.copyOf(evidence);
     marks = List.copyOf(marks);
+    steps =
+        steps.stream()
+            .filter(step -> step.event != TraceEvent.NONE)
+            .distinct()
+            .sorted(Comparator.comparingInt(Step::event))
+            .toList();
   }
 
   /** A finding that shows at no event, and concerns no peer. */
@@ -49,43 +73,65 @@ public record Finding(
 
   /** The same where it costs nothing. */
   public Finding asAdvice() {
-    return new Finding(rule, Severity.ADVICE, at, peer, text, evidence, where, cause, marks, law);
+    return new Finding(
+        rule, Severity.ADVICE, at, peer, text, evidence, where, cause, marks, law, steps);
   }
 
   /** The same as something that didn't happen in time. */
   public Finding asBound() {
-    return new Finding(rule, Severity.BOUND, at, peer, text, evidence, where, cause, marks, law);
+    return new Finding(
+        rule, Severity.BOUND, at, peer, text, evidence, where, cause, marks, law, steps);
   }
 
   /** The same at another event, of another peer. */
   public Finding at(int event, int by) {
-    return new Finding(rule, severity, event, by, text, evidence, where, cause, marks, law);
+    return new Finding(rule, severity, event, by, text, evidence, where, cause, marks, law, steps);
   }
 
-  /** The same in other words. */
+  /** The same in other words, which its steps would no longer fit. */
   public Finding saying(String words) {
-    return new Finding(rule, severity, at, peer, words, evidence, where, cause, marks, law);
+    return saying(words, List.of());
+  }
+
+  /** The same in other words, and with other steps. */
+  public Finding saying(String words, List<Step> proof) {
+    return new Finding(rule, severity, at, peer, words, evidence, where, cause, marks, law, proof);
+  }
+
+  /**
+   * The same in a longer sentence, with steps for what that adds. If the finding had no steps, its
+   * old sentence becomes one.
+   */
+  public Finding extended(String words, Step... more) {
+    List<Step> own = steps.isEmpty() ? List.of(new Step(at, text.replaceFirst("\\.$", ""))) : steps;
+    return saying(words, Stream.concat(own.stream(), Stream.of(more)).toList());
   }
 
   /** The same with its proof and the student's line. */
   public Finding shownBy(List<Integer> events, @Nullable String line) {
     List<Integer> seen = marks.stream().filter(events::contains).toList();
-    return new Finding(rule, severity, at, peer, text, events, line, cause, seen, law);
+    return new Finding(rule, severity, at, peer, text, events, line, cause, seen, law, steps);
   }
 
   /** The same with the id of its cause. */
   public Finding because(@Nullable String why) {
-    return new Finding(rule, severity, at, peer, text, evidence, where, why, marks, law);
+    return new Finding(rule, severity, at, peer, text, evidence, where, why, marks, law, steps);
   }
 
   /** The same with the events that a reader has to see. */
   public Finding marking(List<Integer> events) {
-    return new Finding(rule, severity, at, peer, text, evidence, where, cause, events, law);
+    return new Finding(rule, severity, at, peer, text, evidence, where, cause, events, law, steps);
   }
 
   /** The same about a law of the run's lab. */
   public Finding by(RuleEntry lawOfLab) {
-    return new Finding(rule, severity, at, peer, text, evidence, where, cause, marks, lawOfLab);
+    return new Finding(
+        rule, severity, at, peer, text, evidence, where, cause, marks, lawOfLab, steps);
+  }
+
+  /** The last step to which the finding's line belongs; empty if no step says so. */
+  public Optional<Step> blamed() {
+    return steps.stream().filter(Step::blamed).reduce((earlier, later) -> later);
   }
 
   /** The rule in words; empty if this version doesn't know it. */
@@ -107,6 +153,6 @@ public record Finding(
       String text,
       List<Integer> evidence,
       @Nullable String where) {
-    this(rule, severity, at, peer, text, evidence, where, null, List.of(), null);
+    this(rule, severity, at, peer, text, evidence, where, null, List.of(), null, List.of());
   }
 }

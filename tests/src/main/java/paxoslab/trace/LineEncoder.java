@@ -78,6 +78,18 @@ final class LineEncoder {
     if (!finding.marks().isEmpty()) {
       key("marks").append(finding.marks().toString().replace(" ", ""));
     }
+    if (!finding.steps().isEmpty()) {
+      key("steps").append('[');
+      for (Finding.Step step : finding.steps()) {
+        JsonText.next(out).append('{');
+        number("event", step.event()).text("text", step.text());
+        if (step.blamed()) {
+          key("blamed").append(true);
+        }
+        end();
+      }
+      out.append(']');
+    }
     RuleEntry law = finding.law();
     if (law != null) {
       text("law", law.sentence()).text("source", law.source()).text("question", law.question());

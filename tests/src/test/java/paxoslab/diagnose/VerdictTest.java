@@ -180,4 +180,14 @@ class VerdictTest {
                     + " done(0) to p2."))
         .isEqualTo("p0 never reported its done(0) to p2");
   }
+
+  @Test
+  void aWideLineHasTheWholeFaultWhereItsFirstClauseNamesNone() {
+    String fault = "s0 led again in term 3, and still counted the entries of term 1";
+    Finding finding = Finding.of(Rules.LESSON, fault + ": it answered too soon.");
+    var trace = TraceBuilder.peers(3).trace();
+
+    assertThat(Verdict.of(finding, trace)).isEqualTo("s0 led again in term 3");
+    assertThat(Verdict.inFull(finding, trace)).isEqualTo(fault);
+  }
 }

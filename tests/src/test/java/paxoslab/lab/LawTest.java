@@ -82,6 +82,41 @@ class LawTest {
   }
 
   @Test
+  void momentsGiveTheStepsOfAProofTheirWords() {
+    run.prepare(0, 1, 5);
+    int first = run.last() - 1;
+    run.prepare(2, 1, 6);
+    Law law =
+        Law.of("one", "One ballot.")
+            .answers(
+                PrepareArgs.class,
+                (now, prepare, answer) ->
+                    now.step("{p} tells {other} %d %s", answer.n(), "{p}%")
+                        .mustStay(now.node(), answer.n(), "Two."));
+    assertThat(findings(law).get(0).steps())
+        .containsExactly(
+            new Finding.Step(first, "p1 tells p0 5 {p}%"),
+            new Finding.Step(run.last() - 1, "p1 tells p2 6 {p}%"));
+  }
+
+  @Test
+  void aCauseGivesItsLineAndADeedWithoutWordsHasTheSentence() {
+    run.prepare(0, 1, 5);
+    Law law =
+        Law.of("silence", "Nobody answers.")
+            .answers(
+                PrepareArgs.class,
+                (now, prepare, answer) ->
+                    now.breaks("{p} answered.", now.sent().cause("{p} asks")));
+    Finding finding = findings(law).get(0);
+    TraceEvent sent = run.trace().events().get(finding.blamed().orElseThrow().event());
+    assertThat(finding.steps())
+        .extracting(Finding.Step::text)
+        .containsExactly("p0 asks", "p1 answered");
+    assertThat(finding.where()).isEqualTo(sent.at()).isNotEqualTo("PaxosPeer.java:80");
+  }
+
+  @Test
   void nodeIsNamedInEachSentence() {
     run.prepare(0, 1, 5);
     Law law =

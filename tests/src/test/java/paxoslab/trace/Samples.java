@@ -64,6 +64,10 @@ final class Samples {
         new Finding("r", Severity.HARD, 3, 1, "text", List.of(1, 3), "PaxosPeer.java:8"),
         new Finding("s", Severity.BOUND, -1, -1, "text", List.of(), null).because("duel"),
         new Finding("u", Severity.HARD, 3, 1, "text", List.of(0, 1, 3), null)
+            .saying(
+                "text",
+                List.of(
+                    new Finding.Step(1, "p0 \"asks\"", true), new Finding.Step(3, "p1 answers")))
             .marking(List.of(1, 3)),
         new Finding("t", Severity.ADVICE, 0, 0, "text", List.of(0), null)
             .by(RuleEntry.ofLab(Severity.ADVICE, "t", "It is so.", "a paper", "Why?")));
