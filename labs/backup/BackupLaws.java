@@ -39,14 +39,18 @@ final class BackupLaws {
         .from("handout, Before the primary answers")
         .asks("What does {p} compare when a copy arrives, before it says yes?")
         .receivesAnswer(
-            PingArgs.class, (now, ping, answer) -> now.learns(now.node(), answer.view().number()))
+            PingArgs.class,
+            (now, ping, answer) ->
+                now.step("{p} learns of view %d", answer.view().number())
+                    .learns(now.node(), answer.view().number()))
         .answers(
             CopyArgs.class,
             (now, copy, answer) -> {
               if (answer.ok()) {
                 String sentence =
                     "{p} obeyed %s, the primary of view {new}, but knew of view {old}.";
-                now.mustNotFall(now.node(), copy.view(), sentence.formatted(now.other()));
+                now.step("{p} says yes to {other}'s copy of view %d", copy.view())
+                    .mustNotFall(now.node(), copy.view(), sentence.formatted(now.other()));
               }
             });
   }
@@ -82,14 +86,15 @@ final class BackupLaws {
         (now, view, last) -> {
           String backup = last.view().backup();
           if (!List.of("", last.view().primary(), backup).contains(view.primary())) {
-            now.breaks(
-                "%s made %s the primary of view %d, and %s was the backup."
-                    .formatted(
-                        now.node(),
-                        view.primary(),
-                        view.number(),
-                        backup.isEmpty() ? "nobody" : backup),
-                last.since());
+            now.step("{p} makes %s the primary of view %d", view.primary(), view.number())
+                .breaks(
+                    "%s made %s the primary of view %d, and %s was the backup."
+                        .formatted(
+                            now.node(),
+                            view.primary(),
+                            view.number(),
+                            backup.isEmpty() ? "nobody" : backup),
+                    last.step());
           }
         });
   }
@@ -107,10 +112,13 @@ final class BackupLaws {
         (now, view, last) -> {
           String primary = last.view().primary();
           if (!ready.contains(List.of(primary, last.view().number()))) {
-            now.breaks(
-                "%s began view %d, and %s had not been ready for view %d."
-                    .formatted(now.node(), view.number(), primary, last.view().number()),
-                last.since());
+            now.step(
+                    "{p} begins view %d before %s has said that it is ready",
+                    view.number(), primary)
+                .breaks(
+                    "%s began view %d, and %s had not been ready for view %d."
+                        .formatted(now.node(), view.number(), primary, last.view().number()),
+                    last.step());
           }
         });
   }

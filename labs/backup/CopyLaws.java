@@ -109,12 +109,15 @@ final class CopyLaws {
   }
 
   private static void replaced(Copy had, Copy older, Moment shows) {
-    older.since.breaks(
-        "%s replaced its accounts with an older copy: %s had arrived, and then %s, which %s had sent before."
-            .formatted(
-                shows.node(), balance(had.since), balance(older.since), older.since.other()),
-        had.since,
-        shows);
+    older
+        .since
+        .step("An older copy with %s arrives late, and {p} takes it", balance(older.since))
+        .breaks(
+            "%s replaced its accounts with an older copy: %s had arrived, and then %s, which %s had sent before."
+                .formatted(
+                    shows.node(), balance(had.since), balance(older.since), older.since.other()),
+            had.since.step("{p} gets a copy with %s", balance(had.since)),
+            shows.step("{p} goes on from the older copy"));
   }
 
   /**
@@ -167,17 +170,21 @@ final class CopyLaws {
                     .findFirst()
                     .ifPresent(
                         sent ->
-                            sent.breaks(
-                                "%s didn't tell %s that %s's deposit of %d was done: it sent %s. So %2$s did the deposit again, and answered %6$d."
-                                    .formatted(
-                                        sent.node(),
-                                        now.node(),
-                                        now.other(),
-                                        deposit.amount(),
-                                        sent.words(),
-                                        answer.balance()),
-                                first,
-                                now));
+                            sent.step(
+                                    "{p} sends {other} a copy that doesn't say that the deposit is done")
+                                .breaks(
+                                    "%s didn't tell %s that %s's deposit of %d was done: it sent %s. So %2$s did the deposit again, and answered %6$d."
+                                        .formatted(
+                                            sent.node(),
+                                            now.node(),
+                                            now.other(),
+                                            deposit.amount(),
+                                            sent.words(),
+                                            answer.balance()),
+                                    first,
+                                    now.step(
+                                        "{p} does the deposit again, and answers %d",
+                                        answer.balance())));
               }
             });
   }

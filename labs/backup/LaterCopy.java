@@ -80,14 +80,15 @@ final class LaterCopy {
             ? "%s took a deposit as the primary of view %d, although it had got %s's copy of view %d"
             : "%s kept its own accounts of view %d, because %s's copy of view %d had no higher version";
     copy.since()
+        .step("{p} gets {other}'s copy of view %d", copy.args().view())
         .explains(
-            now,
+            now.step("{p} answers %d instead of %d", balance, copy.least(deposit)),
             "%s: so it answered %d instead of %d."
                 .formatted(
                     cause.formatted(
                         now.node(), had.args().view(), copy.since().other(), copy.args().view()),
                     balance,
                     copy.least(deposit)),
-            had.since());
+            had.since().step("{p} has accounts of view %d", had.args().view()));
   }
 }

@@ -4,7 +4,6 @@ import backup.api.CopyArgs;
 import backup.api.DepositArgs;
 import backup.api.PingArgs;
 import backup.api.View;
-import backup.api.ViewArgs;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,6 +83,7 @@ final class PrimaryLaws {
               && !isAlone(now.node(), known.view())) {
             late.since()
                 .sent()
+                .step("{p} sends a ping")
                 .breaks(
                     "%s went back to view %d when a late answer to its ping arrived: it knew view %d, but answered %s's %s alone."
                         .formatted(
@@ -92,9 +92,10 @@ final class PrimaryLaws {
                             known.view().number(),
                             now.other(),
                             kind(deposit)),
-                    known.since(),
-                    late.since(),
-                    now);
+                    known.since().step("{p} learns of view %d", known.view().number()),
+                    late.since()
+                        .cause("The late answer to that ping brings view %d", late.view().number()),
+                    now.step("{p} answers {other} alone"));
           }
         });
   }
@@ -119,10 +120,11 @@ final class PrimaryLaws {
                     .filter(its -> !now.other().equals(now.node()))
                     .ifPresent(
                         its ->
-                            now.breaks(
-                                "%s sent %s a copy of its accounts, but %s."
-                                    .formatted(now.node(), now.other(), primary(its.view())),
-                                its.since())))
+                            now.step("{p} sends {other} its accounts all the same")
+                                .breaks(
+                                    "%s sent %s a copy of its accounts, but %s."
+                                        .formatted(now.node(), now.other(), primary(its.view())),
+                                    its.step())))
         .answers(
             DepositArgs.class,
             (now, deposit, answer) -> {
@@ -132,14 +134,15 @@ final class PrimaryLaws {
                     .filter(its -> !its.view().primary().equals(now.node()))
                     .ifPresent(
                         its ->
-                            now.breaks(
-                                "%s answered %s's %s, but knew that %s."
-                                    .formatted(
-                                        now.node(),
-                                        now.other(),
-                                        kind(deposit),
-                                        primary(its.view())),
-                                its.since()));
+                            now.step("{p} answers {other} all the same")
+                                .breaks(
+                                    "%s answered %s's %s, but knew that %s."
+                                        .formatted(
+                                            now.node(),
+                                            now.other(),
+                                            kind(deposit),
+                                            primary(its.view())),
+                                    its.step()));
               }
             });
   }
@@ -176,7 +179,8 @@ final class PrimaryLaws {
           if (answer.ok() && !confirmed.covers(now, deposit)) {
             Moment refusal = refused.get(now.node());
             String request =
-                (now.follows(asked.get(operation(now.node(), deposit))) ? "repeated " : "") + kind(deposit);
+                (now.follows(asked.get(operation(now.node(), deposit))) ? "repeated " : "")
+                    + kind(deposit);
             String when =
                 refusal != null && !now.follows(refusal)
                     ? "although its backup %s had refused it"
@@ -188,17 +192,20 @@ final class PrimaryLaws {
                 .filter(its -> !its.view().backup().isEmpty())
                 .ifPresent(
                     its ->
-                        now.breaks(
-                            "%s answered %s's %s %s: %s is the backup of view %d, so %1$s needs its yes, or must wait for view %d."
-                                .formatted(
-                                    now.node(),
-                                    now.other(),
-                                    request,
-                                    when.formatted(its.view().backup()),
-                                    its.view().backup(),
-                                    its.view().number(),
-                                    its.view().number() + 1),
-                            its.since()));
+                        now.step(
+                                "{p} answers {other}'s %s without a yes from %s",
+                                request, its.view().backup())
+                            .breaks(
+                                "%s answered %s's %s %s: %s is the backup of view %d, so %1$s needs its yes, or must wait for view %d."
+                                    .formatted(
+                                        now.node(),
+                                        now.other(),
+                                        request,
+                                        when.formatted(its.view().backup()),
+                                        its.view().backup(),
+                                        its.view().number(),
+                                        its.view().number() + 1),
+                                its.step()));
           }
         });
   }
@@ -252,23 +259,29 @@ final class PrimaryLaws {
           if (ping != null && !next.equals(old) && next.equals(last.view().backup())) {
             // A primary may repeat an answer that its backup has from an earlier copy.
             deposits.getOrDefault(old, Map.of()).entrySet().stream()
-                .filter(its -> its.getKey().opId() > known.getOrDefault(List.of(next, its.getKey().clientId()), Integer.MIN_VALUE))
+                .filter(
+                    its ->
+                        its.getKey().opId()
+                            > known.getOrDefault(
+                                List.of(next, its.getKey().clientId()), Integer.MIN_VALUE))
                 .map(Map.Entry::getValue)
                 .filter(deposit -> ping.follows(deposit))
                 .filter(deposit -> copy == null || !copy.follows(deposit))
                 .findFirst()
                 .ifPresent(
                     deposit ->
-                        ping.breaks(
-                            "%s said that it was ready for view %d, but its backup %s had not confirmed %s's deposit. So %3$s became the primary of view %5$d without it."
-                                .formatted(
-                                    old,
-                                    last.view().number(),
-                                    next,
-                                    deposit.other(),
-                                    view.number()),
-                            deposit,
-                            now));
+                        ping.step("{p} says that it is ready, although %s lacks that deposit", next)
+                            .breaks(
+                                "%s said that it was ready for view %d, but its backup %s had not confirmed %s's deposit. So %3$s became the primary of view %5$d without it."
+                                    .formatted(
+                                        old,
+                                        last.view().number(),
+                                        next,
+                                        deposit.other(),
+                                        view.number()),
+                                deposit.step("{p} gets {other}'s deposit"),
+                                now.step(
+                                    "{p} makes %s the primary of view %d", next, view.number())));
           }
         });
   }

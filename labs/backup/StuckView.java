@@ -59,24 +59,27 @@ final class StuckView {
       return;
     } else if (!ready) {
       if (unready != null && unready.millisSince(begun) > OVERDUE && !isSilent(view.backup(), unready)) {
-        unready.breaks(
-            "%s has not said for %d ms that it is ready for view %d: so nobody can take over."
-                .formatted(view.primary(), unready.millisSince(begun), view.number()),
-            begun);
+        unready
+            .step("%d ms later, {p} still is not ready", unready.millisSince(begun))
+            .breaks(
+                "%s has not said for %d ms that it is ready for view %d: so nobody can take over."
+                    .formatted(view.primary(), unready.millisSince(begun), view.number()),
+                begun.step("{p} begins view %d", view.number()));
       }
     } else if (isSilent(view.primary(), end) != isSilent(view.backup(), end)
         && !view.backup().isEmpty()) {
       boolean primary = isSilent(view.primary(), end);
       Moment last = heard.get(primary ? view.primary() : view.backup());
-      told.breaks(
-          "%s keeps %s as the %s of view %d, although it has not heard it for %d ms."
-              .formatted(
-                  told.node(),
-                  last.other(),
-                  primary ? "primary" : "backup",
-                  view.number(),
-                  end.millisSince(last)),
-          last);
+      told.step("{p} still keeps view %d", view.number())
+          .breaks(
+              "%s keeps %s as the %s of view %d, although it has not heard it for %d ms."
+                  .formatted(
+                      told.node(),
+                      last.other(),
+                      primary ? "primary" : "backup",
+                      view.number(),
+                      end.millisSince(last)),
+              last.step("{p} hears {other} for the last time"));
     }
   }
 

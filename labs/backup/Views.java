@@ -15,7 +15,17 @@ import paxoslab.lab.Moment;
 /** The views that each server knows, because the view service has told it of them. */
 final class Views {
   /** A view, and when a server learned or told of it. */
-  record Known(View view, Moment since) {}
+  record Known(View view, Moment since) {
+    Moment step() {
+      return since.step(
+          "{p} knows view %d: %s is the primary, and %s is the backup",
+          view.number(), orNobody(view.primary()), orNobody(view.backup()));
+    }
+
+    private static String orNobody(String server) {
+      return server.isEmpty() ? "nobody" : server;
+    }
+  }
 
   private final Map<String, List<Known>> all = new HashMap<>();
 

@@ -42,15 +42,23 @@ final class KvLaws {
               }
               int number = its.operation().opId();
               if (number == asked.opId()) {
-                now.breaks(
-                    "%s gave %s the number %d, which an earlier operation had: servers take it for a copy."
-                        .formatted(now.node(), now.operation(), number),
-                    its.sent());
+                now.step(
+                        "{p} gives %s the same number, so servers take it for a copy",
+                        now.operation())
+                    .breaks(
+                        "%s gave %s the number %d, which an earlier operation had: servers take it for a copy."
+                            .formatted(now.node(), now.operation(), number),
+                        its.sent()
+                            .step("{p} sends %s as operation %d", its.sent().operation(), number));
               } else if (number < asked.opId() && !answered.contains(its.operation())) {
-                now.breaks(
-                    "%s had no answer to operation %d, and sent %s as operation %d."
-                        .formatted(now.node(), number, now.operation(), asked.opId()),
-                    its.sent());
+                now.step(
+                        "{p} has no answer yet, and sends %s as operation %d",
+                        now.operation(), asked.opId())
+                    .breaks(
+                        "%s had no answer to operation %d, and sent %s as operation %d."
+                            .formatted(now.node(), number, now.operation(), asked.opId()),
+                        its.sent()
+                            .step("{p} sends %s as operation %d", its.sent().operation(), number));
               }
             })
         .receivesAnswer(
@@ -84,16 +92,17 @@ final class KvLaws {
               String before = answers.putIfAbsent(asked, answer.value());
               Moment first = given.putIfAbsent(asked, now);
               if (before != null && !before.equals(answer.value())) {
-                now.breaks(
-                    "%s answered \"%s\" to %s's %s, and %s had answered \"%s\" before."
-                        .formatted(
-                            now.node(),
-                            answer.value(),
-                            now.other(),
-                            now.operation(),
-                            first.node().equals(now.node()) ? "it" : first.node(),
-                            before),
-                    first);
+                now.step("{p} answers \"%s\" to the same operation", answer.value())
+                    .breaks(
+                        "%s answered \"%s\" to %s's %s, and %s had answered \"%s\" before."
+                            .formatted(
+                                now.node(),
+                                answer.value(),
+                                now.other(),
+                                now.operation(),
+                                first.node().equals(now.node()) ? "it" : first.node(),
+                                before),
+                        first.step("{p} answers \"%s\" to {other}'s %s", before, now.operation()));
               }
             });
   }
@@ -123,13 +132,17 @@ final class KvLaws {
                           && isTwiceIn(String.valueOf(answer.value()), append, appends.keySet())) {
                         Moment first = arrivals.get(0);
                         Moment again = arrivals.get(arrivals.size() - 1);
-                        now.explains(
-                            now,
-                            "{p}'s machine counted %s's %s twice: %s got it, %s got it again, and {p} answered with both."
-                                .formatted(
-                                    first.other(), first.operation(), first.node(), again.node()),
-                            first,
-                            again);
+                        now.step("{p} answers with a value that has \"%s\" twice", append.value())
+                            .explains(
+                                now,
+                                "{p}'s machine counted %s's %s twice: %s got it, %s got it again, and {p} answered with both."
+                                    .formatted(
+                                        first.other(),
+                                        first.operation(),
+                                        first.node(),
+                                        again.node()),
+                                first.step("{p} gets {other}'s %s", first.operation()),
+                                again.step("{p} gets the same operation again"));
                       }
                     }));
   }
@@ -156,10 +169,11 @@ final class KvLaws {
               if (!answer.ok() || so.size() > 1 || so.get(0).time().compareTo(now.time()) < 0) {
                 return;
               } else if (asked.kind() == Kind.GET) {
-                now.explains(
-                    now,
-                    "{p} answered %s's %s from its own memory, without asking its group."
-                        .formatted(now.other(), now.operation()));
+                now.step("{p} answers {other}'s %s from its own memory", now.operation())
+                    .explains(
+                        now,
+                        "{p} answered %s's %s from its own memory, without asking its group."
+                            .formatted(now.other(), now.operation()));
               } else {
                 now.breaksByItself(
                     "{p} said that %s's %s is done, and hadn't told its group of it."

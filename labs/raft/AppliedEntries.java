@@ -91,7 +91,7 @@ final class AppliedEntries {
               }
               if (compare(now.node(), write, reply.text()) instanceof Other its) {
                 tooEarly(now, its.texts())
-                    .ifPresent(deed -> deed.at().explains(now, deed.text(), sent.get(its.texts())));
+                    .ifPresent(deed -> deed.at().explains(now, deed.text(), added(its.texts())));
               }
             });
   }
@@ -126,11 +126,12 @@ final class AppliedEntries {
               } else if (found instanceof LeftOut its) {
                 leftOut(now, its.place());
               } else if (found instanceof Longer its) {
-                now.explains(
-                    now,
-                    "%s answered %s with a later text than that right after its entry %d."
-                        .formatted(now.node(), now.other(), its.place().index()),
-                    sent.get(its.place()));
+                now.step("{p}'s answer to {other} has later words, too")
+                    .explains(
+                        now,
+                        "%s answered %s with a later text than that right after its entry %d."
+                            .formatted(now.node(), now.other(), its.place().index()),
+                        added(its.place()));
               }
               if (!reply.text().contains(write.word())
                   && logs.entriesOf(RaftLaws.operation(write)).keySet().stream()
@@ -198,9 +199,13 @@ final class AppliedEntries {
     return List.of(entry.clientId(), entry.opId());
   }
 
+  private Moment added(Place place) {
+    return sent.get(place).step("{p} adds %s as %s", CommitLaws.word(place, entries), place);
+  }
+
   private void countedTwice(Moment now, Twice its) {
     Entry entry = entries.get(its.again());
-    Moment first = sent.get(its.first());
+    Moment first = added(its.first());
     boolean wentOn =
         log(now.node()).subList(its.first().index(), its.again().index()).stream()
             .map(entries::get)
@@ -213,24 +218,27 @@ final class AppliedEntries {
     } else if (!first.node().equals(now.node())) {
       cause = "didn't know of an operation that was done while %s led".formatted(first.node());
     }
-    now.explains(
-        now,
-        "%s %s: it counted \"%s\" twice, as entries %d and %d."
-            .formatted(now.node(), cause, entry.word(), its.first().index(), its.again().index()),
-        first,
-        sent.get(its.again()));
+    now.step("{p} has applied both: its answer to {other} has \"%s\" twice", entry.word())
+        .explains(
+            now,
+            "%s %s: it counted \"%s\" twice, as entries %d and %d."
+                .formatted(
+                    now.node(), cause, entry.word(), its.first().index(), its.again().index()),
+            first,
+            added(its.again()));
   }
 
   private void leftOut(Moment now, Place place) {
-    now.explains(
-        now,
-        "%s didn't apply entry %d of its log%s: its text lacks %s."
-            .formatted(
-                now.node(),
-                place.index(),
-                now.crashedSince(sent.get(place)) ? " after a crash" : "",
-                CommitLaws.word(place, entries)),
-        sent.get(place));
+    now.step("{p}'s answer to {other} lacks that word")
+        .explains(
+            now,
+            "%s didn't apply entry %d of its log%s: its text lacks %s."
+                .formatted(
+                    now.node(),
+                    place.index(),
+                    now.crashedSince(sent.get(place)) ? " after a crash" : "",
+                    CommitLaws.word(place, entries)),
+            added(place));
   }
 
   /** A server says that a word is done which no majority has, and its own text lacks. */
@@ -244,11 +252,15 @@ final class AppliedEntries {
         .findFirst()
         .ifPresent(
             place ->
-                now.breaks(
-                    "%s took %s's \"%s\" for done when it had applied %s, which has the same opId but is another client's."
-                        .formatted(
-                            now.node(), now.other(), write.word(), CommitLaws.word(place, entries)),
-                    sent.get(place)));
+                now.step("{p} tells {other} that \"%s\" is done", write.word())
+                    .breaks(
+                        "%s took %s's \"%s\" for done when it had applied %s, which has the same opId but is another client's."
+                            .formatted(
+                                now.node(),
+                                now.other(),
+                                write.word(),
+                                CommitLaws.word(place, entries)),
+                        added(place)));
   }
 
   private List<Told> told(Moment now) {
@@ -265,7 +277,14 @@ final class AppliedEntries {
             .map(Entry::word)
             .collect(Collectors.joining());
     if (text.equals(its)) {
-      tooEarly(now, own).ifPresent(deed -> deed.at().breaks(deed.text(), sent.get(own), now));
+      tooEarly(now, own)
+          .ifPresent(
+              deed ->
+                  deed.at()
+                      .breaks(
+                          deed.text(),
+                          added(own),
+                          now.step("{p} answers {other} as if that entry were committed")));
     }
   }
 
@@ -304,7 +323,14 @@ final class AppliedEntries {
                 .formatted(server, leader, committed, message.end(), word, index)
             : "%s committed before it had compared its log with %s's: %2$s had committed up to entry %d, and %1$s applied its own %s as entry %d."
                 .formatted(server, leader, committed, word, index);
-    return Optional.of(new Deed(message.since(), text));
+    return Optional.of(
+        new Deed(
+            message
+                .since()
+                .step(
+                    "{p} hears that {other} has committed entry %d, and applies its own %s",
+                    index, word),
+            text));
   }
 
   /** No leader had committed as far while the server had that entry. */

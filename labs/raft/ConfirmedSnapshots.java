@@ -54,10 +54,14 @@ final class ConfirmedSnapshots {
                   && reply.term() == args.term()
                   && args.prevLogIndex() == its.own()
                   && isLongAfter(now, its.since())) {
-                now.breaks(
-                    "%s takes %s to have all entries up to %d, although %2$s confirmed a snapshot up to entry %d."
-                        .formatted(now.node(), now.other(), its.own(), its.sent()),
-                    its.since());
+                now.step("{other} keeps refusing what follows entry %d", its.own())
+                    .breaks(
+                        "%s takes %s to have all entries up to %d, although %2$s confirmed a snapshot up to entry %d."
+                            .formatted(now.node(), now.other(), its.own(), its.sent()),
+                        its.since()
+                            .step(
+                                "{p} hears {other} confirm the snapshot up to entry %d",
+                                its.sent()));
               }
             });
   }
@@ -79,10 +83,11 @@ final class ConfirmedSnapshots {
     overtaken.remove(List.of(now.other(), args.term()));
     Moment since = confirmed.get(List.of(now.other(), SnapshotLaws.heartbeat(args)));
     if (since != null && isLongAfter(now, since)) {
-      now.breaks(
-          "%s keeps sending %s the snapshot up to entry %d, which %2$s has confirmed."
-              .formatted(now.node(), now.other(), args.snapshot().lastIncludedIndex()),
-          since);
+      now.step("%d ms later, {p} sends the same snapshot again", now.millisSince(since))
+          .breaks(
+              "%s keeps sending %s the snapshot up to entry %d, which %2$s has confirmed."
+                  .formatted(now.node(), now.other(), args.snapshot().lastIncludedIndex()),
+              since.step("{p} hears {other} confirm the snapshot"));
     }
   }
 }

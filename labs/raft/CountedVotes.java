@@ -2,7 +2,6 @@ package raft;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +31,7 @@ final class CountedVotes {
   /** By server and term: when it first heard of that term from somebody else. */
   private final Map<List<Object>, Moment> learned = new HashMap<>();
 
-  private final Set<List<Object>> stood = new HashSet<>();
+  private final Map<List<Object>, Moment> stood = new HashMap<>();
 
   /** By server: the latest election that it is known to have won. */
   private final Map<String, Won> won = new HashMap<>();
@@ -46,7 +45,7 @@ final class CountedVotes {
         .asks("Which answers does {p} count, and is it still in the term in which it asked?")
         .sends(
             VoteArgs.class,
-            (now, vote) -> all.stood.add(List.of(now.node(), vote.term())))
+            (now, vote) -> all.stood.putIfAbsent(List.of(now.node(), vote.term()), now))
         .receives(EntriesArgs.class, (now, args) -> all.learns(now, args.term()))
         .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term()))
         .receivesAnswer(EntriesArgs.class, (now, args, reply) -> all.learns(now, reply.term()))
@@ -83,11 +82,12 @@ final class CountedVotes {
     Moment heard = learned.get(election);
     if (voters.size() >= now.majority()) {
       won.put(now.node(), new Won(term, now));
-    } else if (!stood.contains(election) && heard != null) {
-      now.breaks(
-          "%s sent entries as the leader of term %d, and had only heard of that term from %s."
-              .formatted(now.node(), term, heard.other()),
-          heard);
+    } else if (!stood.containsKey(election) && heard != null) {
+      now.step("{p} leads term %d without an election", term)
+          .breaks(
+              "%s sent entries as the leader of term %d, and had only heard of that term from %s."
+                  .formatted(now.node(), term, heard.other()),
+              heard.step("{p} hears of term %d from {other}", term));
     } else {
       miscounts(now, term, votes, voters.size());
     }
@@ -96,7 +96,19 @@ final class CountedVotes {
   private void miscounts(Moment now, int term, List<Answer> votes, int voters) {
     String only = voters == 1 ? "its own vote" : voters + " votes";
     String leads = "leads term %d with only %s".formatted(term, only);
-    List<Moment> proof = new ArrayList<>(votes.stream().map(Answer::since).toList());
+    List<Moment> proof = new ArrayList<>();
+    Moment began = stood.get(List.of(now.node(), term));
+    if (began != null && !now.crashedSince(began)) {
+      proof.add(began.step("{p} stands for election in term %d", term));
+    }
+    for (Answer vote : votes) {
+      boolean own = vote.voter().equals(now.node());
+      proof.add(own ? vote.since() : vote.since().cause("{p} gets the vote of {other}"));
+    }
+    Moment deed =
+        now.step(
+            "{p} leads, but has only %d of the %d votes that it needs in term %d",
+            voters, now.majority(), term);
     List<Answer> earlier =
         where(now, its -> its.ok() && its.term() < term && !now.crashedSince(its.since()));
     List<Answer> recent = where(now, its -> now.millisSince(its.since()) <= AT_ONCE);
@@ -106,24 +118,25 @@ final class CountedVotes {
     String cause;
     if (last != null && last.ok() && last.term() < term) {
       cause = "counted a vote of term %d in term %d".formatted(last.term(), term);
-      proof.add(last.since());
+      proof.add(last.since().sent().step("{p} asks {other} for its vote in term %d", last.term()));
+      proof.add(last.since().cause("{other}'s vote of term %d arrives late", last.term()));
     } else if (votes.stream().map(Answer::voter).distinct().count() < votes.size()) {
       cause = twice(votes).equals(now.node()) ? "counted its own vote twice" : "counted the vote of %s twice".formatted(twice(votes));
     } else if (!refusals.isEmpty() && voters + refusals.size() >= now.majority()) {
       cause = "counted the refusal of %s as a vote".formatted(refusals.get(0).voter());
-      proof.add(refusals.get(0).since());
+      proof.add(refusals.get(0).since().cause("{p} gets a refusal from {other}"));
     } else if (before != null && !now.crashedSince(before.since()) && last == null) {
       cause = "went on leading when its term %d was over".formatted(before.term());
-      proof.add(before.since());
+      proof.add(before.since().step("{p} leads term %d", before.term()));
     } else if (!earlier.isEmpty()) {
       Answer old = earlier.get(earlier.size() - 1);
       cause = "still counted the votes of its election in term %d".formatted(old.term());
-      proof.add(old.since());
+      proof.add(old.since().step("{p} gets a vote for term %d", old.term()));
     } else {
-      now.breaks("%s %s: a majority is %d.".formatted(now.node(), leads, now.majority()), proof);
+      deed.breaks("%s %s: a majority is %d.".formatted(now.node(), leads, now.majority()), proof);
       return;
     }
-    now.breaks(
+    deed.breaks(
         "%s %s: it %s, and a majority is %d.".formatted(now.node(), cause, leads, now.majority()),
         proof);
   }

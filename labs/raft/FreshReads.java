@@ -135,11 +135,15 @@ final class FreshReads {
                 ? "%s answered a read as the leader of term %d, without making sure that it still leads: %s."
                 : "%s read its text before it had committed an entry of its own term %d: %s.")
             .formatted(now.node(), own.term(), lacks);
+    Moment done = word.since().step("{p} hears from {other} that \"%s\" is done", word.word());
+    Moment leads =
+        own.since().step("{p} leads term %d, and doesn't know yet what is committed", own.term());
+    Moment stale = now.step("{p} answers {other}'s later read without \"%s\"", word.word());
     if (knownBy(now) < word.place().index()) {
-      now.breaks(text, replaced ? List.of(word.since()) : List.of(word.since(), own.since()));
+      stale.breaks(text, replaced ? List.of(done) : List.of(done, leads));
     } else if (!replaced) {
       // It knows the word by now, and only its answer can show when it read the text.
-      now.explains(now, text, word.since(), own.since());
+      stale.explains(now, text, done, leads);
     }
   }
 }

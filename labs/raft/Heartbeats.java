@@ -103,7 +103,13 @@ final class Heartbeats {
       String text =
           "%s sent %s no heartbeat for %d ms%s: so %2$s stood for election, although %1$s led term %d."
               .formatted(last.node(), now.node(), now.millisSince(last), waits, its.term);
-      latest = new Pause(text, last, now);
+      latest =
+          new Pause(
+              text,
+              last.step("{p} leads term %d, and pauses after this message to {other}", its.term),
+              now.step(
+                  "{p} stands for election after %d ms without a heartbeat",
+                  now.millisSince(last)));
     }
   }
 

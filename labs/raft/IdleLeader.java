@@ -152,9 +152,11 @@ final class IdleLeader {
     if (held.isEmpty()) {
       if (!write.word().isEmpty()) {
         String why = all.isEmpty() ? "" : ", as if its entry of an earlier term had not been replaced";
-        now.breaks(
-            "%s leads term %d, and sends no entry for %s%s.".formatted(now.node(), term, word, why),
-            asked.first());
+        now.step("{p} still sends no entry for it")
+            .breaks(
+                "%s leads term %d, and sends no entry for %s%s."
+                    .formatted(now.node(), term, word, why),
+                asked.first().step("{p} gets %s", word));
       }
       return;
     }
@@ -162,37 +164,53 @@ final class IdleLeader {
     long have = 1 + confirmed.values().stream().filter(its -> its >= index).count();
     Moment sent = all.get(held.get());
     if (index <= committed) {
-      now.breaks(
-          "%s has committed %s as entry %d, and doesn't answer it.".formatted(now.node(), word, index),
-          sent,
-          asked.last());
+      now.step("{p} has committed entry %d, but gives no answer", index)
+          .breaks(
+              "%s has committed %s as entry %d, and doesn't answer it."
+                  .formatted(now.node(), word, index),
+              sent.step("{p} adds %s as entry %d", word, index),
+              asked.last().step("{other} asks again"));
     } else if (have >= now.majority() && held.get().term() == term) {
       now.breaks(
           "%s doesn't commit entry %d of its own term, although %d servers have it: a majority is %d."
               .formatted(now.node(), index, have, now.majority()),
           logs.evidence(term, index));
     } else if (logs.at(term, entries.size()).filter(last -> last.term() < term).isPresent()) {
-      now.breaks(
-          "%s waits for %s, entry %d of term %d, and adds no entry of its own term %d: without one it can commit nothing."
-              .formatted(now.node(), word, index, held.get().term(), term),
-          sent);
+      now.step("{p} leads term %d, and can commit nothing without an entry of that term", term)
+          .breaks(
+              "%s waits for %s, entry %d of term %d, and adds no entry of its own term %d: without one it can commit nothing."
+                  .formatted(now.node(), word, index, held.get().term(), term),
+              sent.step("{p} adds %s as %s", word, held.get()));
     }
   }
 
   private void behind(Moment end, Stuck its) {
     Moment last = its.last();
     if (!its.ok() && its.index() > 0) {
-      last.sent().breaks(
-          "%s doesn't go back in its log for %s, which has said for %d ms that it lacks entry %d."
-              .formatted(last.node(), last.other(), last.millisSince(its.first()), its.index()),
-          its.first(), last);
+      last.sent()
+          .step(
+              "%d ms later, {p} still sends only what follows entry %d",
+              last.millisSince(its.first()), its.index())
+          .breaks(
+              "%s doesn't go back in its log for %s, which has said for %d ms that it lacks entry %d."
+                  .formatted(last.node(), last.other(), last.millisSince(its.first()), its.index()),
+              its.first().step("{p} hears that {other} lacks entry %d", its.index()),
+              last);
     } else if (its.ok()
         && its.index() < entries.size()
         && end.millisSince(entries.get(its.index())) > LONG) {
-      last.sent().breaks(
-          "%s doesn't send %s entry %d%s, although %2$s answers, and has all before it."
-              .formatted(last.node(), last.other(), its.index() + 1, unanswered.contains(last.other()) ? " again after a call that got no answer" : ""),
-          entries.get(its.index()));
+      last.sent()
+          .step("{p} still sends {other} messages without that entry")
+          .breaks(
+              "%s doesn't send %s entry %d%s, although %2$s answers, and has all before it."
+                  .formatted(
+                      last.node(),
+                      last.other(),
+                      its.index() + 1,
+                      unanswered.contains(last.other())
+                          ? " again after a call that got no answer"
+                          : ""),
+              entries.get(its.index()).step("{p} has entry %d", its.index() + 1));
     }
   }
 }

@@ -94,7 +94,7 @@ final class MajorityFirst {
     String server = now.node();
     int term = led.getOrDefault(server, 0);
     int index = place.index();
-    List<Moment> proof = new ArrayList<>(List.of(sent));
+    List<Moment> proof = new ArrayList<>(List.of(sent.step("{p} sent %s", place)));
     Optional<MatchIndex.Miscount> miscount = matches.miscount(now, term, index, sent);
     boolean counts = place.term() <= term && (place.term() == term || matches.hasAnswers(now, term));
     String cause;
@@ -109,18 +109,15 @@ final class MajorityFirst {
       proof.addAll(miscount.get().proof());
     } else {
       List<String> having = matches.having(now, term, index);
-      proof.addAll(logs.evidence(term, index));
-      now.breaks(
-          "%s %s: %s had confirmed entry %d, and a majority is %d servers."
-              .formatted(
-                  server,
-                  deed,
-                  having.isEmpty() ? "nobody else" : "only " + String.join(" and ", having),
-                  index,
-                  now.majority()),
-          proof);
+      String who = having.isEmpty() ? "nobody else" : "only " + String.join(" and ", having);
+      logs.evidence(term, index).stream().filter(ack -> ack.follows(sent)).forEach(proof::add);
+      now.step("{p} took entry %d for committed, although %s had confirmed it", index, who)
+          .breaks(
+              "%s %s: %s had confirmed entry %d, and a majority is %d servers."
+                  .formatted(server, deed, who, index, now.majority()),
+              proof);
       return;
     }
-    now.breaks("%s: it %s.".formatted(cause, deed), proof);
+    now.step("{p} %s", deed).breaks("%s: it %s.".formatted(cause, deed), proof);
   }
 }

@@ -33,6 +33,12 @@ final class MatchIndex {
       return args.prevLogIndex() + args.entries().size();
     }
 
+    Moment step() {
+      return reply.ok()
+          ? since.step("{p} heard {other} confirm %s in term %d", entries(end()), args.term())
+          : since.step("{p} heard {other}'s refusal");
+    }
+
     boolean confirms(int term, int index) {
       return reply.ok() && args.term() == term && end() >= index;
     }
@@ -85,17 +91,18 @@ final class MatchIndex {
     stood.put(now.node(), vote);
     Answer old = most(now).get(now.other());
     if (old != null && old.end() > vote.lastLogIndex()) {
-      now.explains(
-          now,
-          "%s kept its indexes of term %d when it won term %d: %s had confirmed %s, but %1$s's log has only %s now."
-              .formatted(
-                  now.node(),
-                  old.args().term(),
-                  vote.term(),
-                  now.other(),
-                  entries(old.end()),
-                  entries(vote.lastLogIndex())),
-          old.since());
+      now.step("{p} stood for term %d with only %s", vote.term(), entries(vote.lastLogIndex()))
+          .explains(
+              now,
+              "%s kept its indexes of term %d when it won term %d: %s had confirmed %s, but %1$s's log has only %s now."
+                  .formatted(
+                      now.node(),
+                      old.args().term(),
+                      vote.term(),
+                      now.other(),
+                      entries(old.end()),
+                      entries(vote.lastLogIndex())),
+              old.step());
     }
   }
 
@@ -115,14 +122,24 @@ final class MatchIndex {
       return;
     } else if (args.term() < vote.term()) {
       if (answer.end() > vote.lastLogIndex()) {
-        now.explains(now, late(answer) + ".", now.sent());
+        now.step(
+                "The answer arrived in term %d, when {p} had only %s",
+                vote.term(), entries(vote.lastLogIndex()))
+            .explains(
+                now,
+                late(answer) + ".",
+                now.sent()
+                    .step(
+                        "{p} sent {other} its log up to entry %d in term %d",
+                        answer.end(), args.term()));
       }
       return;
     }
     boolean again = before != null && before.confirms(args.term(), args.prevLogIndex() + 1);
     if (again && !args.entries().isEmpty() && !countsOnce) {
       repeated.add(List.of(now.node(), now.other()));
-      now.explains(now, twice(answer) + ".", before.since());
+      now.step("{other} confirmed entry %d again", args.prevLogIndex() + 1)
+          .explains(now, twice(answer) + ".", before.step());
     }
     if (before == null || !before.confirms(args.term(), answer.end())) {
       most(now).put(now.other(), answer);
@@ -194,7 +211,7 @@ final class MatchIndex {
                         new Miscount(
                             "%s counted answers instead of servers, so that %s counted twice"
                                 .formatted(leader, yes.get(yes.size() - 1).since().other()),
-                            yes.stream().map(Answer::since).toList()))
+                            yes.stream().map(Answer::step).toList()))
                     : Optional.empty());
   }
 
@@ -221,6 +238,6 @@ final class MatchIndex {
       return Optional.empty();
     }
     Answer last = misread.get(misread.size() - 1);
-    return Optional.of(new Miscount(words.apply(last), List.of(last.since())));
+    return Optional.of(new Miscount(words.apply(last), List.of(last.step())));
   }
 }

@@ -45,12 +45,13 @@ final class NextIndex {
       int lacked = all.get(i).previous();
       for (Refusal earlier : all.subList(0, i)) {
         if (earlier.previous() == lacked) {
-          now.explains(
-              now,
-              "%s's next index for %s fell to %d: %1$s went back as %2$s lacked entry %d, and %1$s went back again at %2$s's second refusal about entry %4$d."
-                  .formatted(now.node(), now.other(), fell, lacked),
-              earlier.since(),
-              all.get(i).since());
+          now.step("{p} goes back again")
+              .explains(
+                  now,
+                  "%s's next index for %s fell to %d: %1$s went back as %2$s lacked entry %d, and %1$s went back again at %2$s's second refusal about entry %4$d."
+                      .formatted(now.node(), now.other(), fell, lacked),
+                  earlier.since().step("{other} lacks entry %d, so {p} goes back", lacked),
+                  all.get(i).since().step("A second refusal about entry %d arrives", lacked));
           return;
         }
       }

@@ -164,8 +164,15 @@ final class OverdueElection {
       timer.since = now;
     } else if (timer.breach == null && now.time().minus(timer.reset.time()).compareTo(LONGEST) > 0) {
       String text = overdue(stopped(now.node(), timer).orElse(cause), now.millisSince(timer.reset));
-      List<Moment> proof = List.of(timer.reset, timer.since);
-      timer.breach = () -> now.breaks(text, proof);
+      List<Moment> proof =
+          List.of(
+              timer.reset.step("{p}'s election timer starts"),
+              timer.since.cause("{p} refuses {other}: that must not reset its timer"));
+      Moment late =
+          now.step(
+              "After %d ms without a leader, {p} still hasn't stood for election",
+              now.millisSince(timer.reset));
+      timer.breach = () -> late.breaks(text, proof);
     }
   }
 
@@ -191,10 +198,12 @@ final class OverdueElection {
     String server = due.node();
     Moment asked = timer.asked;
     if (asked != null && asked.millisSince(due) > STALLED / 2) {
-      asked.breaks(
-          "%s asks for votes in term %d again and again: each election needs a new term."
-              .formatted(server, timer.stood),
-          due);
+      asked
+          .step("%d ms later, {p} still asks for votes in that term", asked.millisSince(due))
+          .breaks(
+              "%s asks for votes in term %d again and again: each election needs a new term."
+                  .formatted(server, timer.stood),
+              due.step("{p} is in term %d", timer.stood));
     } else {
       // Only refusals that follow each other within a timeout can keep a timer from running out.
       boolean often = timer.refused * 600L > end.millisSince(due);

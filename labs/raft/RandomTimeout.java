@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import raft.api.EntriesArgs;
@@ -83,14 +82,19 @@ final class RandomTimeout {
         .filter(other -> terms.stream().allMatch(its -> met(now.node(), other, its)))
         .filter(other -> isSteady(terms.stream().map(its -> its.get(other)).toList()))
         .findFirst()
-        .ifPresent(
-            other ->
-                now.breaks(
-                    "%s stood for election at the same time as %s: they did so in %d terms in a row, as if they waited equally long."
-                        .formatted(now.node(), other, TERMS),
-                    terms.stream()
-                        .flatMap(its -> Stream.of(its.get(now.node()), its.get(other)))
-                        .toList()));
+        .ifPresent(other -> together(now, other, term, terms));
+  }
+
+  private static void together(
+      Moment now, String other, int term, List<Map<String, Moment>> terms) {
+    List<Moment> proof = new ArrayList<>();
+    terms.forEach(its -> proof.addAll(List.of(its.get(now.node()), its.get(other))));
+    proof.add(proof.get(0).step("{p} and %s both stand in term %d", other, term - TERMS + 1));
+    now.step("They meet in each term up to %d, as if they waited equally long", term)
+        .breaks(
+            "%s stood for election at the same time as %s: they did so in %d terms in a row, as if they waited equally long."
+                .formatted(now.node(), other, TERMS),
+            proof);
   }
 
   private static boolean isSteady(List<Moment> stood) {
@@ -115,10 +119,13 @@ final class RandomTimeout {
     if (all.size() == WAITS
         && waited < CALL
         && all.stream().allMatch(wait -> Math.abs(wait.millis() - waited) < AT_ONCE)) {
-      now.breaks(
-          "%s draws no new election timeout: it waited %d ms before each of %d elections."
-              .formatted(now.node(), waited, WAITS),
-          all.subList(WAITS - 3, WAITS).stream().map(Wait::until).toList());
+      now.step("{p} waits %d ms for the %dth time", waited, WAITS)
+          .breaks(
+              "%s draws no new election timeout: it waited %d ms before each of %d elections."
+                  .formatted(now.node(), waited, WAITS),
+              all.subList(WAITS - 3, WAITS - 1).stream()
+                  .map(its -> its.until().step("{p} stands after %d ms", its.millis()))
+                  .toList());
     }
   }
 }

@@ -1,12 +1,12 @@
 package raft;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
@@ -88,17 +88,21 @@ final class RefusedVotes {
     }
     Map<Integer, Moment> terms = refusals.computeIfAbsent(now.node(), any -> new LinkedHashMap<>());
     if (terms.putIfAbsent(vote.term(), now) == null && terms.size() == TERMS) {
-      List<Moment> all = List.copyOf(terms.values());
+      List<Moment> proof = new ArrayList<>();
+      terms.forEach((term, no) -> proof.add(no.step("{p} refuses {other} in term %d", term)));
       Given old = latest.get(now.node());
       // A server that has ever changed its candidate doesn't stick to its first one.
+      boolean free = old == null || changesCandidate || old.candidate().equals(vote.candidateId());
+      if (old != null) {
+        proof.add(free ? old.since() : old.since().step("{p} votes in term %d", old.term()));
+      }
       String cause =
-          old == null || changesCandidate || old.candidate().equals(vote.candidateId())
+          free
               ? "%s refused its vote to %s".formatted(now.node(), vote.candidateId())
               : "%s kept its vote of term %d in later terms: in term %d it refused %s"
                   .formatted(now.node(), old.term(), vote.term(), vote.candidateId());
-      now.breaks(
-          "%s, whose log %s; its own %s.".formatted(cause, words(end), words(own)),
-          Stream.concat(Stream.ofNullable(old).map(Given::since), all.stream()).toList());
+      now.step("But {other}'s log is %s", own.isBehind(end) ? "more up-to-date" : "as up-to-date")
+          .breaks("%s, whose log %s; its own %s.".formatted(cause, words(end), words(own)), proof);
     }
   }
 

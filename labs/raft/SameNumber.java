@@ -68,14 +68,20 @@ final class SameNumber {
 
   private static void breaks(Renumbered its, Moment shows) {
     Moment again = its.again().since();
-    again.breaks(
-        "%s asked for \"%s\" again with a new opId: first %d, then %d. So the text has that word twice."
-            .formatted(
-                again.node(),
-                its.first().write().word(),
-                its.first().write().opId(),
-                its.again().write().opId()),
-        its.first().since(),
-        shows);
+    again
+        .step("{p} asks again, now with opId %d", its.again().write().opId())
+        .breaks(
+            "%s asked for \"%s\" again with a new opId: first %d, then %d. So the text has that word twice."
+                .formatted(
+                    again.node(),
+                    its.first().write().word(),
+                    its.first().write().opId(),
+                    its.again().write().opId()),
+            its.first()
+                .since()
+                .step(
+                    "{p} asks for \"%s\" with opId %d",
+                    its.first().write().word(), its.first().write().opId()),
+            shows.step("{p}'s text has that word twice"));
   }
 }

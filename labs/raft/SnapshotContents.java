@@ -121,25 +121,30 @@ final class SnapshotContents {
     String made = "%s made a snapshot up to entry %d ".formatted(now.node(), index);
     Place last = states.get(index).place();
     if (snapshot.lastIncludedTerm() != last.term()) {
-      now.breaks(
-          made
-              + "with the term %d, and that entry has the term %d."
-                  .formatted(snapshot.lastIncludedTerm(), last.term()),
-          logs.evidence(last.term(), index).stream().limit(1).toList());
+      now.step("{p} gives its snapshot up to that entry the term %d", snapshot.lastIncludedTerm())
+          .breaks(
+              made
+                  + "with the term %d, and that entry has the term %d."
+                      .formatted(snapshot.lastIncludedTerm(), last.term()),
+              logs.evidence(last.term(), index).stream()
+                  .limit(1)
+                  .map(sent -> sent.step("{p} sends %s", last))
+                  .toList());
       return;
     }
     Optional<String> wrong = wrongText(snapshot).or(() -> wrongAnswer(snapshot));
     if (wrong.isEmpty()) {
       taken.remove(now.node());
     } else if (before.isEmpty()) {
-      now.breaksByItself(made + wrong.get() + ".");
+      now.step("{p} makes a snapshot %s", wrong.get()).breaksByItself(made + wrong.get() + ".");
     } else {
       // Its state was right until then, so that is where to look.
       Taken since = before.get(before.size() - 1);
-      now.breaks(
-          "%s %s, and then made one up to entry %d %s."
-              .formatted(now.node(), since.how(), index, wrong.get()),
-          since.since());
+      now.step("{p} made one up to entry %d %s", index, wrong.get())
+          .breaks(
+              "%s %s, and then made one up to entry %d %s."
+                  .formatted(now.node(), since.how(), index, wrong.get()),
+              since.since().step("{p} %s", since.how()));
     }
   }
 
@@ -255,22 +260,26 @@ final class SnapshotContents {
                               done.clientId() == write.clientId()
                                   && done.opId() == write.opId()
                                   && !reply.text().equals(done.text()))) {
-                now.breaks(
-                    "%s %s, in which %s's %s is done, and then didn't give the answer that the snapshot has for it."
-                        .formatted(now.node(), its.how(), now.other(), quoted(write.word(), 0)),
-                    its.since());
+                now.step("{other} asked again, and {p} gave another answer")
+                    .breaks(
+                        "%s %s, in which %s's %s is done, and then didn't give the answer that the snapshot has for it."
+                            .formatted(now.node(), its.how(), now.other(), quoted(write.word(), 0)),
+                        its.since()
+                            .step(
+                                "{p} %s, in which %s is done", its.how(), quoted(write.word(), 0)));
               } else if (!saved.startsWith(OF_MACHINE)
                   && !reply.text().startsWith(saved)
                   && !saved.startsWith(reply.text())) {
-                now.breaks(
-                    "%s %s, whose text is %s, and then answered %s with the text %s."
-                        .formatted(
-                            now.node(),
-                            its.how(),
-                            quoted(saved, 0),
-                            now.other(),
-                            quoted(reply.text(), 0)),
-                    its.since());
+                now.step("{p} answered {other} with the text %s", quoted(reply.text(), 0))
+                    .breaks(
+                        "%s %s, whose text is %s, and then answered %s with the text %s."
+                            .formatted(
+                                now.node(),
+                                its.how(),
+                                quoted(saved, 0),
+                                now.other(),
+                                quoted(reply.text(), 0)),
+                        its.since().step("{p} %s, whose text is %s", its.how(), quoted(saved, 0)));
               }
             });
   }

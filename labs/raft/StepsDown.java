@@ -75,10 +75,11 @@ final class StepsDown {
         && !own.asked.isEmpty()
         && !own.asked.contains(now.other())) {
       // Its list of servers goes on where the election of the earlier term had stopped.
-      now.breaks(
-          "%s asked one server after the other, and went on when its term %d was over: it asked %s in term %d, in which it had said yes to %s."
-              .formatted(now.node(), own.stood, now.other(), term, agreed.other()),
-          agreed);
+      now.step("{p} asks {other} for its vote in that term")
+          .breaks(
+              "%s asked one server after the other, and went on when its term %d was over: it asked %s in term %d, in which it had said yes to %s."
+                  .formatted(now.node(), own.stood, now.other(), term, agreed.other()),
+              agreed.step("{p} says yes to {other} in term %d", term));
     } else if (term > own.stood) {
       own.stood = term;
       own.asked.clear();
@@ -97,10 +98,12 @@ final class StepsDown {
       } else if (!own.sendsAtOnce) {
         deed = "waited for one server after the other, and went on";
       }
-      now.breaks(
-          "%s %s when its term %d was over: it sent as the leader of term %d, of which it had only heard from %s."
-              .formatted(now.node(), deed, own.led, term, since.other()),
-          since);
+      now.step("{p} sends as the leader of term %d, which it never won", term)
+          .breaks(
+              "%s %s when its term %d was over: it sent as the leader of term %d, of which it had only heard from %s."
+                  .formatted(now.node(), deed, own.led, term, since.other()),
+              since.step(
+                  "{p}, the leader of term %d, hears of term %d from {other}", own.led, term));
     }
     own.sendsAtOnce |=
         own.sent != null

@@ -112,10 +112,13 @@ final class WonElections {
   private static void silent(Moment now, Election its) {
     Moment won = its.won;
     if (won != null && !its.leads && now.time().minus(won.time()).compareTo(TO_BEGIN) > 0) {
-      won.sent().breaks(
-          "%s got %d of %d votes in term %d, and sent no heartbeat for %d ms."
-              .formatted(won.node(), its.votes.size(), now.servers(), its.term, now.millisSince(won)),
-          won);
+      won.sent()
+          .step("{p} stands for election in term %d", its.term)
+          .breaks(
+              "%s got %d of %d votes in term %d, and sent no heartbeat for %d ms."
+                  .formatted(
+                      won.node(), its.votes.size(), now.servers(), its.term, now.millisSince(won)),
+              won.step("{p} has a majority, but sends no heartbeat"));
     }
   }
 
@@ -125,10 +128,11 @@ final class WonElections {
       return;
     }
     if (its != null && its.toItself != null && !its.over && !its.followers.isEmpty()) {
-      now.breaks(
-          "%s stepped down at its own heartbeat: it led term %d, sent one to itself, and stood for election again, although nobody had told it of a later term."
-              .formatted(now.node(), its.term),
-          its.toItself);
+      now.step("{p} stands for election again, although it knows of no later term")
+          .breaks(
+              "%s stepped down at its own heartbeat: it led term %d, sent one to itself, and stood for election again, although nobody had told it of a later term."
+                  .formatted(now.node(), its.term),
+              its.toItself.step("{p} leads term %d, and sends itself a heartbeat", its.term));
     } else if (its != null && !its.over) {
       silent(now, its);
     }

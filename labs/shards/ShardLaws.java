@@ -158,34 +158,49 @@ final class ShardLaws {
               && kept
                   == shard.entries().stream()
                       .anyMatch(
-                          e -> e.key().equals(write.asked().key()) && e.value().contains(write.value()))) {
+                          e ->
+                              e.key().equals(write.asked().key())
+                                  && e.value().contains(write.value()))) {
             Told news = told.get(List.of(groupOf(now), config));
             Moment move = news == null ? null : news.moment();
             boolean late = !kept && move != null && write.moment().follows(move);
-            boolean knew = late && move.node().equals(write.moment().node()) && isAfter(write, news);
+            boolean knew =
+                late && move.node().equals(write.moment().node()) && isAfter(write, news);
             String text =
                 kept
                     ? "g%d handed over shard %d without its finished operations: g%d isn't told that %s is done, and would do it again if c%d asked again."
                         .formatted(groupOf(now), shard.number(), to, write.text(), client)
                     : knew
-                    ? "%s handed over an older copy of shard %d: it lacks %s. %s still answered %s, though it knew that configuration %d gives the shard to g%d."
-                        .formatted(
-                            now.node(),
-                            shard.number(),
-                            write.text(),
-                            move.node(),
-                            write.moment().other(),
-                            config,
-                            to)
-                    : "%s handed over an older copy of shard %d: it lacks %s, which %s had answered%s.%s"
-                        .formatted(
-                            now.node(),
-                            shard.number(),
-                            write.text(),
-                            write.moment().node(),
-                            late ? after(move, config, to) : "",
-                            latest(config, shard.number()));
-            now.breaks(text, late ? List.of(move, write.moment()) : List.of(write.moment()));
+                        ? "%s handed over an older copy of shard %d: it lacks %s. %s still answered %s, though it knew that configuration %d gives the shard to g%d."
+                            .formatted(
+                                now.node(),
+                                shard.number(),
+                                write.text(),
+                                move.node(),
+                                write.moment().other(),
+                                config,
+                                to)
+                        : "%s handed over an older copy of shard %d: it lacks %s, which %s had answered%s.%s"
+                            .formatted(
+                                now.node(),
+                                shard.number(),
+                                write.text(),
+                                write.moment().node(),
+                                late ? after(move, config, to) : "",
+                                latest(config, shard.number()));
+            Moment done = write.moment().step("{p} answers %s", write.text());
+            now.step(
+                    "{p} hands over shard %d without %s",
+                    shard.number(), kept ? "saying that this operation is done" : "that write")
+                .breaks(
+                    text,
+                    late
+                        ? List.of(
+                            move.step(
+                                "{p} hears that configuration %d gives the shard to g%d",
+                                config, to),
+                            done)
+                        : List.of(done));
           }
         });
   }
@@ -251,10 +266,11 @@ final class ShardLaws {
         && handOver.to() != groupOf(now)
         && asked != null
         && asked.follows(handOver.moment())) {
-      now.breaks(
-          "%s answered for shard %d, which belonged to g%d by then."
-              .formatted(now.node(), shard, handOver.to()),
-          handOver.moment());
+      now.step("{p} still answers {other} for that shard")
+          .breaks(
+              "%s answered for shard %d, which belonged to g%d by then."
+                  .formatted(now.node(), shard, handOver.to()),
+              handOver.moment().step("{p} hands shard %d over to g%d", shard, handOver.to()));
     }
   }
 

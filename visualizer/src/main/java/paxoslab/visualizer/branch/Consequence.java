@@ -9,17 +9,15 @@ import paxoslab.diagnose.Names;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Blame;
 import paxoslab.visualizer.playback.Code;
-import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Round;
-import paxoslab.visualizer.playback.Snippet;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 
 /**
  * The outcome of a choice: the first difference between a branch and the run before it.
@@ -73,7 +71,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     WayWords untouched = new WayWords(before, after);
     Tale upper = untouched.tale(parent.unchanged(), cause);
     Tale own = told.tale("", cause);
-    Tale lower = told.withEnd(own.after(upper, parting));
+    Tale lower = told.withEnd(own.after(upper, parting, !Stops.of(was).notes().isEmpty()));
 
     boolean missed = change.kind() == Change.Kind.DROP || change.kind() == Change.Kind.DELAY;
     String result;
@@ -179,11 +177,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
   private static String where(Finding broke, Timeline run, Code code) {
     // Where two values are reported, no line is to blame.
     boolean blames = !broke.rule().equals(Rules.AGREEMENT.id());
-    List<String> asked = Wording.partsAsked(run, run.indexOf(broke));
-    var line =
-        Line.of(broke.where()).filter(any -> blames).map(at -> Snippet.using(code, at, asked));
-    Optional<String> method = line.flatMap(at -> Snippet.inMethod(code, at)).map(", in "::concat);
-    return method.or(() -> line.map(at -> ", at " + at.file() + ":" + at.number())).orElse("");
+    Optional<Blame> line = Blame.of(broke, run, code).filter(at -> blames && at.isCause());
+    return line.map(at -> ", " + at.inSentence()).orElse("");
   }
 
   private static String result(Way before, Way after) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
@@ -50,7 +49,7 @@ public record Tale(
     List<ProofPoint> steps = new ArrayList<>();
     for (Map.Entry<Integer, String> event : new TreeMap<>(events).entrySet()) {
       String words = Evidence.asHeadline(event.getValue());
-      steps.add(new ProofPoint(steps.size() + 1, event.getKey(), words, false));
+      steps.add(new ProofPoint(steps.size() + 1, event.getKey(), words));
     }
     return steps;
   }
@@ -71,12 +70,16 @@ public record Tale(
   /** The same with a last step, whose event isn't drawn. */
   Tale ending(String words) {
     List<ProofPoint> all = new ArrayList<>(steps);
-    all.add(new ProofPoint(steps.size() + 1, -1, words, false));
+    all.add(new ProofPoint(steps.size() + 1, -1, words));
     return new Tale(title, given, verdict, broken, all, wrong);
   }
 
-  /** The same with the steps of another run's mistake that come before the two part. */
-  Tale after(Tale other, int parting) {
+  /**
+   * The same with the steps of another run's mistake that come before the two part.
+   *
+   * @param lecture true if all steps of that proof are red, although the first does no harm yet
+   */
+  Tale after(Tale other, int parting, boolean lecture) {
     if (!other.broken || broken) {
       return this;
     }
@@ -84,8 +87,9 @@ public record Tale(
     steps.stream().filter(s -> s.index() >= parting).forEach(s -> all.put(s.index(), s.words()));
     Stream<ProofPoint> shared = other.steps.stream().filter(step -> step.index() < parting);
     shared.forEach(step -> all.put(step.index(), step.words()));
-    Set<Integer> red = new TreeSet<>(other.wrong).headSet(parting);
-    red.remove(other.steps.get(0).index()); // A proof's first step does no harm yet.
+    int from = lecture ? other.steps.get(0).index() + 1 : 0;
+    Stream<Integer> made = other.wrong.stream().filter(index -> index >= from && index < parting);
+    Set<Integer> red = Set.copyOf(made.sorted().limit(1).toList());
     return new Tale(title, given, verdict, broken, numbered(all), red);
   }
 

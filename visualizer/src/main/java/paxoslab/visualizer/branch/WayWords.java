@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -177,8 +177,9 @@ final class WayWords {
         steps.merge(step.index(), step.words(), (first, second) -> first + ". " + second);
       }
     }
-    int from = broken == null ? run.size() : twice ? 0 : ProofPoint.wrongFrom(broken, run);
-    Set<Integer> proof = Set.copyOf(new TreeSet<>(steps.keySet()).tailSet(from));
+    Predicate<Integer> red =
+        broken == null ? i -> false : ProofPoint.wrong(broken, run).or(i -> twice);
+    Set<Integer> proof = Set.copyOf(steps.keySet().stream().filter(red).toList());
     if (broken != null && (twice || Milestone.choosesTwice(other.run()))) {
       Tale.addDecisions(steps, run, 0);
       // One value that is chosen is no mistake, and neither is what a mistake ignores.

@@ -74,7 +74,7 @@ final class EventMarks extends Marks {
     } else if (chosen(e)) {
       int ink = past ? plan.chosenInk(timeline.acceptors().instance(i)) : theme.decided();
       sketch.diamond(at, sketch.px(10), past ? ink : theme.faint(ink, 0.3));
-    } else if (e instanceof TraceEvent.Kill) {
+    } else if (e instanceof TraceEvent.Kill && (look.isForClass() || !plan.hasDisc(i))) {
       sketch.add(new Mark.Cross(at, sketch.px(CROSS), sketch.px(5), text));
     } else if (e instanceof TraceEvent.Timeout
         || e instanceof TraceEvent.Deaf

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.PartHistory;
+import paxoslab.visualizer.playback.ProofEvents;
 import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -127,6 +128,10 @@ final class Framing {
     Set<Integer> proof = plain && frame.zoom() == 1 ? proof(present, look) : Set.of();
     if (proof.isEmpty() || timeline.parts().isPresent()) {
       return look;
+    }
+    var told = Evidence.about(timeline, present).flatMap(one -> ProofEvents.of(one, timeline));
+    if (told.isPresent()) {
+      return look.keeping(told.get());
     }
     // Three steps of one acceptor tell its mistake; what others do meanwhile would crowd them.
     boolean own = proof.stream().map(timeline::lane).distinct().count() == 1;

@@ -110,9 +110,8 @@ final class OperationMarks extends Marks {
     Font font = sketch.font(15, false);
     String words = one.text(LETTERS);
     boolean asks = look.quiz() && one.call() == plan.present();
-    boolean disc = plan.evidence().getOrDefault(one.result(), 0) > 0;
-    boolean begins =
-        asks || plan.evidence().getOrDefault(one.call(), 0) > 0 || (disc && isAtOnce(one));
+    boolean disc = !one.isPending() && plan.hasDisc(one.result());
+    boolean begins = asks || plan.hasDisc(one.call()) || (disc && isAtOnce(one));
     double left = place.x() + sketch.px(PAD + (begins ? FindingMarks.DISC : 0));
     // An open one ends now, or with its words.
     double least = left + sketch.width(words, font) + sketch.px(PAD);

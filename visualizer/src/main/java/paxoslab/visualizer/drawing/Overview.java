@@ -93,10 +93,10 @@ public final class Overview {
       }
     }
     Evidence proof = focus.map(finding -> Evidence.of(finding, timeline)).orElse(Evidence.NONE);
-    int from = focus.map(finding -> ProofPoint.wrongFrom(finding, timeline)).orElse(0);
+    var red = focus.map(finding -> ProofPoint.wrong(finding, timeline)).orElse(i -> true);
     for (Map.Entry<Integer, Integer> step : proof.steps().entrySet()) {
       Point at = new Point(x(frame, step.getValue()), middle);
-      int ink = step.getValue() >= from ? frame.theme().violation() : frame.theme().text();
+      int ink = red.test(step.getValue()) ? frame.theme().violation() : frame.theme().text();
       FindingMarks.disc(sketch, at, step.getKey().toString(), 9, ink);
     }
   }

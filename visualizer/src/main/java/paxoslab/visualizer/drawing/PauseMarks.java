@@ -63,7 +63,10 @@ final class PauseMarks extends Marks {
       }
     }
     boolean timed = look.proof() != null && plan.hasRuler() && words.endsWith(Pause.PASS);
-    if ((look.isByHand() || look.message() < 0) && !look.parts() && !timed) {
+    if ((look.isByHand() || look.message() < 0)
+        && !look.parts()
+        && !timed
+        && (last || !plan.isOfSteps())) {
       labels.near(
           places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
     }

@@ -193,7 +193,10 @@ record Plan(
       return inTale(index);
     }
     boolean worded = call || event instanceof TraceEvent.Result;
-    boolean says = stops == null ? numbered : stops.contains(index) && !worded;
+    boolean says =
+        stops == null
+            ? numbered && (hasDisc(index) || !isOfSteps())
+            : stops.contains(index) && !worded;
     String words = says ? EventWords.inShort(event, timeline) : "";
     // A number at an answer stands for the step that it confirms.
     int asked = says && words.isEmpty() && stops == null ? Origins.trigger(timeline, index) : -1;
@@ -300,7 +303,19 @@ record Plan(
     return numbers;
   }
 
-  /** True if the step of an event has a number. */
+  /** True for the picture of a proof whose steps have their own words, and need few others. */
+  boolean isOfSteps() {
+    boolean alone = look.kept() != null && look.strip() == null && !look.isForClass();
+    return alone && focus.filter(one -> one.law() != null && one.steps().size() > 1).isPresent();
+  }
+
+  /** True if the step of an event has a disc with a number. */
+  boolean hasDisc(int index) {
+    return evidence().entrySet().stream()
+        .anyMatch(e -> e.getValue() > 0 && isWith(index, e.getKey()));
+  }
+
+  /** True if the step of an event is evidence. */
   boolean isNumbered(int index) {
     return evidence().keySet().stream().anyMatch(numbered -> isWith(index, numbered));
   }

@@ -12,7 +12,8 @@ import paxoslab.visualizer.playback.Timeline;
  * @param now the ground of what happens now, in every pane
  * @param second for what is read after the rest
  * @param muted for what is said in passing
- * @param fourth for every fourth term; the other terms have the colours of the phases
+ * @param fourth for term 4; the terms before it have the colours of the phases
+ * @param fifth for term 5, after which the colours begin again
  * @param reject for a reply that is not ok
  * @param violation for a broken rule
  */
@@ -30,6 +31,7 @@ public record Theme(
     int accept,
     int decided,
     int fourth,
+    int fifth,
     int reject,
     int violation) {
   public static final Theme DARK =
@@ -47,6 +49,7 @@ public record Theme(
           0xfffeb408,
           0xff31f1c2,
           0xffc49bff,
+          0xffb5dd4a,
           0xff977189,
           0xffe24047);
   public static final Theme LIGHT =
@@ -64,6 +67,7 @@ public record Theme(
           0xffc28912,
           0xff28a593,
           0xff9a4fe8,
+          0xff5f8700,
           0xff661f4c,
           0xffad0204);
 
@@ -77,9 +81,9 @@ public record Theme(
     };
   }
 
-  /** The colour of a view or term: four that follow each other differ. */
+  /** The colour of a view or term: five that follow each other differ. */
   int term(int number) {
-    return number < 0 ? muted : new int[] {fourth, prepare, accept, decided}[number % 4];
+    return number < 0 ? muted : new int[] {fifth, prepare, accept, decided, fourth}[number % 5];
   }
 
   /** An ink for small letters, which need more contrast. */

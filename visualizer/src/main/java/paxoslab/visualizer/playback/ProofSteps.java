@@ -3,12 +3,14 @@ package paxoslab.visualizer.playback;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.rules.LabRules;
+import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -17,6 +19,11 @@ import paxoslab.trace.TraceEvent;
 public record ProofSteps(Finding finding, Timeline timeline) {
   /** More events that matter alike would be a crowd of numbers. */
   private static final int MOST = 6;
+
+  /** Of marks without words of their own, so many get a box. */
+  private static final int MARKS = 2;
+
+  private static final int VALUE = 24;
 
   /** The indexes of the events, those of one step together. */
   List<List<Integer>> all() {
@@ -29,7 +36,67 @@ public record ProofSteps(Finding finding, Timeline timeline) {
             .values());
   }
 
-  /** The last event of each step that the sentence speaks of, or that the finding marks. */
+  /** By the index of an event, the words of its step; by -1, a reason that belongs to none. */
+  TreeMap<Integer, String> words() {
+    FindingText text = new FindingText(finding, timeline);
+    TreeMap<Integer, String> words = new TreeMap<>();
+    for (Finding.Step step : finding.steps()) {
+      words.merge(timeline.indexOf(step.event()), text.inPicture(step.text()), "%s. %s"::formatted);
+    }
+    text.clauses().forEach((i, clause) -> words.putIfAbsent(i, Evidence.asHeadline(clause)));
+    return words.isEmpty() ? fromMarks(text.reason()) : words;
+  }
+
+  /** A finding without steps is told by its last marks, and by its sentence where it shows. */
+  private TreeMap<Integer, String> fromMarks(String reason) {
+    // A missing event is no fault of whoever did something last.
+    boolean missing =
+        isOfProgress(finding)
+            || (finding.rule().equals(Rules.LESSON.id()) && finding.evidence().isEmpty());
+    int shows = missing ? -1 : timeline.indexOf(finding.at());
+    TreeMap<Integer, String> words = new TreeMap<>();
+    List<List<Integer>> marked =
+        all().stream()
+            .filter(
+                step ->
+                    missing
+                        ? step.stream().anyMatch(this::isCall)
+                        : isMarked(step) || isAlike(step))
+            .filter(step -> !step.contains(shows))
+            .toList();
+    for (List<Integer> step : marked.subList(Math.max(0, marked.size() - MARKS), marked.size())) {
+      int index = step.get(missing ? 0 : step.size() - 1);
+      words.put(index, caption(index));
+    }
+    words.put(shows, reason.isEmpty() && shows >= 0 ? caption(shows) : reason);
+    words.remove(-1, "");
+    return words;
+  }
+
+  /** Where a finding marks nothing, each step counts, except a request that another one answers. */
+  private boolean isAlike(List<Integer> step) {
+    int last = step.get(step.size() - 1);
+    boolean answered =
+        finding.evidence().stream()
+            .map(timeline::indexOf)
+            .anyMatch(i -> i > last && timeline.matter().sentAt(i) == last);
+    return finding.marks().isEmpty() && !answered;
+  }
+
+  private boolean isCall(int index) {
+    return timeline.event(index) instanceof TraceEvent.Call;
+  }
+
+  private String caption(int index) {
+    Optional<ClientOperation> asked =
+        timeline.operations().at(index).filter(one -> one.call() == index);
+    return asked
+        .map(one -> timeline.laneName(one.client()) + " asks for " + one.text(VALUE))
+        .orElseGet(
+            () -> new FindingText(finding, timeline).inPicture(new Captions(timeline).at(index)));
+  }
+
+  /** The last event of each step that has a number, or that the finding marks. */
   public List<Integer> told() {
     Map<Integer, Integer> numbers = Evidence.of(finding, timeline).numbers();
     return all().stream()
@@ -50,6 +117,7 @@ public record ProofSteps(Finding finding, Timeline timeline) {
     if (!isOfProgress(finding)) {
       ids.add(finding.at());
     }
+    finding.steps().forEach(step -> ids.add(step.event()));
     List<TraceEvent> proof =
         finding.evidence().stream().flatMap(id -> timeline.run().event(id).stream()).toList();
     proof.stream()
@@ -69,7 +137,7 @@ public record ProofSteps(Finding finding, Timeline timeline) {
   }
 
   /** A client that waits in vain is seen by its operation, not by what happens last. */
-  static boolean isOfProgress(Finding finding) {
+  private static boolean isOfProgress(Finding finding) {
     return finding.rule().endsWith("progress") && !finding.evidence().isEmpty();
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /**
@@ -39,14 +40,19 @@ public final class Roles {
   Roles(Timeline timeline) {
     Charge charge = new Charge(timeline.lab());
     Map<Integer, Integer> timeouts = timeline.isPaxos() ? Map.of() : timeouts(timeline);
+    // A server that breaks a rule in an old term hasn't adopted the later ones that it was told.
+    int accused = timeline.trace().failure().map(Finding::at).map(timeline::indexOf).orElse(-1);
+    int stale = charge.after(Role.NONE, "", timeline.carries(accused)).number();
     for (int i = 0; i < timeline.size() && !timeline.isPaxos(); i++) {
       int lane = timeline.lane(i);
       int own = timeouts.getOrDefault(i, i);
       int sent = timeline.carries(own) != null ? own : timeline.sent(i);
       boolean told = !(Timeline.isOnTheWay(timeline.event(i)) || timeline.isClient(lane));
       if (lane >= 0 && sent >= 0 && told && !(timeline.event(i) instanceof TraceEvent.Timeout)) {
-        roles.set(
-            i, lane, charge.after(at(i, lane), timeline.laneName(lane), timeline.carries(sent)));
+        Role next = charge.after(at(i, lane), timeline.laneName(lane), timeline.carries(sent));
+        boolean ignores =
+            sent != own && stale >= 0 && i < accused && lane == timeline.lane(accused);
+        roles.set(i, lane, ignores && next.number() > stale ? at(i, lane) : next);
       } else if (timeline.event(i) instanceof TraceEvent.Kill) {
         roles.set(i, lane, Role.NONE);
       }

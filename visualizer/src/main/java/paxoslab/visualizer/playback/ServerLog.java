@@ -200,7 +200,8 @@ public final class ServerLog {
     int count = Math.min(now.size(), committed(index, lane));
     boolean commits = decides.get(index) && count > 0;
     if (same < before.size() && same == now.size()) {
-      return "loses \"" + before.get(same).text() + '"';
+      int lost = before.size() - same;
+      return "loses " + (lost > 1 ? lost + " entries" : '"' + before.get(same).text() + '"');
     }
     return same == now.size()
         ? commits ? "commits \"" + now.get(count - 1).text() + '"' : ""

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.StoreText;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Sentences;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.Value;
@@ -180,11 +181,23 @@ public final class ServerTable {
   private void correct(int index, TraceEvent.Deliver got, int count) {
     int same = log.unchanged(index, got.to());
     boolean replaces = same < log.at(index - 1, got.to()).size();
-    if (replaces && lacksMore(index, got, same)) {
+    if (replaces && (lacksMore(index, got, same) || writesOwn(index, got, same))) {
       log.keep(index, got.to());
     } else if (lacksMore(index, got, count)) {
       log.cut(index, got.to(), count);
     }
+  }
+
+  /** True if, in a step of a proof, a server writes the entry that it should have replaced. */
+  private boolean writesOwn(int index, TraceEvent.Deliver got, int place) {
+    Value own = log.at(index - 1, got.to()).get(place).value();
+    return timeline.trace().findings().stream().anyMatch(one -> one.marks().contains(got.id()))
+        && RunIndex.all(timeline.trace().events(), TraceEvent.Disk.class)
+            .filter(write -> write.cause() == got.id() && write.value() != null)
+            .reduce((earlier, later) -> later)
+            .stream()
+            .flatMap(write -> Records.within(write.value(), Value.Struct.class))
+            .anyMatch(own::equals);
   }
 
   /** True if a server next denies that it has more than so many of its leader's entries. */

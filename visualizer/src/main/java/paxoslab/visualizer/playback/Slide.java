@@ -55,7 +55,7 @@ public record Slide(
     List<ProofPoint> choices = new ArrayList<>();
     for (String choice : note.choices()) {
       int marked = choices.size() < marks.size() ? marks.get(choices.size()) : index;
-      choices.add(new ProofPoint(choices.size() + 1, marked, choice, false));
+      choices.add(new ProofPoint(choices.size() + 1, marked, choice));
     }
     if (note.ask().isEmpty()) {
       boolean breaks = plain.broken != null && run.indexOf(plain.broken) == index;

@@ -89,18 +89,8 @@ public record Snippet(List<Row> rows) {
     return rows(all, line, own, shown);
   }
 
-  /**
-   * A line with its number. One that only returns a variable says nothing of the mistake, so there
-   * it is the one that uses what is asked about, or else the method with its lines.
-   */
-  public static Optional<String> inOneRow(Code code, Line blamed, List<String> asked) {
-    Line line = using(code, blamed, asked);
-    String place = line.file() + ":" + line.number() + "  ";
-    return inMethod(code, line).or(() -> code.text(line).map(own -> place + own.strip()));
-  }
-
   /** The method and its lines so far, if a line only returns what they have computed. */
-  public static Optional<String> inMethod(Code code, Line line) {
+  static Optional<String> inMethod(Code code, Line line) {
     String type = line.file().replaceFirst("\\.java$", "");
     return method(code, line)
         .map(m -> type + "." + m.name() + ", lines " + m.first() + " to " + line.number());

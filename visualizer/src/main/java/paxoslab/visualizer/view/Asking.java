@@ -222,6 +222,7 @@ final class Asking {
     if (two != null && two.part(shown) && message == null && (over || breaks(now))) {
       Tale without = two.without(shown);
       String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
+      heading = compares ? without.verdict() + ", but only without the rule" : heading;
       heading = without.broken() ? heading : "The clusters do different things";
       // Until the prepared steps are over, a class follows one picture.
       return over

@@ -2,6 +2,7 @@ package paxoslab.visualizer.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -11,11 +12,9 @@ import javafx.scene.layout.VBox;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.Tale;
-import paxoslab.visualizer.playback.Code.Line;
+import paxoslab.visualizer.playback.Blame;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Slide;
-import paxoslab.visualizer.playback.Snippet;
-import paxoslab.visualizer.playback.Wording;
 
 /** Boxes beside each other: the steps of a proof or of an outcome, or what one can choose from. */
 final class Boxes extends VBox {
@@ -99,7 +98,7 @@ final class Boxes extends VBox {
   static List<Node> of(Slide slide, LabPane window, boolean withLine) {
     RunScreen run = window.run();
     Finding broken = slide.broken();
-    int from = broken == null ? Integer.MAX_VALUE : ProofPoint.wrongFrom(broken, run.timeline());
+    Predicate<Integer> red = broken == null ? i -> false : ProofPoint.wrong(broken, run.timeline());
     Finding own = run.code().staffs() ? null : broken;
     ProofPoint cause = own == null ? null : ProofPoint.cause(slide.boxes(), own, run.timeline());
     List<Node> boxes = new ArrayList<>();
@@ -113,18 +112,16 @@ final class Boxes extends VBox {
         continue;
       }
       Region sign = number > 0 ? Styles.disc("" + number) : new Region();
-      HBox box = Styles.styled(box(sign, new VBox(Styles.text(point.words()))), "mark");
+      HBox box =
+          Styles.styled(box(sign, new VBox(Styles.text(Styles.unbroken(point.words())))), "mark");
       Runnable goThere = () -> window.player.goTo(point.index());
-      Styles.clickable(box, point.words(), goThere, point.index() < from ? "kept" : "wrong");
+      Styles.clickable(box, point.words(), goThere, red.test(point.index()) ? "wrong" : "kept");
       box.setUserData(point);
-      box.setStyle("-fx-pref-width: " + 0.25 * point.words().length() + "em;");
+      widen(box, point.words().length());
       if (point == cause && broken != null) {
         box.getStyleClass().add("cause");
-        List<String> asked = Wording.partsAsked(run.timeline(), run.index());
-        Line.of(broken.where())
-            .flatMap(line -> Snippet.inOneRow(run.code(), line, asked))
-            .map(code -> withLine ? code : code.replaceFirst("  .*", ""))
-            .ifPresent(code -> source(box, code));
+        Blame.of(broken, run.timeline(), run.code())
+            .ifPresent(line -> source(box, point, line, withLine));
       }
       boxes.add(box);
     }
@@ -132,11 +129,30 @@ final class Boxes extends VBox {
   }
 
   /** The frame alone would be taken for the present step. A long line gets a row of its own. */
-  private static void source(HBox box, String code) {
-    List<String> rows = List.of(code.split("  ", code.length() > LONG ? 2 : 1));
+  private static void source(HBox box, ProofPoint step, Blame line, boolean withText) {
+    String text = withText ? line.text() : "";
+    String code = (line.place() + "  " + text).strip();
+    boolean apart = code.length() > LONG && !text.isEmpty();
+    // A long line that isn't the cause would take the room of the words that are.
+    List<String> rows =
+        !apart
+            ? List.of(code)
+            : line.isCause() ? List.of(line.place(), text) : List.of(line.place());
     rows.forEach(row -> words(box).getChildren().add(Styles.text(row, "source")));
-    ((Label) words(box).getChildren().get(1)).setGraphic(Styles.label("Cause:", "tag"));
+    Label tag = Styles.label(line.isCause() ? "Cause:" : "Shows at:", "tag");
+    tag.setMinWidth(USE_PREF_SIZE);
+    ((Label) words(box).getChildren().get(1)).setGraphic(tag);
     Styles.toggle(box, "long", rows.size() > 1);
-    box.setStyle("-fx-pref-width: " + Math.min(66, 10 + code.length() / 2) + "em;");
+    // Words take two or three rows, but code should keep to one.
+    int widest =
+        Math.max(rows.get(0).length() + tag.getText().length(), rows.get(rows.size() - 1).length());
+    widen(box, Math.max(step.words().length(), Math.min(200, 3 * widest)));
+  }
+
+  /** Boxes share a row by their letters, but none gets so narrow that it breaks a word. */
+  private static void widen(HBox box, int letters) {
+    box.setStyle(
+        "-fx-min-width: %dem; -fx-pref-width: %dem;"
+            .formatted(12 + Math.min(letters, 60) / 12, 6 + letters / 4));
   }
 }

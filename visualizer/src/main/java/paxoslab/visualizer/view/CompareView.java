@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
@@ -214,9 +213,9 @@ final class CompareView extends BorderPane {
     Look look = (proves ? Look.ALL : Look.ALL.marking(past)).keeping(kept);
     Map<Integer, String> words = own ? Evidence.told(timeline, timeline.size()) : Map.of();
     Map<Integer, String> turns = HandWords.turns(timeline);
-    int from =
-        Evidence.main(timeline.trace()).map(f -> ProofPoint.wrongFrom(f, timeline)).orElse(0);
-    var told = new Strip.Steps(new TreeSet<>(past).tailSet(from), words, turns, -1, false);
+    var red = Evidence.main(timeline.trace()).map(f -> ProofPoint.wrong(f, timeline));
+    Set<Integer> wrong = Set.copyOf(past.stream().filter(red.orElse(i -> true)).toList());
+    var told = new Strip.Steps(wrong, words, turns, -1, false);
     Strip strip = new Strip(axis.until(length), place, message, choice, -1, told);
     lower.strip(run, run.index(), look.in(strip));
   }

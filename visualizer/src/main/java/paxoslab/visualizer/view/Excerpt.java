@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -21,6 +23,7 @@ import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.ProofEvents;
 import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -290,7 +293,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     kept.clear(0, message < 0 || !numbered.isEmpty() ? 0 : Math.min(first(kept, steps), begin()));
     if (!numbered.isEmpty()) {
       kept.or(run.arrows().events(a -> a.start() == message));
-      kept.or(run.isPaxos() ? kept : run.selection().only(Evidence.of(run).numbers().keySet()));
+      Optional<BitSet> told = Evidence.main(run.trace()).flatMap(one -> ProofEvents.of(one, run));
+      Set<Integer> proof = Evidence.of(run).numbers().keySet();
+      kept.or(run.isPaxos() ? kept : told.orElseGet(() -> run.selection().only(proof)));
     }
     // Earlier losses, and what a server sends itself, would compete with the question.
     kept.andNot(run.arrows().events(Arrow::loopback));

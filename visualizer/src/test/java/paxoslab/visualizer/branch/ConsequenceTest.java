@@ -123,9 +123,9 @@ class ConsequenceTest {
     assertThat(came.heading())
         .endsWith("s1 still commits \"old\" without an entry of its own term");
     assertThat(came.detail())
-        .startsWith("s1 waits, and tries again.")
-        .contains("The code is wrong, at RaftServer.java:");
-    assertThat(steps(came.after()).get(0)).matches("After \\d+ ms, s1 sends entry \"old\" again");
+        .as("the line that sends is not to blame")
+        .isEqualTo("s1 waits, and tries again.");
+    assertThat(steps(came.after()).get(2)).matches("After \\d+ ms, s1 sends entry \"old\" again");
     assertThat(came.inShort(false)).isEqualTo("Same mistake");
   }
 
@@ -284,8 +284,8 @@ class ConsequenceTest {
   @Test
   void aSecondTryHasNoPartInTheMistakeThatFollowsIt() throws Exception {
     Tale after = of("labs/raft/gallery/figure-8", "drop entry \"old\" from s1 to s2").after();
-    assertThat(after.events()).hasSize(2);
-    assertThat(after.wrong()).containsExactly(after.events().get(1));
+    assertThat(after.events()).hasSize(4);
+    assertThat(after.wrong()).containsExactly(after.events().get(3));
   }
 
   @Test
@@ -293,11 +293,9 @@ class ConsequenceTest {
     Consequence came =
         of("labs/raft/gallery/forgotten-vote", "drop \"vote in term 1?\" from s0 to s1");
     assertThat(came.after().broken()).isFalse();
-    assertThat(came.before().steps()).hasSize(3);
-    assertThat(came.after().steps())
-        .startsWith(came.before().steps().get(0), came.before().steps().get(1));
-    assertThat(came.after().steps()).map(ProofPoint::number).containsExactly(1, 2);
-    assertThat(came.after().wrong()).containsExactly(came.before().events().get(1));
+    assertThat(came.before().steps()).hasSize(4);
+    assertThat(came.after().steps()).isEqualTo(came.before().steps().subList(0, 3));
+    assertThat(came.after().wrong()).containsExactly(came.before().events().get(0));
   }
 
   @Test

@@ -71,12 +71,24 @@ class LabPictureTest {
         .contains("s1 voted twice in term 1")
         .contains(
             "voted for",
-            "s0 waits 19 ms",
-            "election timeout",
             "voted for s2",
             "voted for s0",
             "vote in term 1?",
             "leads term 1, by 2 of 3 votes");
+  }
+
+  @Test
+  void waitsAndCutsThatProveNothingAreDrawnOnlyInTheWholeRun() throws IOException {
+    Timeline run = run("raft", "forgotten-vote");
+    String[] others = {"s0 waits 19 ms", "election timeout", "to disk", "s2 can't reach s0"};
+    assertThat(texts(draw(run))).doesNotContain(others);
+    assertThat(texts(whole(run))).contains(others);
+  }
+
+  private static Drawing whole(Timeline run) {
+    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
+    return diagram.drawLanes(
+        DrawingOptions.of(1280, 480, THEME), run.size() - 1, Look.ofProof(false));
   }
 
   @Test
@@ -102,7 +114,7 @@ class LabPictureTest {
     Timeline run = run("raft", "forgotten-vote");
     int broken = Evidence.main(run.trace()).map(run::indexOf).orElseThrow();
     List<Point> atTheMistake = numbers(run, broken, Look.ofProof(true));
-    assertThat(atTheMistake).hasSize(2);
+    assertThat(atTheMistake).hasSize(4);
     for (int present = 0; present < broken; present++) {
       assertThat(numbers(run, present, Look.ofProof(true))).isEqualTo(atTheMistake);
     }
@@ -413,7 +425,7 @@ class LabPictureTest {
   /** Beside the sender, what it still sends to others would seem to pass the cut. */
   @Test
   void aOneWayCutIsDrawnBesideWhoHearsNothing() throws IOException {
-    List<Mark.Words> words = draw(run("raft", "forgotten-vote")).marks(Mark.Words.class);
+    List<Mark.Words> words = whole(run("raft", "forgotten-vote")).marks(Mark.Words.class);
     assertThat(words.stream().sorted(Comparator.comparing(word -> word.left().y())))
         .extracting(Mark.Words::text)
         .containsSubsequence("s0", "s2 can't reach s0", "s1", "s2");

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.ChooseArgs;
@@ -19,10 +18,8 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Code.Line;
 import paxoslab.visualizer.sample.TraceBuilder;
-import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
 /** The sentence, the picture and the code tell of a mistake by the same events. */
@@ -60,62 +57,6 @@ class EvidenceTest {
   }
 
   @Test
-  void theNumbersInTheSentenceAreThoseOfTime() {
-    Evidence all =
-        evidence(
-            run(
-                "p1 promised ballot 7, but it had promised ballot 3. It lost that (event 6).",
-                "PaxosPeer.java:9",
-                PROMISE,
-                LOST,
-                ANSWER));
-    assertThat(parts(all))
-        .containsExactly(
-            "p1 promised ballot 7 [3]", ", but it had promised ballot 3 [1]", ". It lost that [2]");
-    assertThat(all.numbers()).containsAllEntriesOf(Map.of(PROMISE, 1, LOST, 2, ANSWER, 3));
-    Evidence one = evidence(run("p1 promised ballot 7", "PaxosPeer.java:9", PROMISE, ANSWER));
-    assertThat(one.numbers()).as("nobody speaks of the other").containsEntry(PROMISE, 0);
-    assertThat(one.numbers()).containsEntry(ANSWER, 1);
-  }
-
-  @Test
-  void aCauseThatIsToldLastHasItsNumberInTime() {
-    String text = "p1 promised ballot 3, but promised ballot 7. It lost that (event 6).";
-    Evidence proof = evidence(run(text, "PaxosPeer.java:9", PROMISE, LOST, ANSWER));
-    assertThat(proof.numbers()).containsAllEntriesOf(Map.of(PROMISE, 1, LOST, 2, ANSWER, 3));
-    assertThat(proof.sentence()).endsWith("It lost that");
-  }
-
-  @Test
-  void aLongValueHasItsNumberWhereTheReportShortensIt() {
-    TraceBuilder b = new TraceBuilder("T", "test", 2);
-    String value = "two lines,\nthe second of which is long";
-    int first = b.chosen(0, 0, value, TraceEvent.NONE);
-    int second = b.after(5).chosen(1, 0, "x", TraceEvent.NONE);
-    String text =
-        "p1 reports \"x\", but p0 reported %s.".formatted(Brief.of(new Value.Text(value)));
-    b.finding("agreement", second, 1, text, List.of(first, second));
-    assertThat(evidence(new Timeline(b.build())).numbers()).containsEntry(first, 1);
-  }
-
-  @Test
-  void aValueIsNoPartOfANameNorOfACall() {
-    TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
-    int known = b.knows(0, 0, new Value.Scalar(0), TraceEvent.NONE);
-    b.finding("kv-linearizable", known, 0, "s0's add(0) gave 0, not 1.", List.of(known));
-    assertThat(parts(evidence(new Timeline(b.build())))).containsExactly("s0's add(0) gave 0 [1]");
-  }
-
-  @Test
-  void whatTheSentenceDoesNotSpeakOfHasNoNumber() {
-    Timeline run = run("p1 promised ballot 7.", "PaxosPeer.java:9", PROMISE, ANSWER);
-    Finding found = run.trace().findings().get(0);
-    Evidence marked = Evidence.of(found.marking(List.of(PROMISE, ANSWER)), run);
-    assertThat(marked.numbers()).containsAllEntriesOf(Map.of(PROMISE, 0, ANSWER, 1));
-    assertThat(parts(marked)).containsExactly("p1 promised ballot 7 [1]");
-  }
-
-  @Test
   void theReplyToADecisionSpeaksOfNoStore() {
     TraceBuilder b = new TraceBuilder("B23", "A decision", 2);
     int send = b.send(0, 1, new ChooseArgs(0, new Value.Text("x")), b.start(0, 0, "x"));
@@ -142,7 +83,7 @@ class EvidenceTest {
         "c0's operation 16, get(k), is still not complete after 60 s of virtual time: s0 has not"
             + " proposed it again since instance 29 chose c1's append(k, \"b\") #15, and has"
             + " reported it as FORGOTTEN since 801 ms";
-    assertThat(evidence(run(text, "KvServer.java:118", ANSWER)).sentence())
+    assertThat(evidence(run(text, "KvServer.java:118", ANSWER)).words().get(1))
         .isEqualTo(
             "s0 has not proposed c0's get again. c0 got no result in 60 s: s0 learned that instance"
                 + " 29 chose c1's append(k, \"b\") instead");
@@ -161,7 +102,8 @@ class EvidenceTest {
     List<Integer> both = List.of(asked, answered);
     Finding finding = new Finding("progress", Severity.BOUND, answered, 9, text, both, null);
     Evidence proof = Evidence.of(finding, new Timeline(trace));
-    assertThat(parts(proof)).containsExactly("c0's swap(a, b) [1]");
+    assertThat(proof.words().get(1)).isEqualTo("c0 asks for swap(a, b)");
+    assertThat(proof.words().get(0)).endsWith("they may wait for each other");
     assertThat(proof.numbers().values()).containsExactlyInAnyOrder(0, 1);
   }
 
@@ -172,7 +114,7 @@ class EvidenceTest {
     Timeline run = new Timeline(TraceFile.open(file).trace());
     String text = "get(\"b\") returned \"1\" at 0.177 s, and instances 0 and 1 are at 2.5 s.";
     Finding finding = run.trace().findings().get(0).saying(text);
-    assertThat(Evidence.of(finding, run).sentence())
+    assertThat(new FindingText(finding, run).sentence())
         .endsWith("get(b) returned \"1\" at 177 ms, and instances #0 and #1 are at 2.5 s");
   }
 
@@ -232,31 +174,5 @@ class EvidenceTest {
           .isEqualTo(one.getValue())
           .hasSizeLessThanOrEqualTo(60);
     }
-  }
-
-  @Test
-  void aNumberInsideATimeIsNoPieceOfTheProof() throws IOException {
-    Path file = ProjectRoot.ofProcess().resolve("labs/backup/gallery/split-brain.jsonl");
-    Trace trace = TraceFile.open(file).trace();
-    Finding found = trace.failure().orElseThrow();
-    Finding late = found.saying(found.text().replaceFirst("at [\\d.]+ s", "at 6.608 s"));
-    Evidence proof = Evidence.of(late, new Timeline(trace));
-    assertThat(parts(proof)).isNotEmpty().noneMatch(part -> part.contains("at 6 ["));
-  }
-
-  /** The sentence up to each number, with that number. */
-  private static List<String> parts(Evidence proof) {
-    return proof.ends().entrySet().stream()
-        .map(
-            end ->
-                proof
-                        .sentence()
-                        .substring(
-                            Objects.requireNonNullElse(proof.ends().lowerKey(end.getKey()), 0),
-                            end.getKey())
-                    + " ["
-                    + end.getValue()
-                    + "]")
-        .toList();
   }
 }

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Finding.Step;
 import paxoslab.visualizer.sample.TraceBuilder;
 
 /** What the boxes above a run say: each step of a proof in words of its own, in order of time. */
@@ -27,68 +28,57 @@ class ProofPointTest {
     return new Timeline(b.build());
   }
 
-  private static List<String> said(String text, Integer... marks) {
+  private static List<String> said(String text, List<Step> steps, Integer... marks) {
     Timeline run = run(text, marks);
-    Finding finding = run.trace().findings().get(0).marking(List.of(marks));
+    Finding finding = run.trace().findings().get(0).marking(List.of(marks)).saying(text, steps);
     return ProofPoint.of(finding, run).stream()
         .map(point -> point.number() + " " + point.words())
         .toList();
   }
 
   @Test
-  void eachStepHasItsPartOfTheSentenceWithItsSubject() {
-    String text =
-        "p1 promised ballot 3 for instance 0, but promised ballot 7. It lost that (event 6).";
-    assertThat(said(text, FIRST, SECOND, THIRD))
-        .containsExactly("1 p1 promised ballot 3", "2 p1 lost that", "3 p1 promised ballot 7");
+  void stepsHaveTheirOwnWordsInTheOrderOfTime() {
+    List<Step> steps =
+        List.of(new Step(THIRD, "p1 lies"), new Step(FIRST, "p1 promises for instance 0"));
+    assertThat(said("It is wrong.", steps, FIRST, SECOND, THIRD))
+        .containsExactly("1 p1 promises", "2 p1 lies");
   }
 
   @Test
-  void aReasonThatIsNoStepComesLastAndHasNoNumber() {
-    String text = "p1 promised ballot 3, then promised ballot 7. In between, it crashed.";
-    assertThat(said(text, FIRST, THIRD))
-        .containsExactly(
-            "1 p1 promised ballot 3", "2 p1 then promised ballot 7", "0 In between, it crashed");
+  void aRequestAndItsAnswerShareABox() {
+    List<Step> steps = List.of(new Step(THIRD - 1, "p0 asks"), new Step(THIRD, "p1 lies"));
+    assertThat(said("It is wrong.", steps, THIRD)).containsExactly("1 p0 asks. p1 lies");
+  }
+
+  @Test
+  void aStepThatTheTraceLacksComesLastAndHasNoNumber() {
+    List<Step> steps = List.of(new Step(THIRD, "p1 lies"), new Step(99, "p1 crashes"));
+    assertThat(said("It is wrong.", steps, THIRD)).containsExactly("1 p1 lies", "0 p1 crashes");
+  }
+
+  @Test
+  void aFindingWithoutStepsIsToldByItsMarksAndItsWholeSentence() {
+    String text = "p1 promised ballot 7 to p0, whose ballot 3 it had promised";
+    assertThat(said(text + ".", List.of(), FIRST, THIRD))
+        .containsExactly("1 p1 promises ballot 3 to p0 and reports nothing accepted", "2 " + text);
   }
 
   @Test
   void theStepsBeforeTheCauseAreNotWrong() {
-    String text = "p1 promised ballot 3, but promised ballot 7. It lost that (event 6).";
-    Timeline run = run(text, FIRST, SECOND, THIRD);
-    Finding finding = run.trace().findings().get(0).marking(List.of(FIRST, SECOND, THIRD));
-    assertThat(ProofPoint.wrongFrom(finding, run))
-        .isGreaterThan(run.indexOf(FIRST))
-        .isLessThanOrEqualTo(run.indexOf(SECOND));
-  }
-
-  @Test
-  void afterAnotherNameAPronounStays() {
-    String text = "p1 promised ballot 3. p0 was slow. It promised ballot 7.";
-    assertThat(said(text, FIRST, THIRD)).contains("2 It promised ballot 7");
-  }
-
-  @Test
-  void whatComesOfTheStepsIsNoPartOfTheFirstOne() {
-    String text =
-        "p1 was fast. Then p1 lost \"x\": p1 acknowledged it and promised ballot 3, and then said"
-            + " that it promised ballot 7.";
-    assertThat(said(text, FIRST, THIRD))
-        .containsExactly(
-            "1 p1 acknowledged \"x\" and promised ballot 3",
-            "2 p1 then said that it promised ballot 7",
-            "0 p1 was fast. Then p1 lost \"x\"");
+    Timeline run = run("It is wrong.", FIRST, SECOND, THIRD);
+    Finding finding =
+        run.trace()
+            .findings()
+            .get(0)
+            .extended("", new Step(FIRST, "p1 promises"), new Step(SECOND, "p1 forgets", true));
+    assertThat(List.of(FIRST, SECOND, THIRD))
+        .filteredOn(ProofPoint.wrong(finding, run))
+        .containsExactly(SECOND, THIRD);
   }
 
   @Test
   void theLineOfCodeIsNoPartOfTheWords() {
     String text = "p1 promised ballot 7. A change at Acceptor.java:36 repairs it.";
-    assertThat(said(text, THIRD)).containsExactly("1 p1 promised ballot 7");
-  }
-
-  @Test
-  void whatTheSentenceTellsLastAndHappenedFirstComesFirst() {
-    String text = "p1 promised ballot 7 for instance 0, but it promised ballot 3 for instance 0.";
-    assertThat(said(text, FIRST, THIRD))
-        .containsExactly("1 p1 promised ballot 3", "2 p1 promised ballot 7");
+    assertThat(said(text, List.of(), THIRD)).containsExactly("1 p1 promised ballot 7");
   }
 }

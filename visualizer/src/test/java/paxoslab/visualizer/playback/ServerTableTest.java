@@ -102,9 +102,6 @@ class ServerTableTest {
         new Finding("has-previous", Severity.HARD, got + 1, 0, text, List.of(got + 1), null);
     Timeline run = run(List.of(broken));
     assertThat(run.table().log().at(got, 0)).isEmpty();
-    assertThat(ProofPoint.of(broken, run))
-        .extracting(ProofPoint::words)
-        .containsExactly("But s0 has never taken an entry 1");
   }
 
   @Test

@@ -19,10 +19,8 @@ class SnippetTest {
             "}");
     Code code = new Code(Map.of("Server.java", lines), false, false);
     Code.Line blamed = new Code.Line("Server.java", 5);
-    assertThat(Snippet.inOneRow(code, blamed, List.of("prevIndex", "prevTerm")))
-        .contains("Server.java:4  " + lines.get(3).strip());
-    assertThat(Snippet.inOneRow(code, blamed, List.of("lastIndex")))
-        .contains("Server.append, lines 1 to 5");
+    assertThat(Snippet.using(code, blamed, List.of("prevIndex", "prevTerm")).number()).isEqualTo(4);
+    assertThat(Snippet.using(code, blamed, List.of("lastIndex"))).isEqualTo(blamed);
   }
 
   @Test
@@ -31,10 +29,9 @@ class SnippetTest {
         List.of(
             "Reply vote(Args args) {", "  Reply reply = new Reply(true);", "  return reply;", "}");
     Code code = new Code(Map.of("Server.java", lines), false, false);
-    assertThat(Snippet.inOneRow(code, new Code.Line("Server.java", 3), List.of()))
+    assertThat(Snippet.inMethod(code, new Code.Line("Server.java", 3)))
         .hasValue("Server.vote, lines 1 to 3");
-    assertThat(Snippet.inOneRow(code, new Code.Line("Server.java", 2), List.of()))
-        .hasValue("Server.java:2  Reply reply = new Reply(true);");
+    assertThat(Snippet.inMethod(code, new Code.Line("Server.java", 2))).isEmpty();
   }
 
   @Test

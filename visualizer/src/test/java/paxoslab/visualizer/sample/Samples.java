@@ -9,6 +9,7 @@ import paxoslab.api.ChooseReply;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.api.Request;
+import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent.Why;
 import paxoslab.wire.Value;
@@ -80,7 +81,9 @@ public final class Samples {
         accepted,
         1,
         "p1 promised ballot 5 for instance 0, then accepted ballot 3.",
-        List.of(promisedReply, late, accepted));
+        List.of(promisedReply, late, accepted),
+        new Finding.Step(promisedReply, "p1 promised ballot 5"),
+        new Finding.Step(accepted, "p1 then accepted ballot 3"));
     b.after(800).drop(accepted, Why.LATE);
     b.after(490_000).timeout(toTwo);
     b.after(100).kill(0);

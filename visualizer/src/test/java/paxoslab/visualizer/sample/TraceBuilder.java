@@ -164,10 +164,18 @@ public final class TraceBuilder {
     return add(new TraceEvent.Log(next(), t, peer, text, cause, "PaxosPeer.java:70"));
   }
 
-  public void finding(String rule, int at, int peer, String text, List<Integer> evidence) {
+  public void finding(
+      String rule, int at, int peer, String text, List<Integer> evidence, Finding.Step... steps) {
     findings.add(
         new Finding(
-            rule, Severity.HARD, at, peer, text, evidence, "PaxosPeer.accept, PaxosPeer.java:88"));
+                rule,
+                Severity.HARD,
+                at,
+                peer,
+                text,
+                evidence,
+                "PaxosPeer.accept, PaxosPeer.java:88")
+            .saying(text, List.of(steps)));
   }
 
   public Trace build() {

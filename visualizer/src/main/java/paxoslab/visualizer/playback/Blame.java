@@ -1,0 +1,45 @@
+package paxoslab.visualizer.playback;
+
+import java.util.Optional;
+import paxoslab.rules.Cause;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Code.Line;
+
+/**
+ * The place in a student's code that a finding points to. A line that only returns a variable says
+ * nothing of the mistake, so there it is the one that uses what is asked about, or else the method.
+ *
+ * @param place a line such as {@code Acceptor.java:36}, or a method with its lines
+ * @param text the line's code; empty for a method, and where the sources aren't at hand
+ * @param isCause false for a line that only sends or stores what a mistake elsewhere has led to
+ */
+public record Blame(String place, String text, boolean isCause) {
+  private static final String AFTER = "after the call at ";
+
+  /** Empty if the finding names no line. */
+  public static Optional<Blame> of(Finding finding, Timeline run, Code code) {
+    return Line.of(finding.where()).map(named -> at(named, finding, run, code));
+  }
+
+  /** The place with its preposition. */
+  public String inSentence() {
+    return (place.startsWith(AFTER) ? "" : place.contains(":") ? "at " : "in ") + place;
+  }
+
+  private static Blame at(Line named, Finding finding, Timeline run, Code code) {
+    Optional<TraceEvent> blamed = finding.blamed().flatMap(step -> run.run().event(step.event()));
+    if (blamed.orElse(null) instanceof TraceEvent.DeliverReply) {
+      return new Blame(AFTER + named.file() + ":" + named.number(), "", true);
+    }
+    Line line = Snippet.using(code, named, Wording.partsAsked(run, run.indexOf(finding)));
+    // A write that says too little may be right, and only come too soon.
+    boolean stored = Cause.WRITTEN_WRONG.id().equals(finding.cause());
+    boolean cause =
+        run.isPaxos() || !line.equals(named) || (new Code.Places(run).isBlamed(finding) && !stored);
+    String text = code.text(line).orElse("").strip();
+    return Snippet.inMethod(code, line)
+        .map(method -> new Blame(method, "", true))
+        .orElse(new Blame(line.file() + ":" + line.number(), text, cause));
+  }
+}

@@ -1,0 +1,70 @@
+package paxoslab.visualizer.playback;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+
+/** The events in the picture of a law's proof: its steps, and the messages that they speak of. */
+public final class ProofEvents {
+  private ProofEvents() {}
+
+  /** Empty unless the law tells several steps: a picture then has to find the causes itself. */
+  public static Optional<BitSet> of(Finding finding, Timeline run) {
+    Evidence proof = Evidence.of(finding, run);
+    TreeSet<Integer> steps = new TreeSet<>(proof.steps().values());
+    if (finding.law() == null
+        || finding.steps().isEmpty()
+        || steps.size() < 2
+        || run.parts().isPresent()) {
+      return Optional.empty();
+    }
+    int first = run.firstOfStep(steps.first());
+    int last = run.lastOfStep(Math.max(steps.last(), run.indexOf(finding)));
+    var told = proof.numbers().entrySet().stream().filter(event -> event.getValue() > 0);
+    BitSet kept = around(told.map(Map.Entry::getKey).toList(), last, run);
+    // Of the other evidence, such as the answers that a leader counts, the events are enough.
+    proof.numbers().keySet().stream().filter(i -> i >= first).forEach(kept::set);
+    kept.or(run.arrows().events(a -> a.end() >= first && proof.numbers().containsKey(a.end())));
+    // Without these a lane would change for no reason.
+    run.where(Origins::isCrash).stream().filter(i -> i > first && i < last).forEach(kept::set);
+    // The table shows these votes, which their candidate doesn't have yet.
+    Predicate<Arrow> due =
+        a -> a.end() < 0 && a.to() == finding.peer() && run.table().isVote(a.start());
+    kept.or(
+        run.arrows().events(due.and(a -> kept.get(Math.max(0, Origins.trigger(run, a.start()))))));
+    kept.andNot(run.arrows().events(Arrow::loopback));
+    steps.forEach(kept::set);
+    proof.numbers().keySet().stream().filter(run.table()::asksForVote).forEach(kept::set);
+    return Optional.of(kept);
+  }
+
+  /** Some events with their requests and answers, as far as these arrive by the last event. */
+  private static BitSet around(List<Integer> events, int last, Timeline run) {
+    BitSet kept = new BitSet();
+    for (int index : events) {
+      boolean hears = run.event(index) instanceof TraceEvent.DeliverReply;
+      int reply = hears ? Math.max(0, run.sent(index)) : index;
+      int got = run.event(reply) instanceof TraceEvent.Reply ? Origins.trigger(run, reply) : index;
+      boolean asks = run.event(index) instanceof TraceEvent.Send;
+      // Of a message to all, losses matter only if they keep it from a server with a step.
+      Predicate<Arrow> matters =
+          a -> a.isHeard() || events.stream().anyMatch(i -> run.lane(i) == a.to());
+      Predicate<Arrow> beside = a -> asks && run.column(a.start()) == run.column(index);
+      Predicate<Arrow> leaves = beside.or(a -> a.start() == index).and(matters).and(a -> !a.copy());
+      Predicate<Arrow> comes = a -> a.end() >= 0 && (a.end() == index || a.end() == got);
+      kept.or(run.arrows().events(comes.or(leaves.and(a -> a.end() >= 0 && a.end() <= last))));
+      kept.set(index);
+      // A client's request comes out of the bar of its operation.
+      for (ClientOperation one : run.operations().at(List.of(index))) {
+        kept.set(one.call());
+        kept.set(one.isPending() || one.result() > last ? one.call() : one.result());
+      }
+    }
+    return kept;
+  }
+}

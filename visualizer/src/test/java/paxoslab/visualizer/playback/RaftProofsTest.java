@@ -1,0 +1,82 @@
+package paxoslab.visualizer.playback;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import paxoslab.faults.FaultFile;
+import paxoslab.faults.FaultTrial;
+import paxoslab.host.CarrierPool;
+import paxoslab.junit.LessonMethod;
+import paxoslab.junit.LessonRunner;
+import paxoslab.junit.ProjectRoot;
+import paxoslab.lab.InstalledLab;
+import paxoslab.lab.Labs;
+import paxoslab.solution.Solution;
+import paxoslab.trace.Finding;
+
+/** Boxes, line and table tell the truth about servers with Raft's known faults. */
+class RaftProofsTest {
+  private Timeline run;
+  private Finding finding;
+  private List<ProofPoint> steps;
+
+  private void play(String fault, String lesson, long seed) {
+    Path root = ProjectRoot.ofProcess();
+    Labs.use("raft", root);
+    InstalledLab lab = Labs.find("raft", root);
+    Solution wrong =
+        new FaultTrial(lab.referenceAsStudents(root), List.of())
+            .broken(FaultFile.read(lab.faults().resolve(fault + ".fault")));
+    LessonMethod method =
+        LessonMethod.of(lab).stream()
+            .filter(one -> one.id().equals(lesson))
+            .findFirst()
+            .orElseThrow();
+    try (CarrierPool pool = new CarrierPool()) {
+      run = new Timeline(new LessonRunner(wrong, pool).run(method, seed).trace());
+    }
+    finding = run.trace().failure().orElseThrow();
+    steps = ProofPoint.of(finding, run);
+  }
+
+  @Test
+  void aLateVoteBlamesTheCallThatAskedForItAndNotTheHeartbeat() {
+    play("late-votes-count", "T07", 6);
+
+    assertThat(steps).hasSize(3);
+    assertThat(ProofPoint.cause(steps, finding, run).words())
+        .contains("vote of term 1 arrives late");
+    assertThat(Blame.of(finding, run, Code.NONE).orElseThrow().place())
+        .isEqualTo("after the call at " + run.event(steps.get(0).index()).at());
+  }
+
+  @Test
+  void aCrashIsAStepInItsPlaceButNoMistake() {
+    play("vote-is-not-on-disk", "T22", 2);
+
+    assertThat(steps.get(2).words()).isEqualTo("s1 crashed");
+    assertThat(steps)
+        .map(step -> ProofPoint.wrong(finding, run).test(step.index()))
+        .containsExactly(true, true, false, true);
+    assertThat(Blame.of(finding, run, Code.NONE).orElseThrow().isCause())
+        .as("the write itself is right")
+        .isFalse();
+  }
+
+  @Test
+  void aLeaderThatIgnoresALaterTermKeepsItsOwnInThePicture() {
+    play("replys-term-is-ignored", "T22", 2);
+
+    assertThat(run.roles().at(run.indexOf(finding), finding.peer()).words())
+        .isEqualTo("leads term 1");
+  }
+
+  @Test
+  void anEntryThatShouldHaveBeenReplacedStaysInTheLog() {
+    play("conflicting-entries-stay", "T16", 3);
+
+    assertThat(run.table().told(steps.get(0).index())).startsWith("keeps ");
+  }
+}
