@@ -200,32 +200,38 @@ final class AppliedEntries {
   }
 
   private Moment added(Place place) {
-    return sent.get(place).step("{p} adds %s as %s", CommitLaws.word(place, entries), place);
+    return sent.get(place)
+        .step("{p} adds %s as entry %d", CommitLaws.word(place, entries), place.index());
   }
 
   private void countedTwice(Moment now, Twice its) {
     Entry entry = entries.get(its.again());
     Moment first = added(its.first());
-    boolean wentOn =
+    Optional<Place> next =
         log(now.node()).subList(its.first().index(), its.again().index()).stream()
-            .map(entries::get)
-            .anyMatch(next -> next.clientId() == entry.clientId() && next.opId() != entry.opId());
+            .filter(place -> entries.get(place).clientId() == entry.clientId())
+            .filter(place -> entries.get(place).opId() != entry.opId())
+            .findFirst();
+    Moment again =
+        sent.get(its.again())
+            .step("{p} adds \"%s\" again, as entry %d", entry.word(), its.again().index());
     String cause = "doesn't notice an operation that is in its log again";
-    if (wentOn) {
+    if (next.isPresent()) {
       cause = "took a late copy of a client's earlier operation for a new one";
     } else if (now.crashedSince(first)) {
       cause = "didn't know after a crash which operations were done";
     } else if (!first.node().equals(now.node())) {
       cause = "didn't know of an operation that was done while %s led".formatted(first.node());
     }
-    now.step("{p} has applied both: its answer to {other} has \"%s\" twice", entry.word())
+    now.step("{p} applies both entries, so its answer has \"%s\" twice", entry.word())
         .explains(
             now,
             "%s %s: it counted \"%s\" twice, as entries %d and %d."
                 .formatted(
                     now.node(), cause, entry.word(), its.first().index(), its.again().index()),
             first,
-            added(its.again()));
+            next.map(this::added).orElse(first),
+            again);
   }
 
   private void leftOut(Moment now, Place place) {

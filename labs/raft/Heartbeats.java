@@ -103,12 +103,15 @@ final class Heartbeats {
       String text =
           "%s sent %s no heartbeat for %d ms%s: so %2$s stood for election, although %1$s led term %d."
               .formatted(last.node(), now.node(), now.millisSince(last), waits, its.term);
+      if (latest != null && latest.text().equals(text) && now.millisSince(latest.stood()) == 0) {
+        return; // It asks its next voter.
+      }
       latest =
           new Pause(
               text,
               last.step("{p} leads term %d, and pauses after this message to {other}", its.term),
               now.step(
-                  "{p} stands for election after %d ms without a heartbeat",
+                  "{p} times out after %d ms without a heartbeat; one is due every 100 ms",
                   now.millisSince(last)));
     }
   }

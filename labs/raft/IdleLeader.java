@@ -62,14 +62,16 @@ final class IdleLeader {
             "A leader adds a client's word to its log, brings it to the others, commits it, and"
                 + " answers.")
         .from("Raft, figure 2, Leaders 2 to 4")
-        .asks("Which condition keeps {p} from taking the next of these steps?")
+        .asks(
+            "Which condition keeps {p} from sending the right entries, committing them, or answering?")
         .sends(EntriesArgs.class, leader::sends)
         .receivesAnswer(EntriesArgs.class, leader::hears)
         .receives(
             WriteArgs.class,
             (now, write) -> {
               if (leader.is(now)) {
-                leader.open.merge(write, new Asked(now, now), (old, its) -> new Asked(old.first(), now));
+                leader.open.merge(
+                    write, new Asked(now, now), (old, its) -> new Asked(old.first(), now));
               }
             })
         .answers(
@@ -189,13 +191,14 @@ final class IdleLeader {
     if (!its.ok() && its.index() > 0) {
       last.sent()
           .step(
-              "%d ms later, {p} still sends only what follows entry %d",
-              last.millisSince(its.first()), its.index())
+              "%d s later, {p} still sends {other} prevLogIndex %d",
+              last.millisSince(its.first()) / 1_000, its.index())
           .breaks(
-              "%s doesn't go back in its log for %s, which has said for %d ms that it lacks entry %d."
+              "%s doesn't go back in its log for %s: %2$s has said for %d ms that it lacks entry %d."
                   .formatted(last.node(), last.other(), last.millisSince(its.first()), its.index()),
-              its.first().step("{p} hears that {other} lacks entry %d", its.index()),
-              last);
+              its.first()
+                  .cause(
+                      "{other} lacks entry %d and refuses, but {p} doesn't go back", its.index()));
     } else if (its.ok()
         && its.index() < entries.size()
         && end.millisSince(entries.get(its.index())) > LONG) {

@@ -101,7 +101,9 @@ final class RefusedVotes {
               ? "%s refused its vote to %s".formatted(now.node(), vote.candidateId())
               : "%s kept its vote of term %d in later terms: in term %d it refused %s"
                   .formatted(now.node(), old.term(), vote.term(), vote.candidateId());
-      now.step("But {other}'s log is %s", own.isBehind(end) ? "more up-to-date" : "as up-to-date")
+      now.step(
+              "Yet it hasn't voted in that term, and {other}'s log is %s",
+              own.isBehind(end) ? "more up-to-date" : "good enough")
           .breaks("%s, whose log %s; its own %s.".formatted(cause, words(end), words(own)), proof);
     }
   }

@@ -7,9 +7,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.diagnose.Names;
 import paxoslab.rules.Rules;
+import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Blame;
+import paxoslab.visualizer.playback.ClientOperation;
 import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
@@ -27,7 +29,8 @@ import paxoslab.visualizer.playback.Timeline;
  * @param detail why, or what it means; may be empty
  * @param before the run without the choice
  * @param after the run with it
- * @param when such as {@code 96 ms later}, if it only gets there at another time; else empty
+ * @param when such as {@code 96 ms later}, if it only gets there at another time; how it ends, if
+ *     no test judges it; else empty
  */
 public record Consequence(String heading, String detail, Tale before, Tale after, String when) {
   /** Of so many milestones after a choice one may have needed its message. */
@@ -40,6 +43,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       "In this order of messages, the mistake happens to do no harm.";
   private static final String NEEDED =
       "As it ran, the mistake showed only because %s got this message in time.";
+  private static final String UNTIMED = "After your choice, the test sets no deadline.";
   private static final String STILL = " The code is still wrong";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
@@ -76,6 +80,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     boolean missed = change.kind() == Change.Kind.DROP || change.kind() == Change.Kind.DELAY;
     String result;
     String detail;
+    String when = broke != null || lower.broken() ? "" : after.when(before);
     if (lower.broken()) {
       boolean same = upper.verdict().contains(lower.verdict());
       String verdict =
@@ -101,6 +106,14 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         String bare = again && missed ? needless(is) : rest.isEmpty() ? LIGHT : "";
         detail = (why.isEmpty() ? bare : why) + rest;
       }
+    } else if (broke != null && isExpectation(broke)) {
+      var waits = is.operations().all().stream().filter(ClientOperation::isPending).findFirst();
+      result =
+          waits
+              .map(one -> is.laneName(one.client()) + " still gets no answer")
+              .orElse("the test gives no verdict");
+      when = waits.isPresent() ? "Still no answer" : "No verdict";
+      detail = UNTIMED + STILL + where(broke, was, code) + ".";
     } else if (broke != null) {
       result = "the mistake stays hidden";
       Arrow usual = missed ? before.chosen() : null;
@@ -112,8 +125,12 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       detail = told.reason() + (after.endsLike(before) ? "" : unharmed(was, is, question));
     }
     String heading = Evidence.asHeadline(change.condition() + result);
-    String when = broke != null || lower.broken() ? "" : after.when(before);
     return new Consequence(heading, detail.strip(), upper, lower, when);
+  }
+
+  /** True for a missed bound or expectation: no run in which somebody interferes is held to it. */
+  private static boolean isExpectation(Finding broke) {
+    return broke.severity() == Severity.BOUND || broke.rule().equals(Rules.LESSON.id());
   }
 
   /** The run without the choice, or that with it. */
@@ -131,7 +148,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     } else if (tale(without).broken()) {
       return "A rule breaks";
     }
-    return tale(without).isHidden() ? "Mistake hidden" : end.replaceFirst(", whose .*", "");
+    String hidden = when.isEmpty() ? "Mistake hidden" : when;
+    return tale(without).isHidden() ? hidden : end.replaceFirst(", whose .*", "");
   }
 
   /** The headline of the run without the choice. */
@@ -154,8 +172,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     if (!run.peerLanes().contains(run.laneNames().indexOf(who))) {
       return "the same rule still breaks";
     }
-    String now = verdict.replace(" committed ", " still commits ");
-    now = now.replace(" voted ", " still votes ");
+    String now = verdict.replace(who + " committed ", who + " still commits ");
+    now = now.replace(who + " voted ", who + " still votes ");
     if (now.equals(verdict)) {
       return who + (same ? " still makes its mistake" : " makes the same mistake");
     }

@@ -131,7 +131,8 @@ final class WayWords {
   String despite() {
     boolean late = way.choice() == Kind.DELAY && chosen != null && chosen.end() < 0;
     Optional<String> again = way.repeat().map(one -> run.laneName(one.from()) + TRIES_AGAIN);
-    String instead = again.or(() -> way.sibling(other).map(this::enough)).orElse(refused());
+    String instead =
+        again.or(() -> way.sibling(other).map(this::enough)).orElse(run.isPaxos() ? refused() : "");
     instead = idle().map(copy -> end(copy) + ".").orElse(instead);
     return late ? "The rule breaks before the late message arrives." : instead;
   }
@@ -271,7 +272,8 @@ final class WayWords {
       boolean meanwhile = asks.start() >= way.parting() && asks.isHeard() && asks.end() < end;
       String why = meanwhile && way.refusal(asks).isPresent() ? since(asks) : "";
       boolean searches = chosen != null && asks.from() == Way.asker(chosen);
-      if (why.contains(" lacks ") || (searches && why.contains(" differs "))) {
+      boolean splits = why.endsWith("voted for itself") && way.retry(other).isPresent();
+      if (splits || why.contains(" lacks ") || (searches && why.contains(" differs "))) {
         String refuses = run.laneName(asks.to()) + " refuses " + Offers.label(asks, run);
         add(steps, asks.end(), refuses + why);
         break;

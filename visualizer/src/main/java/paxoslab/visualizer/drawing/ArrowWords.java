@@ -36,13 +36,16 @@ final class ArrowWords extends Marks {
     if (!plan.number(arrow).isEmpty()) {
       return plan.number(arrow);
     }
-    boolean proves = plan.proof().numbers().containsKey(arrow.end());
+    boolean proves = plan.isOfSteps() || plan.proof().numbers().containsKey(arrow.end());
     if (proves && timeline.carries(arrow.start()) instanceof LabRequest request) {
       List<String> asked = Wording.partsAsked(timeline, plan.present());
       for (Value.Field part : request.body().fields()) {
         String value = ", " + part.name() + " " + part.value();
-        text = asked.contains(part.name()) ? text.replaceFirst(" \\(.*", "") + value : text;
+        text = asked.contains(part.name()) ? text.replaceFirst(" [(\"].*|\\?$", "") + value : text;
       }
+    }
+    if (plan.isOfSteps() && !plan.proof().verdict().contains("term")) {
+      text = text.replaceFirst("^refused \\(term .*", "refused"); // The mistake is not about terms.
     }
     // The request says already what is promised; the value that comes with it is news.
     String told = text.replaceFirst("promise \\d+, ", "");

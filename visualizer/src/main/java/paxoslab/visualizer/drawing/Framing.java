@@ -144,7 +144,7 @@ final class Framing {
     Box least = new Box(lanes.x(), lanes.y(), width, lanes.height());
     boolean seen = !timeline.hasClients() && view(frame, least, present, look).isWhole();
     BitSet causes = timeline.selection().only(proof);
-    timeline.selection().dropElections(causes, proof);
+
     // Where logs show what clients have written, these need no lanes for a mistake among servers.
     if (timeline.operations().at(proof).isEmpty() && !timeline.table().log().isEmpty()) {
       causes = timeline.selection().withoutClients(causes, proof);

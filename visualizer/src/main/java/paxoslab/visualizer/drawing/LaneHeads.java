@@ -40,7 +40,7 @@ final class LaneHeads extends Marks {
   /** From this width on logs have a column, as wide as so many short entries need. */
   private static final double WITH_LOG = 930;
 
-  private static final double[] LOG = {0, 112, 138, 178};
+  private static final double[] LOG = {0, 112, 138, 178, 178, 200};
 
   /** So many events are searched for what a run has to show there. */
   private static final int EARLY = 2_000;
@@ -325,7 +325,7 @@ final class LaneHeads extends Marks {
       boolean changed = entry.changed() == plan.present();
       if (entry.safe() != null && !timeline.isPaxos()) {
         String kind = "disk";
-        for (String part : Brief.parts(entry.safe()).split(", ")) {
+        for (String part : Brief.parts(entry.safe()).split(logs < width ? "\n" : ", ")) {
           line(kind, part, false, theme.text());
           kind = "";
         }

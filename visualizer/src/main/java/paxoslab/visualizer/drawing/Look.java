@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Notes.Note;
+import paxoslab.visualizer.playback.ProofEvents;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -71,7 +72,8 @@ public record Look(
   /** A run without notes for a class: all of it, or of a long one what leads to its mistake. */
   public Look forClass(Timeline run) {
     Set<Integer> topic = Evidence.of(run).numbers().keySet();
-    BitSet few = run.selection().lecture(topic, run.size() - 1, STEPS);
+    BitSet few =
+        ProofEvents.of(run).orElseGet(() -> run.selection().lecture(topic, run.size() - 1, STEPS));
     return new Look(
         lit, quiz, few.isEmpty() ? run.selection().all() : few, marks, topic, named, strip, proof);
   }

@@ -15,7 +15,7 @@ import paxoslab.visualizer.playback.Code.Line;
  * @param isCause false for a line that only sends or stores what a mistake elsewhere has led to
  */
 public record Blame(String place, String text, boolean isCause) {
-  private static final String AFTER = "after the call at ";
+  private static final String AFTER = "after the ";
 
   /** Empty if the finding names no line. */
   public static Optional<Blame> of(Finding finding, Timeline run, Code code) {
@@ -29,8 +29,11 @@ public record Blame(String place, String text, boolean isCause) {
 
   private static Blame at(Line named, Finding finding, Timeline run, Code code) {
     Optional<TraceEvent> blamed = finding.blamed().flatMap(step -> run.run().event(step.event()));
-    if (blamed.orElse(null) instanceof TraceEvent.DeliverReply) {
-      return new Blame(AFTER + named.file() + ":" + named.number(), "", true);
+    boolean unsynced = Cause.WRITTEN_LATE.id().equals(finding.cause());
+    if (unsynced || blamed.orElse(null) instanceof TraceEvent.DeliverReply) {
+      // That line is right; the wait for the disk, or the use of the answer, follows it.
+      String at = (unsynced ? "write at " : "call at ") + named.file() + ":" + named.number();
+      return new Blame(AFTER + at, "", true);
     }
     Line line = Snippet.using(code, named, Wording.partsAsked(run, run.indexOf(finding)));
     // A write that says too little may be right, and only come too soon.

@@ -11,15 +11,6 @@ import paxoslab.trace.Finding;
 
 /** A finding's words, which are written for a terminal, as a picture needs them. */
 record FindingText(Finding finding, Timeline timeline) {
-  /** A client's operation that waits, since another one was chosen in its place. */
-  private static final Pattern LOST =
-      Pattern.compile(
-          "(\\w+)'s operation \\d+, (\\w+)\\(.*\\), is still .* after (.*) of virtual time: "
-              + "(\\w+) has not proposed it again since (instance \\d+ chose .*\\))( #\\d+)?.*");
-
-  private static final String NOT_AGAIN =
-      "$4 has not proposed $1's $2 again. $1 got no result in $3: $4 learned that $5 instead";
-
   /** The number that a terminal gives an operation: a picture has its bar. */
   private static final Pattern OPERATION =
       Pattern.compile("(?<='s )operation \\d+, (\\w+\\(.*?\\)), (?=is still )");
@@ -45,8 +36,7 @@ record FindingText(Finding finding, Timeline timeline) {
   }
 
   String sentence() {
-    String text = LOST.matcher(finding.text()).replaceFirst(NOT_AGAIN);
-    return inPicture(text);
+    return inPicture(finding.text());
   }
 
   /** The sentence without its beginning, if that is the verdict; "" if it says no more. */

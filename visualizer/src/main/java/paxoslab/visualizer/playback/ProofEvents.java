@@ -13,6 +13,11 @@ import paxoslab.trace.TraceEvent;
 public final class ProofEvents {
   private ProofEvents() {}
 
+  /** Those of the finding that a run is about. */
+  public static Optional<BitSet> of(Timeline run) {
+    return Evidence.main(run.trace()).flatMap(finding -> of(finding, run));
+  }
+
   /** Empty unless the law tells several steps: a picture then has to find the causes itself. */
   public static Optional<BitSet> of(Finding finding, Timeline run) {
     Evidence proof = Evidence.of(finding, run);
@@ -30,21 +35,29 @@ public final class ProofEvents {
     // Of the other evidence, such as the answers that a leader counts, the events are enough.
     proof.numbers().keySet().stream().filter(i -> i >= first).forEach(kept::set);
     kept.or(run.arrows().events(a -> a.end() >= first && proof.numbers().containsKey(a.end())));
+    if (finding.rule().endsWith("once")) {
+      // The requests that bring the same operation twice matter, and not how it is copied.
+      kept.andNot(run.arrows().events(a -> !a.isOfClient(run)));
+      var arrivals = steps.stream().map(i -> Origins.trigger(run, i)).filter(i -> i >= 0);
+      kept.or(around(arrivals.toList(), last, run));
+    }
     // Without these a lane would change for no reason.
     run.where(Origins::isCrash).stream().filter(i -> i > first && i < last).forEach(kept::set);
-    // The table shows these votes, which their candidate doesn't have yet.
+    // The table shows these votes, whether their candidate has them or not.
     Predicate<Arrow> due =
-        a -> a.end() < 0 && a.to() == finding.peer() && run.table().isVote(a.start());
+        a -> a.end() <= last && a.to() == finding.peer() && run.table().isVote(a.start());
     kept.or(
         run.arrows().events(due.and(a -> kept.get(Math.max(0, Origins.trigger(run, a.start()))))));
     kept.andNot(run.arrows().events(Arrow::loopback));
     steps.forEach(kept::set);
-    proof.numbers().keySet().stream().filter(run.table()::asksForVote).forEach(kept::set);
+    // A candidate's term begins with its timeout.
+    var stands = proof.numbers().keySet().stream().filter(run.table()::asksForVote);
+    stands.map(i -> Origins.trigger(run, i)).filter(i -> i >= 0).forEach(kept::set);
     return Optional.of(kept);
   }
 
   /** Some events with their requests and answers, as far as these arrive by the last event. */
-  private static BitSet around(List<Integer> events, int last, Timeline run) {
+  public static BitSet around(List<Integer> events, int last, Timeline run) {
     BitSet kept = new BitSet();
     for (int index : events) {
       boolean hears = run.event(index) instanceof TraceEvent.DeliverReply;
@@ -55,7 +68,11 @@ public final class ProofEvents {
       Predicate<Arrow> matters =
           a -> a.isHeard() || events.stream().anyMatch(i -> run.lane(i) == a.to());
       Predicate<Arrow> beside = a -> asks && run.column(a.start()) == run.column(index);
-      Predicate<Arrow> leaves = beside.or(a -> a.start() == index).and(matters).and(a -> !a.copy());
+      Predicate<Arrow> leaves =
+          beside
+              .or(a -> a.start() == index)
+              .and(matters)
+              .and(a -> !a.copy() && (a.isHeard() || a.start() < run.firstOfStep(last)));
       Predicate<Arrow> comes = a -> a.end() >= 0 && (a.end() == index || a.end() == got);
       kept.or(run.arrows().events(comes.or(leaves.and(a -> a.end() >= 0 && a.end() <= last))));
       kept.set(index);

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.rules.LabRules;
@@ -55,15 +56,9 @@ public record ProofSteps(Finding finding, Timeline timeline) {
             || (finding.rule().equals(Rules.LESSON.id()) && finding.evidence().isEmpty());
     int shows = missing ? -1 : timeline.indexOf(finding.at());
     TreeMap<Integer, String> words = new TreeMap<>();
-    List<List<Integer>> marked =
-        all().stream()
-            .filter(
-                step ->
-                    missing
-                        ? step.stream().anyMatch(this::isCall)
-                        : isMarked(step) || isAlike(step))
-            .filter(step -> !step.contains(shows))
-            .toList();
+    Predicate<List<Integer>> counts =
+        step -> missing ? step.stream().anyMatch(this::isCall) : isMarked(step) || isAlike(step);
+    var marked = all().stream().filter(counts.and(step -> !step.contains(shows))).toList();
     for (List<Integer> step : marked.subList(Math.max(0, marked.size() - MARKS), marked.size())) {
       int index = step.get(missing ? 0 : step.size() - 1);
       words.put(index, caption(index));

@@ -22,23 +22,6 @@ record Replicated(Timeline timeline) {
   }
 
   /**
-   * The votes that the topic or the table tells of: where a candidate gets one of the topic, and
-   * those that none has at the last event.
-   */
-  BitSet votes(Collection<Integer> topic, int last) {
-    BitSet votes = new BitSet();
-    for (Arrow arrow : timeline.arrows()) {
-      boolean grants = arrow.kind() == Arrow.Kind.REPLY && !arrow.rejected() && !arrow.loopback();
-      boolean underway = arrow.isUnderWay(last);
-      boolean told = underway || (arrow.start() <= last && topic.contains(arrow.start()));
-      if (grants && told && timeline.table().isOfElection(arrow.start())) {
-        votes.set(underway ? arrow.start() : arrow.end());
-      }
-    }
-    return votes;
-  }
-
-  /**
    * Where each server first adds the entries that the findings at some events name. A lesson speaks
    * of what its client has just got.
    */

@@ -175,10 +175,12 @@ public final class ServerLog {
   }
 
   /** A server answers a client, which shows that it knows what a majority has to be committed. */
-  void answer(int index, int lane, List<Integer> servers) {
+  void answer(int index, int lane, List<Integer> servers, int term) {
     IntStream have = servers.stream().mapToInt(other -> shared(at(index, lane), at(index, other)));
     int median = have.sorted().skip((servers.size() - 1) / 2).findFirst().orElse(0);
-    commit(index, lane, median, false);
+    // Copies of an earlier term's entry don't show that.
+    int since = median == 0 ? -1 : at(index, lane).get(median - 1).number();
+    commit(index, lane, since >= 0 && since < term ? 0 : median, false);
   }
 
   /** So many of its first entries a server knows to be committed right after an event. */

@@ -127,7 +127,11 @@ public final class ServerTable {
       Record asked = (Record) timeline.matter().asked(index);
       tell(index, reply.from(), reply.from(), reply.msg());
       if (timeline.isClient(reply.to())) {
-        log.answer(index, reply.from(), timeline.peerLanes());
+        log.answer(
+            index,
+            reply.from(),
+            timeline.peerLanes(),
+            timeline.roles().at(index, reply.from()).number());
       }
       if (span(asked) == null) {
         tell(index, reply.from(), reply.from(), asked);
@@ -136,11 +140,21 @@ public final class ServerTable {
       inSnapshot(write.value())
           .filter(count -> count != log.inSnapshot(index, write.peer()))
           .ifPresent(count -> log.snapshot(index, write.peer(), count));
-    } else if (event instanceof TraceEvent.Kill kill) {
-      for (int place = 0; place < heads.size(); place++) {
-        cells.set(index, List.of(kill.peer(), place), Cell.EMPTY);
+      if (timeline.trace().failure().filter(one -> one.peer() == write.peer()).isPresent()) {
+        followDisk(index, write);
       }
+    } else if (event instanceof TraceEvent.Kill kill) {
       Disks disks = timeline.acceptors().disks();
+      var saved =
+          disks.at(index, kill.peer()).stream()
+              .flatMap(entry -> Records.within(entry.safe(), Value.Text.class))
+              .map(Value.Text::text)
+              .toList();
+      for (int place = 0; place < heads.size(); place++) {
+        Cell cell = cells.at(index, List.of(kill.peer(), place));
+        cells.set(
+            index, List.of(kill.peer(), place), saved.contains(cell.text()) ? cell : Cell.EMPTY);
+      }
       if (disks.forgets(index) && timeline.run().comesBack(kill)) {
         List<Disks.Entry> disk = disks.at(index, kill.peer());
         disk.stream()
@@ -149,6 +163,18 @@ public final class ServerTable {
             .ifPresent(count -> log.snapshot(index, kill.peer(), count));
         log.crash(index, kill.peer(), disk);
       }
+    }
+  }
+
+  /** A faulty server may keep its vote in a later term: its disk shows that. */
+  private void followDisk(int index, TraceEvent.Disk write) {
+
+    List<Integer> vote = List.of(write.peer(), heads.size() - 1);
+    String whom = cells.at(index, vote).text();
+    boolean stays =
+        Records.within(write.value(), Value.Text.class).anyMatch(t -> t.text().equals(whom));
+    if (stays && hasVotes() && timeline.cause(index) >= 0 && isRefused(timeline.cause(index))) {
+      cells.set(index, vote, new Cell(whom, timeline.roles().at(index, write.peer()).number()));
     }
   }
 

@@ -96,9 +96,14 @@ public record Snippet(List<Row> rows) {
         .map(m -> type + "." + m.name() + ", lines " + m.first() + " to " + line.number());
   }
 
+  /** The number of such a method's first line; else that of the line itself. */
+  public static int head(Code code, Line line) {
+    return method(code, line).map(Statement::first).orElse(line.number());
+  }
+
   /** In such a method, the first statement that uses all of some names; else the line itself. */
   public static Line using(Code code, Line line, List<String> names) {
-    int head = method(code, line).map(Statement::first).orElse(line.number());
+    int head = head(code, line);
     return statements(code, line.file()).stream()
         .filter(one -> one.first() > head && one.first() < line.number())
         .filter(one -> !names.isEmpty() && !one.text().contains("\"")) // A text is only logged.

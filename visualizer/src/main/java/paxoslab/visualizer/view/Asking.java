@@ -38,6 +38,7 @@ final class Asking {
   private static final String OPENING =
       "Page Down shows what goes wrong, and then compares that with peers that keep the rule.";
   private static final String OTHERS = "The keys ← and → lead to earlier and later messages.";
+  private static final String NO_CHOICE = "Nothing can be chosen here. " + OTHERS;
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
 
   /** The first key of the ballots' cards; the lower ones belong to the ends of a message. */
@@ -130,7 +131,7 @@ final class Asking {
       Stream<WithoutRule> rules =
           over ? WithoutRule.all(ProjectRoot.ofProcess()).stream() : Stream.empty();
       String two = "Two values need a broken rule: switch one off";
-      rules.limit(1).forEach(one -> boxes.add(offer("O", two, () -> branches.without(one.rule()))));
+      rules.limit(1).forEach(one -> boxes.add(offer("B", two, () -> branches.without(one.rule()))));
     }
     // A rule that only one of two clusters breaks doesn't end the run.
     boolean shows = words.lower().broken() || (message == null && breaks(now));
@@ -240,7 +241,7 @@ final class Asking {
       return new Words(heading, (told.detail() + " " + detail).strip());
     }
     if (message == null) {
-      return new Words(broken == null ? run.caption() : "As it ran: " + verdict, OTHERS);
+      return new Words(broken == null ? run.caption() : "As it ran: " + verdict, NO_CHOICE);
     }
     String stays = "Your choice to " + shown.title() + " stays; Ctrl+Z takes it back.";
     return new Words(question, shown.number() > 0 ? stays : CHOOSE);

@@ -117,19 +117,22 @@ final class Boxes extends VBox {
       Runnable goThere = () -> window.player.goTo(point.index());
       Styles.clickable(box, point.words(), goThere, red.test(point.index()) ? "wrong" : "kept");
       box.setUserData(point);
-      widen(box, point.words().length());
+      widen(box, point.words().length(), slide);
       if (point == cause && broken != null) {
         box.getStyleClass().add("cause");
         Blame.of(broken, run.timeline(), run.code())
-            .ifPresent(line -> source(box, point, line, withLine));
+            .ifPresent(
+                line ->
+                    widen(
+                        box, Math.max(point.words().length(), source(box, line, withLine)), slide));
       }
       boxes.add(box);
     }
     return boxes;
   }
 
-  /** The frame alone would be taken for the present step. A long line gets a row of its own. */
-  private static void source(HBox box, ProofPoint step, Blame line, boolean withText) {
+  /** Adds the line to blame, and returns how many letters of words would need as wide a box. */
+  private static int source(HBox box, Blame line, boolean withText) {
     String text = withText ? line.text() : "";
     String code = (line.place() + "  " + text).strip();
     boolean apart = code.length() > LONG && !text.isEmpty();
@@ -146,13 +149,12 @@ final class Boxes extends VBox {
     // Words take two or three rows, but code should keep to one.
     int widest =
         Math.max(rows.get(0).length() + tag.getText().length(), rows.get(rows.size() - 1).length());
-    widen(box, Math.max(step.words().length(), Math.min(200, 3 * widest)));
+    return Math.min(200, 3 * widest);
   }
 
   /** Boxes share a row by their letters, but none gets so narrow that it breaks a word. */
-  private static void widen(HBox box, int letters) {
-    box.setStyle(
-        "-fx-min-width: %dem; -fx-pref-width: %dem;"
-            .formatted(12 + Math.min(letters, 60) / 12, 6 + letters / 4));
+  private static void widen(HBox box, int letters, Slide slide) {
+    int least = Math.min(12 + Math.min(letters, 60) / 12, 54 / Math.min(ROW, slide.boxes().size()));
+    box.setStyle("-fx-min-width: " + least + "em; -fx-pref-width: " + (6 + letters / 4) + "em;");
   }
 }

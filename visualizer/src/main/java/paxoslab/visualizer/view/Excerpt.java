@@ -25,6 +25,7 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ProofEvents;
 import paxoslab.visualizer.playback.Round;
+import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -127,6 +128,16 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
 
   /** The last steps before the runs part, and what leads to the events that are told. */
   BitSet around(boolean withClients) {
+    BitSet proof = run.trace().failure().flatMap(one -> ProofEvents.of(one, run)).orElse(null);
+    if (proof != null && Stops.of(run).notes().isEmpty()) {
+      proof.or(
+          ProofEvents.around(told().stream().filter(i -> !proof.get(i)).toList(), run.size(), run));
+      proof.andNot(run.arrows().events(Arrow::loopback));
+      proof.or(run.arrows().events(a -> a.start() == message));
+      told().forEach(proof::set);
+      addRequest(proof, message);
+      return withClients ? proof : run.selection().withoutClients(proof, told());
+    }
     int first = first(until(parting - 1).get(0, parting), SHARED);
     BitSet kept = origins(told());
     // Terms and logs beside the picture tell what came before the message and its request.
@@ -293,7 +304,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     kept.clear(0, message < 0 || !numbered.isEmpty() ? 0 : Math.min(first(kept, steps), begin()));
     if (!numbered.isEmpty()) {
       kept.or(run.arrows().events(a -> a.start() == message));
-      Optional<BitSet> told = Evidence.main(run.trace()).flatMap(one -> ProofEvents.of(one, run));
+      Optional<BitSet> told = ProofEvents.of(run);
       Set<Integer> proof = Evidence.of(run).numbers().keySet();
       kept.or(run.isPaxos() ? kept : told.orElseGet(() -> run.selection().only(proof)));
     }
@@ -316,9 +327,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
         .forEach(no -> kept.clear(run.firstOfStep(no), no + 1));
     addReplies(kept, run.size());
     numbered.forEach(kept::set);
-    if (!numbered.isEmpty()) {
-      run.selection().dropElections(kept, with(numbered));
-    }
+
     boolean clients = needsClients() || numbered.stream().anyMatch(i -> run.isClient(run.lane(i)));
     return clients ? kept : run.selection().withoutClients(kept, numbered);
   }

@@ -182,6 +182,8 @@ final class LabPane extends BorderPane {
       screens.toggleHelp();
     } else if (opener.stop()) {
       return; // It says so itself.
+    } else if (notice.label.getText().startsWith("Rule: ")) {
+      say("");
     } else if (starts()) {
       toggleStart();
     } else if (screens.wantsAll() && (!branches.isOn() || branches.isByHand())) {

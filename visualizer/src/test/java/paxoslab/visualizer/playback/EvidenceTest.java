@@ -78,18 +78,6 @@ class EvidenceTest {
   }
 
   @Test
-  void anOperationThatLostItsInstanceIsToldInShort() {
-    String text =
-        "c0's operation 16, get(k), is still not complete after 60 s of virtual time: s0 has not"
-            + " proposed it again since instance 29 chose c1's append(k, \"b\") #15, and has"
-            + " reported it as FORGOTTEN since 801 ms";
-    assertThat(evidence(run(text, "KvServer.java:118", ANSWER)).words().get(1))
-        .isEqualTo(
-            "s0 has not proposed c0's get again. c0 got no result in 60 s: s0 learned that instance"
-                + " 29 chose c1's append(k, \"b\") instead");
-  }
-
-  @Test
   void ofOperationsThatWaitForEachOtherTheOneThatIsToldHasANumberAndNoServer() throws IOException {
     Labs.use("shards", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl");

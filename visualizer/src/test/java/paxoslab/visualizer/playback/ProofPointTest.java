@@ -38,8 +38,7 @@ class ProofPointTest {
 
   @Test
   void stepsHaveTheirOwnWordsInTheOrderOfTime() {
-    List<Step> steps =
-        List.of(new Step(THIRD, "p1 lies"), new Step(FIRST, "p1 promises for instance 0"));
+    List<Step> steps = List.of(new Step(THIRD, "p1 lies"), new Step(FIRST, "p1 promises"));
     assertThat(said("It is wrong.", steps, FIRST, SECOND, THIRD))
         .containsExactly("1 p1 promises", "2 p1 lies");
   }

@@ -15,9 +15,14 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
+import paxoslab.visualizer.branch.Change;
+import paxoslab.visualizer.branch.Consequence;
+import paxoslab.visualizer.branch.Runs;
+import paxoslab.visualizer.branch.WhatIf;
 
 /** Boxes, line and table tell the truth about servers with Raft's known faults. */
 class RaftProofsTest {
+  private Solution wrong;
   private Timeline run;
   private Finding finding;
   private List<ProofPoint> steps;
@@ -26,7 +31,7 @@ class RaftProofsTest {
     Path root = ProjectRoot.ofProcess();
     Labs.use("raft", root);
     InstalledLab lab = Labs.find("raft", root);
-    Solution wrong =
+    wrong =
         new FaultTrial(lab.referenceAsStudents(root), List.of())
             .broken(FaultFile.read(lab.faults().resolve(fault + ".fault")));
     LessonMethod method =
@@ -46,6 +51,10 @@ class RaftProofsTest {
     play("late-votes-count", "T07", 6);
 
     assertThat(steps).hasSize(3);
+    assertThat(ProofEvents.of(run).orElseThrow().stream())
+        .as("the votes of both terms, of which three are under way")
+        .filteredOn(run.table()::isVote)
+        .hasSize(4);
     assertThat(ProofPoint.cause(steps, finding, run).words())
         .contains("vote of term 1 arrives late");
     assertThat(Blame.of(finding, run, Code.NONE).orElseThrow().place())
@@ -63,6 +72,34 @@ class RaftProofsTest {
     assertThat(Blame.of(finding, run, Code.NONE).orElseThrow().isCause())
         .as("the write itself is right")
         .isFalse();
+  }
+
+  @Test
+  void aServerComesBackWithTheVoteThatItsDiskHas() {
+    play("entries-are-answered-before-sync", "T23", 10);
+
+    assertThat(run.table().at(run.indexOf(finding), finding.peer(), 1)).isEqualTo("s0");
+    assertThat(Blame.of(finding, run, Code.NONE).orElseThrow().place())
+        .startsWith("after the write");
+  }
+
+  @Test
+  void aWhatIfDoesNotCallAStallHiddenWhileTheClientStillWaits() throws Exception {
+    play("client-stays-with-its-server", "T09", 1);
+    WhatIf tree = WhatIf.of(run.trace(), wrong);
+    Change other = Runs.changes(tree.original(), run.indexOf(finding.at())).get(0);
+
+    Consequence came = Consequence.of(tree.play(tree.original(), other), run, Code.NONE);
+
+    assertThat(came.heading()).endsWith("c0 still gets no answer");
+    assertThat(came.inShort(false)).isEqualTo("Still no answer");
+  }
+
+  @Test
+  void aVoteThatOutlivesItsTermStaysInTheTable() {
+    play("old-vote-in-a-new-term", "T03", 1);
+
+    assertThat(run.table().at(run.indexOf(finding), finding.peer(), 1)).isEqualTo("s1");
   }
 
   @Test

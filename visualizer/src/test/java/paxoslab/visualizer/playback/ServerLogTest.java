@@ -85,7 +85,7 @@ class ServerLogTest {
   void anAnswerToAClientShowsWhatAMajorityHas() {
     log.put(1, 0, 0, 0, entries("a", "b"));
     log.put(2, 1, 0, 0, entries("a"));
-    log.answer(3, 0, List.of(0, 1, 2));
+    log.answer(3, 0, List.of(0, 1, 2), 1);
     assertThat(log.committed(2, 0)).isZero();
     assertThat(log.committed(3, 0)).isEqualTo(1);
   }

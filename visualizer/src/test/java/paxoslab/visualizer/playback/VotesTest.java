@@ -3,8 +3,6 @@ package paxoslab.visualizer.playback;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import paxoslab.junit.ProjectRoot;
@@ -38,21 +36,10 @@ class VotesTest {
     assertThat(run.roles().at(run.indexOf(TIMEOUT) - 1, S2).number()).isNegative();
   }
 
-  @Test
-  void aVoteIsUnderwayUntilItsCandidateHasIt() {
-    assertThat(votes(List.of(), VOTE - 1)).isEmpty();
-    assertThat(votes(List.of(), VOTE)).containsExactly(run.indexOf(VOTE));
-    assertThat(votes(List.of(), VOTE_ARRIVES)).isEmpty();
-  }
-
   /** Its candidate could not lead otherwise. */
   @Test
   void aVoteThatAFindingSpeaksOfIsSeenToArrive() {
-    assertThat(votes(List.of(run.indexOf(VOTE)), VOTE_ARRIVES))
-        .containsExactly(run.indexOf(VOTE_ARRIVES));
-  }
-
-  private IntStream votes(List<Integer> topic, int last) {
-    return new Replicated(run).votes(topic, run.indexOf(last)).stream();
+    assertThat(ProofEvents.of(run).orElseThrow().stream())
+        .contains(run.indexOf(VOTE), run.indexOf(VOTE_ARRIVES));
   }
 }
