@@ -221,7 +221,7 @@ final class AppliedEntries {
     } else if (now.crashedSince(first)) {
       cause = "didn't know after a crash which operations were done";
     } else if (!first.node().equals(now.node())) {
-      cause = "didn't know of an operation that was done while %s led".formatted(first.node());
+      cause = "applied an operation twice after it took over from %s".formatted(first.node());
     }
     now.step("{p} applies both entries, so its answer has \"%s\" twice", entry.word())
         .explains(

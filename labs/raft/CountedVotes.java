@@ -99,7 +99,7 @@ final class CountedVotes {
     List<Moment> proof = new ArrayList<>();
     Moment began = stood.get(List.of(now.node(), term));
     if (began != null && !now.crashedSince(began)) {
-      proof.add(began.step("{p} stands for election in term %d", term));
+      proof.add(began.step("{p} stands in term %d, and votes for itself", term));
     }
     for (Answer vote : votes) {
       boolean own = vote.voter().equals(now.node());
@@ -107,8 +107,8 @@ final class CountedVotes {
     }
     Moment deed =
         now.step(
-            "{p} leads, but has only %d of the %d votes that it needs in term %d",
-            voters, now.majority(), term);
+            "{p} leads, but has received only %d of %d votes for term %d",
+            voters, now.servers(), term);
     List<Answer> earlier =
         where(now, its -> its.ok() && its.term() < term && !now.crashedSince(its.since()));
     List<Answer> recent = where(now, its -> now.millisSince(its.since()) <= AT_ONCE);
@@ -133,7 +133,10 @@ final class CountedVotes {
       cause = "still counted the votes of its election in term %d".formatted(old.term());
       proof.add(old.since().step("{p} gets a vote for term %d", old.term()));
     } else {
-      deed.breaks("%s %s: a majority is %d.".formatted(now.node(), leads, now.majority()), proof);
+      deed.asks(
+              "How many of %d votes make a majority, and how many does {p} wait for?"
+                  .formatted(now.servers()))
+          .breaks("%s %s: a majority is %d.".formatted(now.node(), leads, now.majority()), proof);
       return;
     }
     deed.breaks(

@@ -140,7 +140,12 @@ final class FreshReads {
         own.since().step("{p} leads term %d, and doesn't know yet what is committed", own.term());
     Moment stale = now.step("{p} answers {other}'s later read without \"%s\"", word.word());
     if (knownBy(now) < word.place().index()) {
-      stale.breaks(text, replaced ? List.of(done) : List.of(done, leads));
+      stale
+          .asks(
+              replaced
+                  ? "How can {p} find out, before it answers, that nobody else leads by now?"
+                  : "What must a new leader commit before it knows that its text is complete?")
+          .breaks(text, replaced ? List.of(done) : List.of(done, leads));
     } else if (!replaced) {
       // It knows the word by now, and only its answer can show when it read the text.
       stale.explains(now, text, done, leads);

@@ -193,6 +193,7 @@ final class IdleLeader {
           .step(
               "%d s later, {p} still sends {other} prevLogIndex %d",
               last.millisSince(its.first()) / 1_000, its.index())
+          .asks("What does {p} do with its next index for a follower that refuses?")
           .breaks(
               "%s doesn't go back in its log for %s: %2$s has said for %d ms that it lacks entry %d."
                   .formatted(last.node(), last.other(), last.millisSince(its.first()), its.index()),

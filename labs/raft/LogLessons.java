@@ -50,7 +50,7 @@ class LogLessons {
     long took = raft.now().minus(began).toMillis();
     raft.expect(
         took < 1_500,
-        "20 words took %d ms, %d ms each: a message takes 1 ms, and a heartbeat comes every 100 ms"
+        "the leader is too slow with new words: 20 words took %d ms, %d ms each; a message takes 1 ms, and a heartbeat comes every 100 ms"
             .formatted(took, took / 20),
         "What does a leader wait for before it sends a new word to the other servers?");
   }

@@ -33,10 +33,14 @@ final class MatchIndex {
       return args.prevLogIndex() + args.entries().size();
     }
 
-    Moment step() {
+    String words() {
       return reply.ok()
-          ? since.step("{p} heard {other} confirm %s in term %d", entries(end()), args.term())
-          : since.step("{p} heard {other}'s refusal");
+          ? "{other} confirmed %s in term %d".formatted(entries(end()), args.term())
+          : "{other} refused a request";
+    }
+
+    Moment step() {
+      return since.step(words());
     }
 
     boolean confirms(int term, int index) {
@@ -231,13 +235,16 @@ final class MatchIndex {
   }
 
   /** The latest of some answers in words, if they come from as many servers as are missing. */
-  private static Optional<Miscount> enough(
+  private Optional<Miscount> enough(
       List<Answer> misread, int missing, Function<Answer, String> words) {
     if (missing <= 0
         || misread.stream().map(its -> its.since().other()).distinct().count() < missing) {
       return Optional.empty();
     }
     Answer last = misread.get(misread.size() - 1);
-    return Optional.of(new Miscount(words.apply(last), List.of(last.step())));
+    // An answer that came while an earlier term lasted was read rightly, and then kept too long.
+    boolean kept = last.leads() < stood.get(last.since().node()).term();
+    Moment step = kept ? last.step() : last.since().cause(last.words());
+    return Optional.of(new Miscount(words.apply(last), List.of(step)));
   }
 }

@@ -117,7 +117,7 @@ final class OverdueElection {
   }
 
   private static String refusals(String server) {
-    return server + " let requests for votes that it refused reset its timer";
+    return server + " reset its election timer whenever it refused a vote";
   }
 
   private Timer of(Moment now) {
@@ -166,11 +166,11 @@ final class OverdueElection {
       String text = overdue(stopped(now.node(), timer).orElse(cause), now.millisSince(timer.reset));
       List<Moment> proof =
           List.of(
-              timer.reset.step("{p}'s election timer starts"),
-              timer.since.cause("{p} refuses {other}: that must not reset its timer"));
+              timer.reset.step("{p}'s timer starts: it should end within 600 ms"),
+              timer.since.cause("{p} refuses {other}, and its timer should run on"));
       Moment late =
           now.step(
-              "After %d ms without a leader, {p} still hasn't stood for election",
+              "{p} has heard no leader for %d ms, and still hasn't timed out",
               now.millisSince(timer.reset));
       timer.breach = () -> late.breaks(text, proof);
     }

@@ -88,23 +88,30 @@ final class RefusedVotes {
     }
     Map<Integer, Moment> terms = refusals.computeIfAbsent(now.node(), any -> new LinkedHashMap<>());
     if (terms.putIfAbsent(vote.term(), now) == null && terms.size() == TERMS) {
-      List<Moment> proof = new ArrayList<>();
-      terms.forEach((term, no) -> proof.add(no.step("{p} refuses {other} in term %d", term)));
+      List<Moment> proof = new ArrayList<>(terms.values());
       Given old = latest.get(now.node());
+      String compared = "whose log %s; its own %s".formatted(words(end), words(own));
       // A server that has ever changed its candidate doesn't stick to its first one.
-      boolean free = old == null || changesCandidate || old.candidate().equals(vote.candidateId());
-      if (old != null) {
-        proof.add(free ? old.since() : old.since().step("{p} votes in term %d", old.term()));
+      if (old == null || changesCandidate || old.candidate().equals(vote.candidateId())) {
+        proof.add(now.sent().step("{p} asks for a vote: its log %s", words(end)));
+        String better = own.isBehind(end) ? "a more up-to-date" : "an equally up-to-date";
+        now.step("{p} refuses, although its vote is free, and its own log %s", words(own))
+            .asks(
+                "What does {p} compare first: the terms of the last entries, or the lengths of the logs?")
+            .breaks(
+                "{p} refused a candidate with %s log: it refused its vote to %s, %s."
+                    .formatted(better, vote.candidateId(), compared),
+                proof);
+        return;
       }
-      String cause =
-          free
-              ? "%s refused its vote to %s".formatted(now.node(), vote.candidateId())
-              : "%s kept its vote of term %d in later terms: in term %d it refused %s"
-                  .formatted(now.node(), old.term(), vote.term(), vote.candidateId());
-      now.step(
-              "Yet it hasn't voted in that term, and {other}'s log is %s",
-              own.isBehind(end) ? "more up-to-date" : "good enough")
-          .breaks("%s, whose log %s; its own %s.".formatted(cause, words(end), words(own)), proof);
+      proof.add(old.since().step("{p} votes for %s in term %d", old.candidate(), old.term()));
+      terms.forEach((term, no) -> proof.add(no.step("{p} refuses {other} in term %d", term)));
+      now.step("Yet its vote is free, and {other}'s log is good enough")
+          .asks("What becomes of {p}'s vote when a new term begins?")
+          .breaks(
+              "{p} kept its vote of term %d in later terms: in term %d it refused %s, %s."
+                  .formatted(old.term(), vote.term(), vote.candidateId(), compared),
+              proof);
     }
   }
 

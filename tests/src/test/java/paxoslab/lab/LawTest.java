@@ -107,12 +107,13 @@ class LawTest {
             .answers(
                 PrepareArgs.class,
                 (now, prepare, answer) ->
-                    now.breaks("{p} answered.", now.sent().cause("{p} asks")));
+                    now.asks("Why?").breaks("{p} answered.", now.sent().cause("{p} asks")));
     Finding finding = findings(law).get(0);
     TraceEvent sent = run.trace().events().get(finding.blamed().orElseThrow().event());
     assertThat(finding.steps())
         .extracting(Finding.Step::text)
         .containsExactly("p0 asks", "p1 answered");
+    assertThat(finding.ruleInWords().orElseThrow().question()).isEqualTo("Why?");
     assertThat(finding.where()).isEqualTo(sent.at()).isNotEqualTo("PaxosPeer.java:80");
   }
 

@@ -196,7 +196,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     // Where two values are reported, no line is to blame.
     boolean blames = !broke.rule().equals(Rules.AGREEMENT.id());
     Optional<Blame> line = Blame.of(broke, run, code).filter(at -> blames && at.isCause());
-    return line.map(at -> ", " + at.inSentence()).orElse("");
+    return line.map(at -> (at.place().contains(":") ? ", at " : ", in ") + at.place()).orElse("");
   }
 
   private static String result(Way before, Way after) {

@@ -272,11 +272,12 @@ final class WayWords {
       boolean meanwhile = asks.start() >= way.parting() && asks.isHeard() && asks.end() < end;
       String why = meanwhile && way.refusal(asks).isPresent() ? since(asks) : "";
       boolean searches = chosen != null && asks.from() == Way.asker(chosen);
-      boolean splits = why.endsWith("voted for itself") && way.retry(other).isPresent();
+      boolean splits =
+          why.endsWith("voted for itself") && way.retry(other).isPresent() && steps.size() < 2;
       if (splits || why.contains(" lacks ") || (searches && why.contains(" differs "))) {
         String refuses = run.laneName(asks.to()) + " refuses " + Offers.label(asks, run);
         add(steps, asks.end(), refuses + why);
-        break;
+        end = splits ? end : 0;
       }
     }
     // An election that only the other run needs may happen here, too.

@@ -16,6 +16,8 @@ final class ArrowWords extends Marks {
   /** All messages of the picture: what is slow among these isn't among others. */
   private final List<Arrow> drawn;
 
+  private final List<String> parts = Wording.partsAsked(timeline, plan.present());
+
   ArrowWords(Plan plan, List<Arrow> drawn) {
     super(plan);
     this.drawn = drawn;
@@ -38,14 +40,16 @@ final class ArrowWords extends Marks {
     }
     boolean proves = plan.isOfSteps() || plan.proof().numbers().containsKey(arrow.end());
     if (proves && timeline.carries(arrow.start()) instanceof LabRequest request) {
-      List<String> asked = Wording.partsAsked(timeline, plan.present());
+
       for (Value.Field part : request.body().fields()) {
         String value = ", " + part.name() + " " + part.value();
-        text = asked.contains(part.name()) ? text.replaceFirst(" [(\"].*|\\?$", "") + value : text;
+        text = parts.contains(part.name()) ? text.replaceFirst(" [(\"].*|\\?$", "") + value : text;
       }
     }
-    if (plan.isOfSteps() && !plan.proof().verdict().contains("term")) {
-      text = text.replaceFirst("^refused \\(term .*", "refused"); // The mistake is not about terms.
+    for (String topic : List.of("term", "committed")) {
+      // A number in brackets would be taken for the reason.
+      boolean aside = plan.isOfSteps() && !plan.proof().verdict().contains(topic);
+      text = aside ? text.replaceFirst(" \\(.*" + topic + ".*", "") : text;
     }
     // The request says already what is promised; the value that comes with it is news.
     String told = text.replaceFirst("promise \\d+, ", "");
@@ -87,7 +91,8 @@ final class ArrowWords extends Marks {
   boolean isSaid(Arrow arrow, String text) {
     boolean idle = arrow.end() >= 0 && timeline.isIdle(arrow.end());
     boolean named = arrow.phase() == Phase.DECIDE && isNamed(arrow);
-    boolean signed = !explains(arrow) && !plan.inShort(arrow.start()).isEmpty();
+    boolean asked = parts.stream().anyMatch(text::contains);
+    boolean signed = !explains(arrow) && !asked && !plan.inShort(arrow.start()).isEmpty();
     boolean polite = text.equals("ok") || text.endsWith(" ok");
     return (idle && !arrow.rejected()) || named || polite || signed;
   }

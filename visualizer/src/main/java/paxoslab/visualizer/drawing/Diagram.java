@@ -207,7 +207,8 @@ public final class Diagram {
     others.set(0, timeline.laneNames().size());
     lanes.forEach(others::clear);
     // The row that the other lanes share lies beside the picture.
-    Box area = new Box(head, 0, high, width + (others.isEmpty() ? 0 : Viewport.THIN * scale));
+    double shared = others.cardinality() > Viewport.FEW ? Viewport.THIN * scale : 0;
+    Box area = new Box(head, 0, high, width + shared);
     Viewport view = Viewport.of(axis, area, scale, 0.0, 1).inPlainOrder().folding(others);
     Sketch sketch = page.down();
     Labels labels = new Labels(sketch, new Box(head, 0, high, width));
@@ -283,14 +284,15 @@ public final class Diagram {
 
   /** Few lanes are so far apart that there is room for words above the first one. */
   private double strip() {
-    return timeline.laneNames().size() <= FEW ? STRIP / 4 : STRIP;
+    return timeline.laneNames().size() <= FEW ? STRIP / 4 : STRIP / 2;
   }
 
   private Plan plan(Sketch sketch, Box lanes, int present, Look look) {
     Look near = framing.near(sketch.frame(), lanes, present, look);
     Viewport view = framing.view(sketch.frame(), lanes, present, near);
     double above = look.isForClass() || look.strip() != null ? STRIP - 16 : strip();
-    double foot = look.strip() == null ? 0 : sketch.px(FOOT_OF_STRIP);
+    // At a desk, words may stand between the ticks of the ruler.
+    double foot = sketch.px(look.strip() != null ? FOOT_OF_STRIP : look.isForClass() ? 0 : 9);
     double strip = Math.min(sketch.px(above), lanes.y());
     double aside = sketch.px(look.parts() ? 2 * BEFORE : BEFORE);
     double width = lanes.width() + aside + sketch.px(EDGE / 3);

@@ -211,7 +211,7 @@ final class EventMarks extends Marks {
           look.isByHand() && !named && timeline.where(EventMarks::chosen).nextSetBit(0) < i;
       return again ? "" : prefix + timeline.words(r.value(), Wording.LABEL_VALUE);
     } else if (timeline.table().beginsElection(i)) {
-      return plan.isOfSteps() ? "" : "election timeout";
+      return plan.isOfSteps() && evidence.size() > 1 ? "" : "election timeout";
     } else if (e instanceof TraceEvent.Kill) {
       return stopped(e, timeline);
     } else if (e instanceof TraceEvent.Restart r) {

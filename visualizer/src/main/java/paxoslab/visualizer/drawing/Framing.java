@@ -51,12 +51,7 @@ final class Framing {
   private Viewport viewOfLanes(DrawingOptions frame, Box lanes, int present, Look look) {
     Strip strip = look.strip();
     if (strip != null) {
-      Viewport view = strip(frame, lanes, strip, look.kept());
-      // A row of idle clients that says nothing leaves its room to the lanes.
-      boolean empty = !view.folded().isEmpty() && IdleClients.words(view).isEmpty();
-      double high = lanes.height() + Viewport.THIN * frame.scale();
-      Box higher = new Box(lanes.x(), lanes.y(), lanes.width(), high);
-      return empty ? strip(frame, higher, strip, look.kept()) : view;
+      return strip(frame, lanes, strip, look.kept());
     }
     Axis axis =
         look.kept() == null
@@ -77,7 +72,10 @@ final class Framing {
     }
     view = IdleClients.fold(view, placed);
     // Of three servers a cut has one alone, which gets a fence wherever it stands.
-    return view.ribbon() > 0 && view.lanes().size() == 3 ? view.inPlainOrder() : view;
+    BitSet few = look.kept();
+    boolean uncut =
+        few != null && view.cuts().stream().allMatch(c -> few.get(c.start(), c.end()).isEmpty());
+    return view.ribbon() > 0 && (view.lanes().size() == 3 || uncut) ? view.inPlainOrder() : view;
   }
 
   /** Where somebody chooses, a lane keeps its place from run to run. */

@@ -11,9 +11,6 @@ import paxoslab.visualizer.playback.Timeline;
  * row tells so.
  */
 final class IdleClients {
-  /** Nobody misses so few. */
-  private static final int FEW = 2;
-
   private IdleClients() {}
 
   /** The same view, with those that may share a lane sharing one. */
@@ -66,10 +63,10 @@ final class IdleClients {
             .map(o -> o.client())
             .distinct()
             .count();
-    if (waiting == 0 && all <= FEW) {
+    if (all <= Viewport.FEW) {
       return "";
     }
-    String clients = all + (all == 1 ? " more client, " : " more clients, ");
+    String clients = all + " more clients, ";
     String some = waiting == all ? "" : waiting + " of them ";
     return clients + (waiting == 0 ? "idle here" : some + "waiting here");
   }

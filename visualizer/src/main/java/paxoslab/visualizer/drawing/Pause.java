@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import paxoslab.rules.Rules;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.ProofEvents;
 import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -41,9 +42,10 @@ record Pause(int before, int after) {
     int[] steps = events.stream().filter(i -> timeline.lane(i) >= 0).toArray();
     boolean vain = Silence.endsAt(timeline.size() - 1, timeline);
     boolean slow = isSlow(timeline);
+    boolean told = ProofEvents.of(timeline).filter(events::equals).isPresent();
     boolean busy = timeline.roles().begins(timeline).findAny().isPresent();
     boolean asked = IntStream.of(steps).anyMatch(i -> timeline.isClient(timeline.lane(i)));
-    if (timeline.parts().isPresent() || (busy && asked && !vain && !slow && !any)) {
+    if (timeline.parts().isPresent() || (busy && asked && !vain && !slow && !any && !told)) {
       return List.of();
     }
     List<Pause> all = new ArrayList<>();

@@ -156,7 +156,8 @@ record Plan(
   String number(Arrow arrow) {
     Set<Integer> stops = look.stops() == null ? Set.of() : look.stops();
     boolean repeats =
-        timeline.trace().findings().stream().anyMatch(found -> found.rule().endsWith("once"))
+        timeline.trace().findings().stream()
+                .anyMatch(found -> found.rule().matches(".*(once|number)"))
             || stops.stream().anyMatch(i -> !timeline.operations().told(i).isEmpty());
     return repeats && isOfBar(arrow) ? timeline.operations().number(arrow.start()) : "";
   }
@@ -231,13 +232,12 @@ record Plan(
         sent != null && tells ? timeline.label(sent) : EventWords.inShort(event, timeline);
     boolean same = first != null && words.equals(timeline.label(first));
     boolean again = same && differs && asks && timeline.lane(request) == timeline.lane(index);
-    // Beside the cluster that refuses, the broken rule says more than the first value.
+    // Beside the cluster that refuses, the step that breaks the rule says so, too.
     var broken = timeline.findingIndexes();
     boolean offends = look.isOfClusters() && broken.contains(index) && index < broken.last();
     return Milestone.decisions(timeline, timeline.acceptors().instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
-        .filter(any -> !offends)
-        .map(Milestone::words)
+        .map(one -> (offends ? words + ": " : "") + one.words())
         .findFirst()
         .orElse(again ? AGAIN : words);
   }
@@ -310,7 +310,7 @@ record Plan(
   /** True for the picture of a proof whose steps have their own words, and need few others. */
   boolean isOfSteps() {
     boolean alone = look.kept() != null && look.strip() == null && !look.isForClass();
-    return alone && focus.filter(one -> one.law() != null && one.steps().size() > 1).isPresent();
+    return alone && focus.filter(one -> one.law() != null && !one.steps().isEmpty()).isPresent();
   }
 
   /** True if the step of an event has a disc with a number. */

@@ -41,6 +41,9 @@ record Viewport(
   /** The height of a row that lanes share. */
   static final double THIN = 28;
 
+  /** So few lanes get no such row: nobody misses them. */
+  static final int FEW = 2;
+
   /** Steps narrower than this can't be told apart. */
   private static final double DENSE = 10;
 
@@ -124,7 +127,7 @@ record Viewport(
 
   /** The place of the lanes that share a row. */
   Box thinRow() {
-    double height = THIN * scale;
+    double height = folded.cardinality() > FEW ? THIN * scale : 0;
     return new Box(area.x(), area.bottom() - height, area.width(), height);
   }
 
@@ -170,7 +173,7 @@ record Viewport(
     if (rows != null) {
       return rows.row();
     }
-    double taken = folded.isEmpty() ? 0 : THIN * scale;
+    double taken = thinRow().height();
     int lanes = timeline().laneNames().size() - folded.cardinality();
     return (area.height() - taken) / Math.max(1, lanes);
   }

@@ -15,26 +15,24 @@ import paxoslab.visualizer.playback.Code.Line;
  * @param isCause false for a line that only sends or stores what a mistake elsewhere has led to
  */
 public record Blame(String place, String text, boolean isCause) {
-  private static final String AFTER = "after the ";
 
   /** Empty if the finding names no line. */
   public static Optional<Blame> of(Finding finding, Timeline run, Code code) {
     return Line.of(finding.where()).map(named -> at(named, finding, run, code));
   }
 
-  /** The place with its preposition. */
-  public String inSentence() {
-    return (place.startsWith(AFTER) ? "" : place.contains(":") ? "at " : "in ") + place;
-  }
-
   private static Blame at(Line named, Finding finding, Timeline run, Code code) {
     Optional<TraceEvent> blamed = finding.blamed().flatMap(step -> run.run().event(step.event()));
-    boolean unsynced = Cause.WRITTEN_LATE.id().equals(finding.cause());
-    if (unsynced || blamed.orElse(null) instanceof TraceEvent.DeliverReply) {
-      // That line is right; the wait for the disk, or the use of the answer, follows it.
-      String at = (unsynced ? "write at " : "call at ") + named.file() + ":" + named.number();
-      return new Blame(AFTER + at, "", true);
+
+    if (Cause.WRITTEN_LATE.id().equals(finding.cause())) {
+      return new Blame("the missing wait after " + named.file() + ":" + named.number(), "", true);
+    } else if (blamed.orElse(null) instanceof TraceEvent.DeliverReply) {
+      // The call is right; the use of its answer follows it.
+      int end = Snippet.end(code, named);
+      String until = end > named.number() ? " to " + end : " and following";
+      return new Blame(named.file() + ", lines " + named.number() + until, "", true);
     }
+
     Line line = Snippet.using(code, named, Wording.partsAsked(run, run.indexOf(finding)));
     // A write that says too little may be right, and only come too soon.
     boolean stored = Cause.WRITTEN_WRONG.id().equals(finding.cause());

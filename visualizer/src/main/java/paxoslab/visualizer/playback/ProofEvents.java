@@ -22,10 +22,8 @@ public final class ProofEvents {
   public static Optional<BitSet> of(Finding finding, Timeline run) {
     Evidence proof = Evidence.of(finding, run);
     TreeSet<Integer> steps = new TreeSet<>(proof.steps().values());
-    if (finding.law() == null
-        || finding.steps().isEmpty()
-        || steps.size() < 2
-        || run.parts().isPresent()) {
+    boolean worded = finding.law() != null && !finding.steps().isEmpty();
+    if (!worded || steps.size() < 2 || run.parts().isPresent()) {
       return Optional.empty();
     }
     int first = run.firstOfStep(steps.first());
@@ -36,8 +34,8 @@ public final class ProofEvents {
     proof.numbers().keySet().stream().filter(i -> i >= first).forEach(kept::set);
     kept.or(run.arrows().events(a -> a.end() >= first && proof.numbers().containsKey(a.end())));
     if (finding.rule().endsWith("once")) {
-      // The requests that bring the same operation twice matter, and not how it is copied.
-      kept.andNot(run.arrows().events(a -> !a.isOfClient(run)));
+      // The requests that bring the same operation twice matter, and not who else gets it.
+      kept.andNot(run.arrows().events(a -> !a.isOfClient(run) && a.to() != finding.peer()));
       var arrivals = steps.stream().map(i -> Origins.trigger(run, i)).filter(i -> i >= 0);
       kept.or(around(arrivals.toList(), last, run));
     }

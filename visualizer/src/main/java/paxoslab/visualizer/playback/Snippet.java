@@ -101,6 +101,14 @@ public record Snippet(List<Row> rows) {
     return method(code, line).map(Statement::first).orElse(line.number());
   }
 
+  /** The number of the last line of a callback that a line's call goes on with; else its own. */
+  public static int end(Code code, Line line) {
+    List<String> lines = code.files().getOrDefault(line.file(), List.of());
+    int own = indent(code.text(line).orElse(""));
+    var rest = lines.stream().skip(line.number()).takeWhile(next -> indent(next) > own).toList();
+    return line.number() + (rest.isEmpty() || !rest.get(0).contains(".then") ? 0 : rest.size());
+  }
+
   /** In such a method, the first statement that uses all of some names; else the line itself. */
   public static Line using(Code code, Line line, List<String> names) {
     int head = head(code, line);

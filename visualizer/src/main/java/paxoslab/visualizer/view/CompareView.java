@@ -22,6 +22,7 @@ import paxoslab.visualizer.drawing.Look;
 import paxoslab.visualizer.drawing.Strip;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
+import paxoslab.visualizer.playback.ProofEvents;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Slide;
@@ -257,7 +258,9 @@ final class CompareView extends BorderPane {
     Excerpt shown = before ? their : own;
     boolean clients = own.needsClients() || their.needsClients();
     BitSet events = shown.around(clients);
-    events.or((before ? own : their).around(clients).get(0, first)); // Both begin alike.
+    // Both begin alike, unless a law's proof says what belongs to the picture.
+    int shared = ProofEvents.of(shown.run()).isPresent() ? 0 : first;
+    events.or((before ? own : their).around(clients).get(0, shared));
     Axis axis = new Columns(shown.run(), events, Set.copyOf(shown.told()), null).axis();
     Strip strip = new Strip(axis, 0, shown.message(), null, fork(), shown.steps(their.run()));
     Look look = Look.ALL.marking(shown.told()).keeping(events).in(strip);

@@ -5,8 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -111,10 +109,6 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     return !run.isPaxos() && asked.anyMatch(one -> one.result() == index && one.call() < parting);
   }
 
-  private List<Integer> with(List<Integer> events) {
-    return Stream.concat(events.stream(), Stream.of(message).filter(i -> i >= 0)).toList();
-  }
-
   private boolean isBeside(int sent) {
     return message >= 0 && sent >= 0 && run.column(sent) == run.column(message);
   }
@@ -205,9 +199,6 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     Predicate<Arrow> fails = a -> a.rejected() || a.refusal(run).isPresent();
     Predicate<Arrow> after = a -> a.start() >= leads && a.start() < end;
     kept.andNot(run.arrows().events(after.and(fails)));
-    // So would an election before a mistake about logs.
-    boolean logs = tale.broken() && with(told()).stream().noneMatch(run.table()::isOfElection);
-    kept.andNot(run.arrows().events(a -> logs && run.table().isOfElection(a.start())));
     told().forEach(kept::set);
     addTimeouts(kept);
     return withClients ? kept : run.selection().withoutClients(kept, told());
@@ -304,9 +295,8 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     kept.clear(0, message < 0 || !numbered.isEmpty() ? 0 : Math.min(first(kept, steps), begin()));
     if (!numbered.isEmpty()) {
       kept.or(run.arrows().events(a -> a.start() == message));
-      Optional<BitSet> told = ProofEvents.of(run);
-      Set<Integer> proof = Evidence.of(run).numbers().keySet();
-      kept.or(run.isPaxos() ? kept : told.orElseGet(() -> run.selection().only(proof)));
+      BitSet causes = run.selection().only(Evidence.of(run).numbers().keySet());
+      kept.or(run.isPaxos() ? kept : ProofEvents.of(run).orElse(causes));
     }
     // Earlier losses, and what a server sends itself, would compete with the question.
     kept.andNot(run.arrows().events(Arrow::loopback));

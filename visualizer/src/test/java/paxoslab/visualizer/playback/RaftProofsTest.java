@@ -58,7 +58,7 @@ class RaftProofsTest {
     assertThat(ProofPoint.cause(steps, finding, run).words())
         .contains("vote of term 1 arrives late");
     assertThat(Blame.of(finding, run, Code.NONE).orElseThrow().place())
-        .isEqualTo("after the call at " + run.event(steps.get(0).index()).at());
+        .startsWith(run.event(steps.get(0).index()).at().replace(":", ", lines "));
   }
 
   @Test
@@ -80,7 +80,7 @@ class RaftProofsTest {
 
     assertThat(run.table().at(run.indexOf(finding), finding.peer(), 1)).isEqualTo("s0");
     assertThat(Blame.of(finding, run, Code.NONE).orElseThrow().place())
-        .startsWith("after the write");
+        .startsWith("the missing wait after");
   }
 
   @Test

@@ -45,6 +45,21 @@ class SnippetTest {
   }
 
   @Test
+  void aCallGoesOnToTheEndOfItsCallback() {
+    List<String> lines =
+        List.of(
+            "if (due) {",
+            "  env.call(to, args)",
+            "      .thenAccept(",
+            "          this::count);",
+            "}");
+    Code code = new Code(Map.of("P.java", lines), false, false);
+
+    assertThat(Snippet.end(code, new Code.Line("P.java", 2))).isEqualTo(4);
+    assertThat(Snippet.end(code, new Code.Line("P.java", 1))).isEqualTo(1);
+  }
+
+  @Test
   void aFileThatIsCommentedOutShowsNothing() {
     Code code = new Code(Map.of("P.java", List.of("// class P {", "// }")), true, false);
     assertThat(Snippet.of(code, new Code.Line("P.java", 1)).rows()).isEmpty();
