@@ -111,7 +111,7 @@ final class CopyLaws {
   private static void replaced(Copy had, Copy older, Moment shows) {
     older
         .since
-        .step("An older copy with %s arrives late, and {p} takes it", balance(older.since))
+        .cause("An older copy with %s arrives late, and {p} takes it", balance(older.since))
         .breaks(
             "%s replaced its accounts with an older copy: %s had arrived, and then %s, which %s had sent before."
                 .formatted(

@@ -126,7 +126,8 @@ final class MatchIndex {
       return;
     } else if (args.term() < vote.term()) {
       if (answer.end() > vote.lastLogIndex()) {
-        now.step(
+        now.asks("Which term does {p} compare when an answer arrives: that of its request, too?")
+            .step(
                 "The answer arrived in term %d, when {p} had only %s",
                 vote.term(), entries(vote.lastLogIndex()))
             .explains(

@@ -105,8 +105,12 @@ final class RefusedVotes {
         return;
       }
       proof.add(old.since().step("{p} votes for %s in term %d", old.candidate(), old.term()));
-      terms.forEach((term, no) -> proof.add(no.step("{p} refuses {other} in term %d", term)));
-      now.step("Yet its vote is free, and {other}'s log is good enough")
+      int first = terms.keySet().iterator().next();
+      proof.add(
+          terms
+              .get(first)
+              .cause("{p} refuses {other}, although term %d should free its vote", first));
+      now.step("{p} still refuses in term %d", vote.term())
           .asks("What becomes of {p}'s vote when a new term begins?")
           .breaks(
               "{p} kept its vote of term %d in later terms: in term %d it refused %s, %s."

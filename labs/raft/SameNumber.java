@@ -69,7 +69,7 @@ final class SameNumber {
   private static void breaks(Renumbered its, Moment shows) {
     Moment again = its.again().since();
     again
-        .step("{p} asks again, now with opId %d", its.again().write().opId())
+        .step("{p} asks for the same word again, with opId %d", its.again().write().opId())
         .breaks(
             "%s asked for \"%s\" again with a new opId: first %d, then %d. So the text has that word twice."
                 .formatted(
@@ -82,6 +82,6 @@ final class SameNumber {
                 .step(
                     "{p} asks for \"%s\" with opId %d",
                     its.first().write().word(), its.first().write().opId()),
-            shows.step("{p}'s text has that word twice"));
+            shows.step("Each opId counts, so {p}'s text has the word twice"));
   }
 }

@@ -99,6 +99,8 @@ final class StepsDown {
         deed = "waited for one server after the other, and went on";
       }
       now.step("{p} sends as the leader of term %d, which it never won", term)
+          .asks(
+              "What becomes of a leader that hears of a later term, and does {p} check that before each message?")
           .breaks(
               "%s %s when its term %d was over: it sent as the leader of term %d, of which it had only heard from %s."
                   .formatted(now.node(), deed, own.led, term, since.other()),

@@ -40,7 +40,6 @@ final class ArrowWords extends Marks {
     }
     boolean proves = plan.isOfSteps() || plan.proof().numbers().containsKey(arrow.end());
     if (proves && timeline.carries(arrow.start()) instanceof LabRequest request) {
-
       for (Value.Field part : request.body().fields()) {
         String value = ", " + part.name() + " " + part.value();
         text = parts.contains(part.name()) ? text.replaceFirst(" [(\"].*|\\?$", "") + value : text;

@@ -241,11 +241,8 @@ public final class Diagram {
   public int next(DrawingOptions frame, int now, Look look, int by) {
     Box lanes = lanesAlone(new Sketch(frame, measure), look);
     BitSet few = framing.near(frame, lanes, now, look).kept();
-    int next =
-        few == null
-            ? -1
-            : by > 0 ? few.nextSetBit(now + 1) : Math.max(0, few.previousSetBit(now - 1));
-    return next < 0 ? now + by : next;
+    int next = few == null ? -1 : by > 0 ? few.nextSetBit(now + 1) : few.previousSetBit(now - 1);
+    return next >= 0 ? next : few != null && by < 0 ? 0 : now + by;
   }
 
   /** Of the lanes without the rest of a picture. */

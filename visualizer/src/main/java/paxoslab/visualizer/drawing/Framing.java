@@ -66,7 +66,7 @@ final class Framing {
     BitSet placed = look.kept() == null ? shown(present, look) : look.kept();
     view = room.in(whole(view, frame, NARROWER), placed);
     boolean ends = look.kept() == null ? look.endsNow() : view.leastZoom() < 1;
-    view = timeline.size() > 0 && ends ? view.endingAt(present) : view;
+    view = timeline.size() > 0 && (ends || !view.shows(present)) ? view.endingAt(present) : view;
     if (look.kept() != null && !proof(present, look).stream().allMatch(view::shows)) {
       view = whole(view, frame, PROOF);
     }

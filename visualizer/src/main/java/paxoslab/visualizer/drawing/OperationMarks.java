@@ -76,7 +76,7 @@ final class OperationMarks extends Marks {
   /** True once a client was told what no order of the operations allows. */
   private boolean isWrong(ClientOperation one) {
     return plan.findings().stream()
-        .filter(f -> f.law() != null || Evidence.isOfAnswer(f))
+        .filter(f -> (f.law() != null && !Pause.isSlow(timeline)) || Evidence.isOfAnswer(f))
         .anyMatch(f -> isAnswered(one) && timeline.indexOf(f) == one.result());
   }
 

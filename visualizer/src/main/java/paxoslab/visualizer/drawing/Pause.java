@@ -76,7 +76,7 @@ record Pause(int before, int after) {
   }
 
   /** True if a lesson's condition failed, such as how long its clients may wait. */
-  private static boolean isSlow(Timeline timeline) {
+  static boolean isSlow(Timeline timeline) {
     return timeline.trace().failure().filter(f -> f.rule().equals(Rules.LESSON.id())).isPresent();
   }
 

@@ -44,9 +44,10 @@ final class PauseMarks extends Marks {
   }
 
   private void draw(Pause pause, double middle) {
-    // A wait for an event that never came is the mistake itself.
+    // A wait for an event that never came, or in a lesson that is too slow, is the mistake itself.
     boolean last = pause.after() == timeline.size();
-    Font font = sketch.font(last ? 16 : FONT, last);
+    boolean loud = last || (Pause.isSlow(timeline) && !pause.words(timeline).endsWith(Pause.PASS));
+    Font font = sketch.font(loud ? 16 : FONT, loud);
     List<Point> places = new ArrayList<>();
     String words = pause.words(timeline);
     int waits = last ? -1 : timeline.lane(pause.after());
@@ -63,12 +64,10 @@ final class PauseMarks extends Marks {
       }
     }
     boolean timed = look.proof() != null && plan.hasRuler() && words.endsWith(Pause.PASS);
-    if ((look.isByHand() || look.message() < 0)
-        && !look.parts()
-        && !timed
-        && (last || !plan.isOfSteps())) {
+    boolean needless = timed || (plan.isOfSteps() && !last);
+    if ((look.isByHand() || look.message() < 0) && !look.parts() && !needless) {
       labels.near(
-          places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
+          places, words, font, loud ? theme.text() : theme.second(), loud ? Labels.PROOF : RANK);
     }
   }
 

@@ -232,12 +232,9 @@ record Plan(
         sent != null && tells ? timeline.label(sent) : EventWords.inShort(event, timeline);
     boolean same = first != null && words.equals(timeline.label(first));
     boolean again = same && differs && asks && timeline.lane(request) == timeline.lane(index);
-    // Beside the cluster that refuses, the step that breaks the rule says so, too.
-    var broken = timeline.findingIndexes();
-    boolean offends = look.isOfClusters() && broken.contains(index) && index < broken.last();
     return Milestone.decisions(timeline, timeline.acceptors().instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
-        .map(one -> (offends ? words + ": " : "") + one.words())
+        .map(Milestone::words)
         .findFirst()
         .orElse(again ? AGAIN : words);
   }

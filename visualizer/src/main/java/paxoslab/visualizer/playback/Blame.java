@@ -10,7 +10,7 @@ import paxoslab.visualizer.playback.Code.Line;
  * The place in a student's code that a finding points to. A line that only returns a variable says
  * nothing of the mistake, so there it is the one that uses what is asked about, or else the method.
  *
- * @param place a line such as {@code Acceptor.java:36}, or a method with its lines
+ * @param place a file with the number of a line, or a method with its lines
  * @param text the line's code; empty for a method, and where the sources aren't at hand
  * @param isCause false for a line that only sends or stores what a mistake elsewhere has led to
  */

@@ -38,9 +38,15 @@ public final class ProofEvents {
       kept.andNot(run.arrows().events(a -> !a.isOfClient(run) && a.to() != finding.peer()));
       var arrivals = steps.stream().map(i -> Origins.trigger(run, i)).filter(i -> i >= 0);
       kept.or(around(arrivals.toList(), last, run));
+    } else {
+      // An earlier answer to a client comes with the reply that its server has waited for.
+      var woken =
+          steps.headSet(steps.last()).stream().filter(run::answersClient).map(run::firstOfStep);
+      kept.or(around(woken.toList(), last, run));
     }
     // Without these a lane would change for no reason.
     run.where(Origins::isCrash).stream().filter(i -> i > first && i < last).forEach(kept::set);
+    run.roles().begins(run).filter(i -> i > first && i < last).forEach(kept::set);
     // The table shows these votes, whether their candidate has them or not.
     Predicate<Arrow> due =
         a -> a.end() <= last && a.to() == finding.peer() && run.table().isVote(a.start());
@@ -64,7 +70,7 @@ public final class ProofEvents {
       boolean asks = run.event(index) instanceof TraceEvent.Send;
       // Of a message to all, losses matter only if they keep it from a server with a step.
       Predicate<Arrow> matters =
-          a -> a.isHeard() || events.stream().anyMatch(i -> run.lane(i) == a.to());
+          a -> !asks || a.isHeard() || events.stream().anyMatch(i -> run.lane(i) == a.to());
       Predicate<Arrow> beside = a -> asks && run.column(a.start()) == run.column(index);
       Predicate<Arrow> leaves =
           beside

@@ -127,11 +127,8 @@ public final class ServerTable {
       Record asked = (Record) timeline.matter().asked(index);
       tell(index, reply.from(), reply.from(), reply.msg());
       if (timeline.isClient(reply.to())) {
-        log.answer(
-            index,
-            reply.from(),
-            timeline.peerLanes(),
-            timeline.roles().at(index, reply.from()).number());
+        int term = timeline.roles().at(index, reply.from()).number();
+        log.answer(index, reply.from(), timeline.peerLanes(), term);
       }
       if (span(asked) == null) {
         tell(index, reply.from(), reply.from(), asked);
@@ -140,7 +137,7 @@ public final class ServerTable {
       inSnapshot(write.value())
           .filter(count -> count != log.inSnapshot(index, write.peer()))
           .ifPresent(count -> log.snapshot(index, write.peer(), count));
-      if (timeline.trace().failure().filter(one -> one.peer() == write.peer()).isPresent()) {
+      if (timeline.trace().failure().isPresent()) {
         followDisk(index, write);
       }
     } else if (event instanceof TraceEvent.Kill kill) {
@@ -318,16 +315,19 @@ public final class ServerTable {
 
   /**
    * The votes with which a server took charge, such as {@code 3 of 5 votes}: its own, and each yes
-   * to its request to be the one that a column names; "" where no column does.
+   * to its request to be the one that a column names; "" if it never asked for this term.
    */
   public String votes(int index, int lane) {
+    int term = timeline.roles().at(index, lane).number();
     Set<Integer> voters = new HashSet<>(Set.of(lane));
     Predicate<TraceEvent> asks =
         event -> event instanceof TraceEvent.Send && asksForVote(timeline.indexOf(event.id()));
-    if (timeline.last(index, lane, asks).orElse(null) instanceof TraceEvent.Send asked) {
+    if (timeline.last(index, lane, asks).orElse(null) instanceof TraceEvent.Send asked
+        && timeline.roles().at(timeline.indexOf(asked.id()), lane).number() == term) {
       Round.yes(asked, index, timeline, List.of()).forEach(vote -> voters.add(vote.from()));
+      return "%d of %d votes".formatted(voters.size(), timeline.peerLanes().size());
     }
-    return hasVotes() ? "%d of %d votes".formatted(voters.size(), timeline.peerLanes().size()) : "";
+    return "";
   }
 
   private boolean hasVotes() {

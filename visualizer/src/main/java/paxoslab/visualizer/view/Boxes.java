@@ -142,7 +142,8 @@ final class Boxes extends VBox {
             ? List.of(code)
             : line.isCause() ? List.of(line.place(), text) : List.of(line.place());
     rows.forEach(row -> words(box).getChildren().add(Styles.text(row, "source")));
-    Label tag = Styles.label(line.isCause() ? "Cause:" : "Shows at:", "tag");
+    String cause = line.place().contains(", lines ") ? "Look in:" : "Cause:";
+    Label tag = Styles.label(line.isCause() ? cause : "Shows at:", "tag");
     tag.setMinWidth(USE_PREF_SIZE);
     ((Label) words(box).getChildren().get(1)).setGraphic(tag);
     Styles.toggle(box, "long", rows.size() > 1);

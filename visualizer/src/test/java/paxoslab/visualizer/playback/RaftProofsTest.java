@@ -103,6 +103,20 @@ class RaftProofsTest {
   }
 
   @Test
+  void ofThreeStepsInOneHandlerTheOneThatCutsTheLogIsTheCause() {
+    play("old-message-cuts-the-log", "T13", 5);
+
+    assertThat(ProofPoint.cause(steps, finding, run).words()).contains("got an old message");
+  }
+
+  @Test
+  void aLeaderHasNoVotesForATermInWhichItNeverStood() {
+    play("old-leader-goes-on", "T04", 4);
+
+    assertThat(run.table().votes(run.indexOf(finding), finding.peer())).isEmpty();
+  }
+
+  @Test
   void aLeaderThatIgnoresALaterTermKeepsItsOwnInThePicture() {
     play("replys-term-is-ignored", "T22", 2);
 
