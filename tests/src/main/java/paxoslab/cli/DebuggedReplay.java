@@ -65,7 +65,7 @@ record DebuggedReplay(Surroundings surroundings, Trace recorded, String peer) {
 
   String instructions(int port) {
     Optional<Matcher> place =
-        recorded.failure().map(Finding::where).map(PLACE::matcher).filter(Matcher::find);
+        recorded.failure().map(Finding::line).map(PLACE::matcher).filter(Matcher::find);
     String lab = recorded.header().lab();
     String solution = String.valueOf(recorded.header().solution());
     boolean staffs = solution.equals("reference");

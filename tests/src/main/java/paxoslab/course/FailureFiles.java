@@ -100,7 +100,7 @@ final class FailureFiles {
           finding.rule(),
           finding.severity().name().toLowerCase(Locale.ROOT),
           finding.text(),
-          finding.where(),
+          finding.line(),
           run.seed(),
           first,
           first == null ? told(result, run, told) : null,

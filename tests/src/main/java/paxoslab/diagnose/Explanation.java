@@ -153,7 +153,7 @@ public final class Explanation {
             : lost == TraceEvent.NONE
                 ? "at event " + finding.at()
                 : "at event %d; it shows at event %d".formatted(lost, finding.at());
-    return String.join(", ", Stream.of(finding.where(), event).filter(Objects::nonNull).toList());
+    return String.join(", ", Stream.of(finding.line(), event).filter(Objects::nonNull).toList());
   }
 
   /** The event at which the peer lost what its answer lacks, or NONE. */

@@ -48,7 +48,7 @@ public interface PricedMistake {
    * it back, or the sentence tells it.
    */
   default String line(Hints hints) {
-    String where = finding().where();
+    String where = finding().line();
     return where == null || hints == Hints.NONE || isUnwritten()
         ? ""
         : where.substring(where.lastIndexOf(' ') + 1);

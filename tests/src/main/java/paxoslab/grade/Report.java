@@ -259,7 +259,7 @@ public record Report(
 
   public String reason(LessonResult result) {
     Finding finding = Mistake.of(result).finding();
-    return CodeLines.located(finding.text(), finding.where(), hints);
+    return CodeLines.located(finding.text(), finding.line(), hints);
   }
 
   private void topic(

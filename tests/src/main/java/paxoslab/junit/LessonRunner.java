@@ -188,10 +188,7 @@ public final class LessonRunner {
     LessonResult result = new LessonResult(lesson, runs);
     result
         .firstFailure()
-        .ifPresent(
-            shown ->
-                runs.replaceAll(
-                    r -> r == shown ? told(lesson, twice(lesson, r), LONGEST_OF_MANY) : r));
+        .ifPresent(shown -> runs.replaceAll(r -> r == shown ? told(lesson, twice(lesson, r)) : r));
     return new LessonResult(lesson, runs);
   }
 
@@ -204,8 +201,8 @@ public final class LessonRunner {
     return run.with(told);
   }
 
-  private SeedRun told(LessonMethod lesson, SeedRun run, int mostEvents) {
-    return run.with(explained(lesson, run.trace(), mostEvents));
+  private SeedRun told(LessonMethod lesson, SeedRun run) {
+    return run.with(explained(lesson, run.trace(), LONGEST_OF_MANY));
   }
 
   /** The run, whose failure has its cause, or the line that led to it. */
@@ -218,24 +215,40 @@ public final class LessonRunner {
   }
 
   private Trace explained(LessonMethod lesson, Trace trace, Finding finding) {
-    if (trace.events().size() > LONGEST_SEARCHED
-        || explained.contains(finding)
-        || finding.peer() == TraceEvent.NONE
-        || trace.events().stream().noneMatch(event -> event.id() == finding.at())) {
+    if (explained.contains(finding) || !canBePlayedAlone(trace, finding)) {
       return trace;
     }
-    Finding told = quietly(() -> playedAlone(lesson, trace, finding));
+    Finding told = quietly(() -> Causes.explain(failed(lesson, trace, finding)));
     explained.add(told);
-    List<Finding> findings =
-        trace.findings().stream().map(one -> one == finding ? told : one).toList();
+    return replaced(trace, finding, told);
+  }
+
+  private static Trace replaced(Trace trace, Finding old, Finding told) {
+    List<Finding> findings = trace.findings().stream().map(one -> one == old ? told : one).toList();
     return new Trace(trace.header(), trace.choices(), trace.events(), findings);
   }
 
-  /** The finding with the line at which its peer, played alone, goes wrong. */
-  private Finding playedAlone(LessonMethod lesson, Trace trace, Finding failure) {
+  /** A run that somebody will read: explained, and with the line of the step that a law blames. */
+  private Trace inFull(LessonMethod lesson, Trace run) {
+    Trace trace = explained(lesson, run, LONGEST_SEARCHED);
+    Finding failure = trace.failure().filter(one -> one.blamed().isPresent()).orElse(null);
+    if (failure == null || !canBePlayedAlone(trace, failure)) {
+      return trace;
+    }
+    FailedRun failed = failed(lesson, trace, failure);
+    return replaced(trace, failure, quietly(() -> BlamedLine.in(failed, solution)));
+  }
+
+  private static boolean canBePlayedAlone(Trace trace, Finding finding) {
+    return trace.events().size() <= LONGEST_SEARCHED
+        && finding.peer() != TraceEvent.NONE
+        && trace.events().stream().anyMatch(event -> event.id() == finding.at());
+  }
+
+  private FailedRun failed(LessonMethod lesson, Trace trace, Finding failure) {
     Supplier<LessonRun> again =
         () -> recorded(lesson, trace.header().seed(), trace.choiceValues(), Integer.MAX_VALUE);
-    return Causes.explain(new FailedRun(lesson, trace, failure, again, correction));
+    return new FailedRun(lesson, trace, failure, again, correction);
   }
 
   /**
@@ -318,7 +331,7 @@ public final class LessonRunner {
     LessonMethod same = lesson.titled(header.title());
     SeedRun again =
         recorded(same, header.seed(), recorded.choiceValues(), Integer.MAX_VALUE).play();
-    return told(same, again, LONGEST_SEARCHED);
+    return again.with(inFull(same, again.trace()));
   }
 
   /** A failing run of a lesson, shortened as far as possible. */
@@ -335,7 +348,7 @@ public final class LessonRunner {
             ? List.of()
             : experiment.play(failing.trace().choiceValues(), Integer.MAX_VALUE).steps();
     Shrunk shortest = Shrinker.shrink(experiment, new PlayedRun(failing.trace(), steps), budget);
-    Trace told = explained(lesson, shortest.trace(), LONGEST_SEARCHED);
+    Trace told = inFull(lesson, shortest.trace());
     return new Shrunk(told, shortest.runs(), shortest.complete());
   }
 

@@ -248,7 +248,7 @@ record MisappliedOperation(
         .at(finding.at(), get.answer().from())
         .extended(
             finding.text() + text,
-            new Finding.Step(get.answer().id(), text.strip().replaceFirst("\\.$", ""), true))
+            new Finding.Step(get.answer().id(), text.strip().replaceFirst("\\.$", "")).blamed(true))
         .shownBy(finding.evidence(), line)
         .because(cause.id());
   }

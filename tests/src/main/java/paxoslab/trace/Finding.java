@@ -46,11 +46,38 @@ public record Finding(
    * One event of a proof, in words that need no other step's.
    *
    * @param text without a full stop
+   * @param label a few words for the step's sign in a picture; "" to let the picture choose
    * @param blamed true if the finding's line belongs to this step, although it shows at another
+   * @param clue for the search of that line while the run can be played; files don't have it
+   * @param line the student's line in this step, if one is closer to the mistake than the finding's
    */
-  public record Step(int event, String text, boolean blamed) {
+  public record Step(
+      int event, String text, String label, boolean blamed, Clue clue, @Nullable String line) {
     public Step(int event, String text) {
-      this(event, text, false);
+      this(event, text, "");
+    }
+
+    public Step(int event, String text, String label) {
+      this(event, text, label, false, Clue.NONE, null);
+    }
+
+    /** The same step, to blame or not. */
+    public Step blamed(boolean is) {
+      return new Step(event, text, label, is, clue, line);
+    }
+  }
+
+  /**
+   * A law's description of the line that makes a mistake.
+   *
+   * @param names the line probably has one of them
+   * @param decides true if it has a condition on which the step's outcome depends
+   */
+  public record Clue(List<String> names, boolean decides) {
+    public static final Clue NONE = new Clue(List.of(), false);
+
+    public Clue {
+      names = List.copyOf(names);
     }
   }
 
@@ -132,6 +159,26 @@ public record Finding(
   /** The last step to which the finding's line belongs; empty if no step says so. */
   public Optional<Step> blamed() {
     return steps.stream().filter(Step::blamed).reduce((earlier, later) -> later);
+  }
+
+  /** The same with the line of its blamed step, which then needs no clue. */
+  public Finding blaming(@Nullable String line) {
+    Step old = blamed().orElseThrow();
+    Step found = new Step(old.event, old.text, old.label, true, Clue.NONE, line);
+    return saying(text, steps.stream().map(step -> step.equals(old) ? found : step).toList());
+  }
+
+  /**
+   * The line that a student should read first. Only some runs are searched for it, so it is {@link
+   * #where} that tells whether two findings are one mistake.
+   */
+  public @Nullable String line() {
+    return blamed().map(Step::line).orElse(where);
+  }
+
+  /** The same for readers who may not know which code ran. */
+  public Finding withoutLines() {
+    return (blamed().isPresent() ? blaming(null) : this).shownBy(evidence, null);
   }
 
   /** The rule in words; empty if this version doesn't know it. */

@@ -83,6 +83,8 @@ final class LineEncoder {
       for (Finding.Step step : finding.steps()) {
         JsonText.next(out).append('{');
         number("event", step.event()).text("text", step.text());
+        textOrNothing("label", step.label().isEmpty() ? null : step.label());
+        textOrNothing("line", step.line());
         if (step.blamed()) {
           key("blamed").append(true);
         }

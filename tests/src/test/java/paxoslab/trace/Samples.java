@@ -67,7 +67,9 @@ final class Samples {
             .saying(
                 "text",
                 List.of(
-                    new Finding.Step(1, "p0 \"asks\"", true), new Finding.Step(3, "p1 answers")))
+                    new Finding.Step(
+                        1, "p0 \"asks\"", "asks", true, Finding.Clue.NONE, "PaxosPeer.java:7"),
+                    new Finding.Step(3, "p1 answers")))
             .marking(List.of(1, 3)),
         new Finding("t", Severity.ADVICE, 0, 0, "text", List.of(0), null)
             .by(RuleEntry.ofLab(Severity.ADVICE, "t", "It is so.", "a paper", "Why?")));

@@ -121,7 +121,7 @@ record Recorder(Path root) {
         header(played, played.scenario(), named, played.params()),
         run.choices(),
         run.events().stream().map(Recorder::bare).toList(),
-        run.findings().stream().map(f -> f.shownBy(f.evidence(), null)).toList());
+        run.findings().stream().map(Finding::withoutLines).toList());
   }
 
   /** A header that doesn't tell which code played the run. */

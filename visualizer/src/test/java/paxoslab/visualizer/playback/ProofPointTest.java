@@ -69,7 +69,8 @@ class ProofPointTest {
         run.trace()
             .findings()
             .get(0)
-            .extended("", new Step(FIRST, "p1 promises"), new Step(SECOND, "p1 forgets", true));
+            .extended(
+                "", new Step(FIRST, "p1 promises"), new Step(SECOND, "p1 forgets").blamed(true));
     assertThat(List.of(FIRST, SECOND, THIRD))
         .filteredOn(ProofPoint.wrong(finding, run))
         .containsExactly(SECOND, THIRD);
