@@ -42,6 +42,7 @@ final class BackupLaws {
             PingArgs.class,
             (now, ping, answer) ->
                 now.step("{p} learns of view %d", answer.view().number())
+                    .label("knows view %d", answer.view().number())
                     .learns(now.node(), answer.view().number()))
         .answers(
             CopyArgs.class,
@@ -49,7 +50,9 @@ final class BackupLaws {
               if (answer.ok()) {
                 String sentence =
                     "{p} obeyed %s, the primary of view {new}, but knew of view {old}.";
-                now.step("{p} says yes to {other}'s copy of view %d", copy.view())
+                now.cause("{p} says yes to {other}'s copy of view %d", copy.view())
+                    .label("obeys view %d", copy.view())
+                    .at("view")
                     .mustNotFall(now.node(), copy.view(), sentence.formatted(now.other()));
               }
             });
@@ -86,7 +89,9 @@ final class BackupLaws {
         (now, view, last) -> {
           String backup = last.view().backup();
           if (!List.of("", last.view().primary(), backup).contains(view.primary())) {
-            now.step("{p} makes %s the primary of view %d", view.primary(), view.number())
+            now.cause("{p} makes %s the primary of view %d", view.primary(), view.number())
+                .label("makes %s the primary", view.primary())
+                .at("new View")
                 .breaks(
                     "%s made %s the primary of view %d, and %s was the backup."
                         .formatted(
@@ -112,9 +117,11 @@ final class BackupLaws {
         (now, view, last) -> {
           String primary = last.view().primary();
           if (!ready.contains(List.of(primary, last.view().number()))) {
-            now.step(
+            now.cause(
                     "{p} begins view %d before %s has said that it is ready",
                     view.number(), primary)
+                .label("begins view %d too early", view.number())
+                .at("new View")
                 .breaks(
                     "%s began view %d, and %s had not been ready for view %d."
                         .formatted(now.node(), view.number(), primary, last.view().number()),

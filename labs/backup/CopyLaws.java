@@ -112,11 +112,15 @@ final class CopyLaws {
     older
         .since
         .cause("An older copy with %s arrives late, and {p} takes it", balance(older.since))
+        .label("takes the older copy")
+        .at("version", "accounts")
         .breaks(
             "%s replaced its accounts with an older copy: %s had arrived, and then %s, which %s had sent before."
                 .formatted(
                     shows.node(), balance(had.since), balance(older.since), older.since.other()),
-            had.since.step("{p} gets a copy with %s", balance(had.since)),
+            had.since
+                .step("{p} gets a copy with %s", balance(had.since))
+                .label("has %s", balance(had.since)),
             shows.step("{p} goes on from the older copy"));
   }
 
@@ -170,8 +174,10 @@ final class CopyLaws {
                     .findFirst()
                     .ifPresent(
                         sent ->
-                            sent.step(
+                            sent.cause(
                                     "{p} sends {other} a copy that doesn't say that the deposit is done")
+                                .label("omits what is done")
+                                .at("new CopyArgs")
                                 .breaks(
                                     "%s didn't tell %s that %s's deposit of %d was done: it sent %s. So %2$s did the deposit again, and answered %6$d."
                                         .formatted(

@@ -80,7 +80,9 @@ final class LaterCopy {
             ? "%s took a deposit as the primary of view %d, although it had got %s's copy of view %d"
             : "%s kept its own accounts of view %d, because %s's copy of view %d had no higher version";
     copy.since()
-        .step("{p} gets {other}'s copy of view %d", copy.args().view())
+        .cause("{p} gets {other}'s copy of view %d", copy.args().view())
+        .label("ignores the copy")
+        .at("version")
         .explains(
             now.step("{p} answers %d instead of %d", balance, copy.least(deposit)),
             "%s: so it answered %d instead of %d."

@@ -94,7 +94,9 @@ final class PrimaryLaws {
                             kind(deposit)),
                     known.since().step("{p} learns of view %d", known.view().number()),
                     late.since()
-                        .cause("The late answer to that ping brings view %d", late.view().number()),
+                        .cause("The late answer to that ping brings view %d", late.view().number())
+                        .label("takes the old view")
+                        .at("view"),
                     now.step("{p} answers {other} alone"));
           }
         });
@@ -134,7 +136,8 @@ final class PrimaryLaws {
                     .filter(its -> !its.view().primary().equals(now.node()))
                     .ifPresent(
                         its ->
-                            now.step("{p} answers {other} all the same")
+                            now.cause("{p} answers {other} all the same")
+                                .decidedAt("primary")
                                 .breaks(
                                     "%s answered %s's %s, but knew that %s."
                                         .formatted(
@@ -192,9 +195,11 @@ final class PrimaryLaws {
                 .filter(its -> !its.view().backup().isEmpty())
                 .ifPresent(
                     its ->
-                        now.step(
+                        now.cause(
                                 "{p} answers {other}'s %s without a yes from %s",
                                 request, its.view().backup())
+                            .label("answers without %s", its.view().backup())
+                            .at("new DepositReply")
                             .breaks(
                                 "%s answered %s's %s %s: %s is the backup of view %d, so %1$s needs its yes, or must wait for view %d."
                                     .formatted(
@@ -271,6 +276,7 @@ final class PrimaryLaws {
                 .ifPresent(
                     deposit ->
                         ping.step("{p} says that it is ready, although %s lacks that deposit", next)
+                            .label("is ready too early")
                             .breaks(
                                 "%s said that it was ready for view %d, but its backup %s had not confirmed %s's deposit. So %3$s became the primary of view %5$d without it."
                                     .formatted(

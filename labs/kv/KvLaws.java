@@ -42,18 +42,22 @@ final class KvLaws {
               }
               int number = its.operation().opId();
               if (number == asked.opId()) {
-                now.step(
+                now.cause(
                         "{p} gives %s the same number, so servers take it for a copy",
                         now.operation())
+                    .label("same number")
+                    .at("new Operation")
                     .breaks(
                         "%s gave %s the number %d, which an earlier operation had: servers take it for a copy."
                             .formatted(now.node(), now.operation(), number),
                         its.sent()
                             .step("{p} sends %s as operation %d", its.sent().operation(), number));
               } else if (number < asked.opId() && !answered.contains(its.operation())) {
-                now.step(
+                now.cause(
                         "{p} has no answer yet, and sends %s as operation %d",
                         now.operation(), asked.opId())
+                    .label("takes a new number")
+                    .at("new Operation")
                     .breaks(
                         "%s had no answer to operation %d, and sent %s as operation %d."
                             .formatted(now.node(), number, now.operation(), asked.opId()),
@@ -92,7 +96,8 @@ final class KvLaws {
               String before = answers.putIfAbsent(asked, answer.value());
               Moment first = given.putIfAbsent(asked, now);
               if (before != null && !before.equals(answer.value())) {
-                now.step("{p} answers \"%s\" to the same operation", answer.value())
+                now.cause("{p} answers \"%s\" to the same operation", answer.value())
+                    .at("opId")
                     .breaks(
                         "%s answered \"%s\" to %s's %s, and %s had answered \"%s\" before."
                             .formatted(
@@ -132,7 +137,8 @@ final class KvLaws {
                           && isTwiceIn(String.valueOf(answer.value()), append, appends.keySet())) {
                         Moment first = arrivals.get(0);
                         Moment again = arrivals.get(arrivals.size() - 1);
-                        now.step("{p} answers with a value that has \"%s\" twice", append.value())
+                        now.cause("{p} answers with a value that has \"%s\" twice", append.value())
+                            .at("opId")
                             .explains(
                                 now,
                                 "{p}'s machine counted %s's %s twice: %s got it, %s got it again, and {p} answered with both."
@@ -169,15 +175,20 @@ final class KvLaws {
               if (!answer.ok() || so.size() > 1 || so.get(0).time().compareTo(now.time()) < 0) {
                 return;
               } else if (asked.kind() == Kind.GET) {
-                now.step("{p} answers {other}'s %s from its own memory", now.operation())
+                now.cause("{p} answers {other}'s %s from its own memory", now.operation())
+                    .label("answers alone")
+                    .at("kind")
                     .explains(
                         now,
                         "{p} answered %s's %s from its own memory, without asking its group."
                             .formatted(now.other(), now.operation()));
               } else {
-                now.breaksByItself(
-                    "{p} said that %s's %s is done, and hadn't told its group of it."
-                        .formatted(now.other(), now.operation()));
+                now.cause("{p} answers {other} before its group has that operation")
+                    .label("answers alone")
+                    .at("new Answer")
+                    .breaksByItself(
+                        "{p} said that %s's %s is done, and hadn't told its group of it."
+                            .formatted(now.other(), now.operation()));
               }
             });
   }

@@ -103,7 +103,7 @@ final class AppliedEntries {
                 + " led then.")
         .from("handout, section 3")
         .asks(
-            "What does each server remember of an entry that it applies, and what does it compare?")
+            "Before {p} applies an entry, how does it know whether that operation is done already?")
         .sends(
             WriteArgs.class,
             (now, write) -> {
@@ -214,7 +214,8 @@ final class AppliedEntries {
             .findFirst();
     Moment again =
         sent.get(its.again())
-            .step("{p} adds \"%s\" again, as entry %d", entry.word(), its.again().index());
+            .step("{p} adds \"%s\" again, as entry %d", entry.word(), its.again().index())
+            .label("adds \"%s\" again", entry.word());
     String cause = "doesn't notice an operation that is in its log again";
     if (next.isPresent()) {
       cause = "took a late copy of a client's earlier operation for a new one";
@@ -223,7 +224,9 @@ final class AppliedEntries {
     } else if (!first.node().equals(now.node())) {
       cause = "applied an operation twice after it took over from %s".formatted(first.node());
     }
-    now.step("{p} applies both entries, so its answer has \"%s\" twice", entry.word())
+    now.cause("{p} applies both entries, so its answer has \"%s\" twice", entry.word())
+        .label("has \"%s\" twice", entry.word())
+        .at("opId", "word")
         .explains(
             now,
             "%s %s: it counted \"%s\" twice, as entries %d and %d."
@@ -333,9 +336,11 @@ final class AppliedEntries {
         new Deed(
             message
                 .since()
-                .step(
+                .cause(
                     "{p} hears that {other} has committed entry %d, and applies its own %s",
-                    index, word),
+                    index, word)
+                .label("commits its own %s", word)
+                .at("leaderCommit"),
             text));
   }
 

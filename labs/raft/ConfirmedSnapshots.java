@@ -55,13 +55,16 @@ final class ConfirmedSnapshots {
                   && args.prevLogIndex() == its.own()
                   && isLongAfter(now, its.since())) {
                 now.step("{other} keeps refusing what follows entry %d", its.own())
+                    .label("is refused again")
                     .breaks(
                         "%s takes %s to have all entries up to %d, although %2$s confirmed a snapshot up to entry %d."
                             .formatted(now.node(), now.other(), its.own(), its.sent()),
                         its.since()
-                            .step(
-                                "{p} hears {other} confirm the snapshot up to entry %d",
-                                its.sent()));
+                            .cause(
+                                "{other} confirms the snapshot up to entry %d, and {p} counts it up to %d",
+                                its.sent(), its.own())
+                            .label("counts entry %d", its.own())
+                            .at("lastIncludedIndex", "match"));
               }
             });
   }
@@ -84,10 +87,14 @@ final class ConfirmedSnapshots {
     Moment since = confirmed.get(List.of(now.other(), SnapshotLaws.heartbeat(args)));
     if (since != null && isLongAfter(now, since)) {
       now.step("%d ms later, {p} sends the same snapshot again", now.millisSince(since))
+          .label("sends it again")
           .breaks(
               "%s keeps sending %s the snapshot up to entry %d, which %2$s has confirmed."
                   .formatted(now.node(), now.other(), args.snapshot().lastIncludedIndex()),
-              since.step("{p} hears {other} confirm the snapshot"));
+              since
+                  .cause("{other} confirms the snapshot, but {p} doesn't move on")
+                  .label("doesn't move on")
+                  .at("nextIndex", "match"));
     }
   }
 }

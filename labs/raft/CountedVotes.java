@@ -99,16 +99,25 @@ final class CountedVotes {
     List<Moment> proof = new ArrayList<>();
     Moment began = stood.get(List.of(now.node(), term));
     if (began != null && !now.crashedSince(began)) {
-      proof.add(began.step("{p} stands in term %d, and votes for itself", term));
+      proof.add(
+          began
+              .step("{p} stands in term %d, and votes for itself", term)
+              .label("stands in term %d", term));
     }
     for (Answer vote : votes) {
       boolean own = vote.voter().equals(now.node());
-      proof.add(own ? vote.since() : vote.since().cause("{p} gets the vote of {other}"));
+      proof.add(
+          own
+              ? vote.since()
+              : vote.since()
+                  .cause("{p} gets the vote of {other}")
+                  .at("majority", "quorum", "size"));
     }
     Moment deed =
         now.step(
-            "{p} leads, but has received only %d of %d votes for term %d",
-            voters, now.servers(), term);
+                "{p} leads term %d with %d of %d votes, but needs %d",
+                term, voters, now.servers(), now.majority())
+            .label("leads with %d of %d votes", voters, now.servers());
     List<Answer> earlier =
         where(now, its -> its.ok() && its.term() < term && !now.crashedSince(its.since()));
     List<Answer> recent = where(now, its -> now.millisSince(its.since()) <= AT_ONCE);
@@ -118,13 +127,21 @@ final class CountedVotes {
     String cause;
     if (last != null && last.ok() && last.term() < term) {
       cause = "counted a vote of term %d in term %d".formatted(last.term(), term);
-      proof.add(last.since().sent().step("{p} asks {other} for its vote in term %d", last.term()));
-      proof.add(last.since().cause("{other}'s vote of term %d arrives late", last.term()));
+      proof.add(
+          last.since()
+              .sent()
+              .step("{p} asks {other} for its vote in term %d", last.term())
+              .label("stands in term %d", last.term()));
+      proof.add(
+          last.since()
+              .cause("{p} counts {other}'s late vote of term %d", last.term())
+              .at("candidate", "ok"));
     } else if (votes.stream().map(Answer::voter).distinct().count() < votes.size()) {
       cause = twice(votes).equals(now.node()) ? "counted its own vote twice" : "counted the vote of %s twice".formatted(twice(votes));
     } else if (!refusals.isEmpty() && voters + refusals.size() >= now.majority()) {
       cause = "counted the refusal of %s as a vote".formatted(refusals.get(0).voter());
-      proof.add(refusals.get(0).since().cause("{p} gets a refusal from {other}"));
+      proof.add(
+          refusals.get(0).since().cause("{p} gets a refusal from {other}").at("votes", "majority"));
     } else if (before != null && !now.crashedSince(before.since()) && last == null) {
       cause = "went on leading when its term %d was over".formatted(before.term());
       proof.add(before.since().step("{p} leads term %d", before.term()));

@@ -132,20 +132,30 @@ final class FreshReads {
     boolean replaced = other != null && other.term() > own.term();
     String text =
         (replaced
-                ? "%s answered a read as the leader of term %d, without making sure that it still leads: %s."
+                ? "%s answered a read alone, although its term %d was over: %s."
                 : "%s read its text before it had committed an entry of its own term %d: %s.")
             .formatted(now.node(), own.term(), lacks);
     Moment done = word.since().step("{p} hears from {other} that \"%s\" is done", word.word());
     Moment leads =
-        own.since().step("{p} leads term %d, and doesn't know yet what is committed", own.term());
-    Moment stale = now.step("{p} answers {other}'s later read without \"%s\"", word.word());
+        replaced
+            ? other
+                .since()
+                .step("{p} leads term %d, and %s doesn't know that", other.term(), now.node())
+                .label("takes over")
+            : own.since()
+                .step("{p} leads term %d, and doesn't know yet what is committed", own.term())
+                .label("has committed nothing yet");
+    Moment stale =
+        now.cause("{p} answers {other}'s later read without \"%s\"", word.word())
+            .label("answers without \"%s\"", word.word())
+            .at("new WriteReply");
     if (knownBy(now) < word.place().index()) {
       stale
           .asks(
               replaced
                   ? "How can {p} find out, before it answers, that nobody else leads by now?"
                   : "What must a new leader commit before it knows that its text is complete?")
-          .breaks(text, replaced ? List.of(done) : List.of(done, leads));
+          .breaks(text, done, leads);
     } else if (!replaced) {
       // It knows the word by now, and only its answer can show when it read the text.
       stale.explains(now, text, done, leads);

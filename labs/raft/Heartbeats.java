@@ -109,10 +109,13 @@ final class Heartbeats {
       latest =
           new Pause(
               text,
-              last.step("{p} leads term %d, and pauses after this message to {other}", its.term),
+              last.cause("{p} leads term %d, and pauses after this message to {other}", its.term)
+                  .label("is silent for %d ms", now.millisSince(last))
+                  .at("sleep", "await"),
               now.step(
-                  "{p} times out after %d ms without a heartbeat; one is due every 100 ms",
-                  now.millisSince(last)));
+                      "{p} times out after %d ms without a heartbeat; one is due every 100 ms",
+                      now.millisSince(last))
+                  .label("times out"));
     }
   }
 

@@ -144,7 +144,7 @@ final class IdleLeader {
   }
 
   private void unserved(Moment now, WriteArgs write, Asked asked) {
-    String word = asked.first().other() + "'s " + (write.word().isEmpty() ? "read" : '"' + write.word() + '"');
+    String word = asked.first().other() + "'s " + CommitLaws.word(write);
     Map<Place, Moment> all = logs.entriesOf(RaftLaws.operation(write));
     Optional<Place> held =
         all.keySet().stream()
@@ -193,13 +193,15 @@ final class IdleLeader {
           .step(
               "%d s later, {p} still sends {other} prevLogIndex %d",
               last.millisSince(its.first()) / 1_000, its.index())
+          .label("tries the same again")
           .asks("What does {p} do with its next index for a follower that refuses?")
           .breaks(
               "%s doesn't go back in its log for %s: %2$s has said for %d ms that it lacks entry %d."
                   .formatted(last.node(), last.other(), last.millisSince(its.first()), its.index()),
               its.first()
-                  .cause(
-                      "{other} lacks entry %d and refuses, but {p} doesn't go back", its.index()));
+                  .cause("{other} lacks entry %d and refuses, but {p} doesn't go back", its.index())
+                  .label("doesn't go back")
+                  .at("nextIndex"));
     } else if (its.ok()
         && its.index() < entries.size()
         && end.millisSince(entries.get(its.index())) > LONG) {

@@ -51,8 +51,7 @@ class LogLessons {
     raft.expect(
         took < 1_500,
         "the leader is too slow with new words: 20 words took %d ms, %d ms each; a message takes 1 ms, and a heartbeat comes every 100 ms"
-            .formatted(took, took / 20),
-        "What does a leader wait for before it sends a new word to the other servers?");
+            .formatted(took, took / 20));
   }
 
   @Lesson(id = "T12", points = 4, title = "A follower has missed everything, and is needed")

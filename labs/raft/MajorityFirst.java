@@ -16,6 +16,8 @@ import raft.api.WriteReply;
 
 /** A server that takes an entry for committed too early, and what has led it to that. */
 final class MajorityFirst {
+  static final String QUESTION = "How does {p} know which entries another server has?";
+
   private final ServerLogs<List<Integer>> logs;
   private final MatchIndex matches;
 
@@ -42,7 +44,7 @@ final class MajorityFirst {
             "majority-first",
             "An entry is committed, and its client is answered, once a majority has stored it.")
         .from("Raft, figure 2, Leaders 2 and 4")
-        .asks("How does {p} know which entries another server has?")
+        .asks(QUESTION)
         .receives(
             EntriesArgs.class,
             (now, args) -> all.told.merge(now.node(), args.leaderCommit(), Math::max))
@@ -65,7 +67,11 @@ final class MajorityFirst {
       Place place = logs.at(args.term(), index).orElse(new Place(index, args.term()));
       List<Moment> proof = logs.evidence(args.term(), index);
       Moment sent = logs.at(args.term(), index).isPresent() ? proof.get(0) : now;
-      breaks(now, place, sent, "committed entry %d before a majority had it".formatted(index));
+      breaks(
+          now,
+          place,
+          sent,
+          "committed entry %d before a majority had confirmed it".formatted(index));
     }
   }
 
@@ -77,7 +83,8 @@ final class MajorityFirst {
         || its.keySet().stream().anyMatch(place -> logs.isOnMajority(now, place))) {
       return;
     }
-    String deed = "answered %s before a majority had \"%s\"".formatted(now.other(), write.word());
+    String deed =
+        "answered %s before a majority had confirmed \"%s\"".formatted(now.other(), write.word());
     Optional<Place> latest =
         its.keySet().stream()
             .filter(place -> logs.hasSeen(now.node(), place))
@@ -94,7 +101,8 @@ final class MajorityFirst {
     String server = now.node();
     int term = led.getOrDefault(server, 0);
     int index = place.index();
-    List<Moment> proof = new ArrayList<>(List.of(sent.step("{p} sent %s", place)));
+    List<Moment> proof =
+        new ArrayList<>(List.of(sent.step("{p} sends %s", place).label("sends entry %d", index)));
     Optional<MatchIndex.Miscount> miscount = matches.miscount(now, term, index, sent);
     boolean counts = place.term() <= term && (place.term() == term || matches.hasAnswers(now, term));
     String cause;
@@ -111,13 +119,19 @@ final class MajorityFirst {
       List<String> having = matches.having(now, term, index);
       String who = having.isEmpty() ? "nobody else" : "only " + String.join(" and ", having);
       logs.evidence(term, index).stream().filter(ack -> ack.follows(sent)).forEach(proof::add);
-      now.step("{p} took entry %d for committed, although %s had confirmed it", index, who)
+      now.cause("{p} takes entry %d for committed, although %s has confirmed it", index, who)
+          .asks("Whose answers must {p} wait for before it commits an entry?")
+          .label("commits too early")
+          .at("commitIndex=", "apply")
           .breaks(
               "%s %s: %s had confirmed entry %d, and a majority is %d servers."
                   .formatted(server, deed, who, index, now.majority()),
               proof);
       return;
     }
-    now.step("{p} %s", deed).breaks("%s: it %s.".formatted(cause, deed), proof);
+    now.step("{p} commits entry %d before a majority has confirmed it", index)
+        .label("commits too early")
+        .asks(miscount.map(MatchIndex.Miscount::question).orElse(QUESTION))
+        .breaks("%s: it %s.".formatted(cause, deed), proof);
   }
 }

@@ -3,11 +3,11 @@ package raft;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
@@ -21,7 +21,7 @@ import raft.api.VoteArgs;
  */
 final class MatchIndex {
   /** A misread answer, in words that begin a sentence. */
-  record Miscount(String words, List<Moment> proof) {}
+  record Miscount(String words, String question, List<Moment> proof) {}
 
   /**
    * An answer to a leader's request.
@@ -35,18 +35,24 @@ final class MatchIndex {
 
     String words() {
       return reply.ok()
-          ? "{other} confirmed %s in term %d".formatted(entries(end()), args.term())
-          : "{other} refused a request";
+          ? "{other} confirms %s in term %d".formatted(entries(end()), args.term())
+          : "{other} refuses a request";
     }
 
     Moment step() {
-      return since.step(words());
+      return since.step(words()).label("{other} has %s", entries(end()));
     }
 
     boolean confirms(int term, int index) {
       return reply.ok() && args.term() == term && end() >= index;
     }
   }
+
+  private static final String OF_LATE =
+      "Does {p} check that an answer belongs to a request of its present term?";
+
+  /** By server and term: its first message as the leader. */
+  private final Map<List<Object>, Moment> won = new HashMap<>();
 
   /** By leader: the answers of others in its present life. */
   private final Map<String, List<Answer>> answers = new HashMap<>();
@@ -73,6 +79,7 @@ final class MatchIndex {
         .sends(
             EntriesArgs.class,
             (now, args) -> {
+              won.putIfAbsent(List.of(now.node(), args.term()), now);
               Answer before = most(now).get(now.other());
               countsOnce |=
                   repeated.remove(List.of(now.node(), now.other()))
@@ -126,24 +133,28 @@ final class MatchIndex {
       return;
     } else if (args.term() < vote.term()) {
       if (answer.end() > vote.lastLogIndex()) {
-        now.asks("Which term does {p} compare when an answer arrives: that of its request, too?")
-            .step(
-                "The answer arrived in term %d, when {p} had only %s",
-                vote.term(), entries(vote.lastLogIndex()))
-            .explains(
-                now,
-                late(answer) + ".",
-                now.sent()
-                    .step(
-                        "{p} sent {other} its log up to entry %d in term %d",
-                        answer.end(), args.term()));
+        Moment asked =
+            now.sent()
+                .step(
+                    "In term %d, {p} sends {other} its log up to entry %d",
+                    args.term(), answer.end())
+                .label("sends entry %d", answer.end());
+        Moment leads =
+            won.getOrDefault(List.of(now.node(), vote.term()), now)
+                .step(
+                    "{p}'s log is replaced, and it begins term %d with %s",
+                    vote.term(), entries(vote.lastLogIndex()))
+                .label("has only %s", entries(vote.lastLogIndex()));
+        counted(answer).asks(OF_LATE).explains(now, late(answer) + ".", asked, leads);
       }
       return;
     }
     boolean again = before != null && before.confirms(args.term(), args.prevLogIndex() + 1);
     if (again && !args.entries().isEmpty() && !countsOnce) {
       repeated.add(List.of(now.node(), now.other()));
-      now.step("{other} confirmed entry %d again", args.prevLogIndex() + 1)
+      now.cause("{other} confirms entry %d again, and {p} counts that", args.prevLogIndex() + 1)
+          .label("counts it again")
+          .at("nextIndex", "match")
           .explains(now, twice(answer) + ".", before.step());
     }
     if (before == null || !before.confirms(args.term(), answer.end())) {
@@ -151,8 +162,15 @@ final class MatchIndex {
     }
   }
 
+  private static Moment counted(Answer late) {
+    return late.since()
+        .cause("{other}'s yes of term %d arrives late, and {p} counts it", late.args().term())
+        .label("counts the old yes")
+        .at("leader", "ok");
+  }
+
   private static String late(Answer answer) {
-    return "%s counted an answer of term %d when it led term %d, although %s had only confirmed its earlier log"
+    return "%s counted an answer of term %d when it led term %d; %s had only confirmed its earlier log"
         .formatted(
             answer.since().node(), answer.args().term(), answer.leads(), answer.since().other());
   }
@@ -170,12 +188,15 @@ final class MatchIndex {
 
   /** The other servers that have confirmed an entry to a leader in its term. */
   List<String> having(Moment now, int term, int index) {
-    return answers.getOrDefault(now.node(), List.of()).stream()
-        .filter(answer -> answer.confirms(term, index))
-        .map(answer -> answer.since().other())
-        .distinct()
-        .sorted()
-        .toList();
+    return confirming(now, term, index).stream().map(Moment::other).sorted().toList();
+  }
+
+  /** The first such answer of each, in the order of their arrival. */
+  List<Moment> confirming(Moment now, int term, int index) {
+    Map<String, Moment> first = new LinkedHashMap<>();
+    where(answers.getOrDefault(now.node(), List.of()), its -> its.confirms(term, index))
+        .forEach(its -> first.putIfAbsent(its.since().other(), its.since()));
+    return List.copyOf(first.values());
   }
 
   /**
@@ -194,21 +215,10 @@ final class MatchIndex {
     List<Answer> fresh =
         where(others, its -> its.args().term() == term && its.since().follows(sent));
     List<Answer> yes = where(all, its -> its.confirms(term, index));
-    return enough(where(old, its -> its.leads() == term), missing, MatchIndex::late)
-        .or(
-            () ->
-                enough(
-                    old,
-                    missing,
-                    its ->
-                        "%s led again in term %d, and still counted the %s that %s had confirmed in term %d"
-                            .formatted(
-                                leader,
-                                term,
-                                entries(its.end()),
-                                its.since().other(),
-                                its.args().term())))
-        .or(() -> enough(fresh, missing, its -> tooMuch(its, index)))
+    return enough(where(old, its -> its.leads() == term), missing)
+        .map(its -> new Miscount(late(its), OF_LATE, List.of(counted(its))))
+        .or(() -> enough(old, missing).map(its -> kept(its, term)))
+        .or(() -> enough(fresh, missing).map(its -> tooMuch(its, index)))
         .or(
             () ->
                 missing > 0 && yes.size() >= now.majority() - 1
@@ -216,36 +226,54 @@ final class MatchIndex {
                         new Miscount(
                             "%s counted answers instead of servers, so that %s counted twice"
                                 .formatted(leader, yes.get(yes.size() - 1).since().other()),
+                            MajorityFirst.QUESTION,
                             yes.stream().map(Answer::step).toList()))
                     : Optional.empty());
   }
 
-  private static String tooMuch(Answer answer, int index) {
-    return "%s took %s to have entry %d, although %2$s had %s"
-        .formatted(
-            answer.since().node(),
-            answer.since().other(),
-            index,
-            answer.reply().ok()
-                ? "only confirmed a request that ended with entry " + answer.end()
-                : "refused its request");
+  /** An answer that came while an earlier term lasted was read rightly, and then kept too long. */
+  private Miscount kept(Answer old, int term) {
+    String leader = old.since().node();
+    Moment leads =
+        won.get(List.of(leader, term))
+            .cause("{p} keeps that count in term %d", term)
+            .label("keeps that count")
+            .at("match");
+    return new Miscount(
+        "%s led again in term %d, and still counted the %s that %s had confirmed in term %d"
+            .formatted(leader, term, entries(old.end()), old.since().other(), old.args().term()),
+        "What must {p} forget about its followers' logs when it becomes the leader again?",
+        List.of(old.step(), leads));
+  }
+
+  private static Miscount tooMuch(Answer answer, int index) {
+    Moment hears = answer.since();
+    String said = answer.reply().ok() ? "yes to " + entries(answer.end()) : "refusal";
+    return new Miscount(
+        "%s counted %s's %s as a yes to %s"
+            .formatted(hears.node(), hears.other(), said, entries(index)),
+        "Which entries does an answer confirm: those of its request, or all that {p} has by then?",
+        List.of(
+            hears
+                .sent()
+                .step("{p} sends {other} its log up to entry %d", answer.end())
+                .label("sends up to entry %d", answer.end()),
+            hears
+                .cause(
+                    "{p} takes {other}'s answer about entry %d to confirm entry %d",
+                    answer.end(), index)
+                .at("size", "length", "last", "nextIndex", "match")));
   }
 
   private static List<Answer> where(List<Answer> all, Predicate<Answer> test) {
     return all.stream().filter(test).toList();
   }
 
-  /** The latest of some answers in words, if they come from as many servers as are missing. */
-  private Optional<Miscount> enough(
-      List<Answer> misread, int missing, Function<Answer, String> words) {
-    if (missing <= 0
-        || misread.stream().map(its -> its.since().other()).distinct().count() < missing) {
-      return Optional.empty();
-    }
-    Answer last = misread.get(misread.size() - 1);
-    // An answer that came while an earlier term lasted was read rightly, and then kept too long.
-    boolean kept = last.leads() < stood.get(last.since().node()).term();
-    Moment step = kept ? last.step() : last.since().cause(last.words());
-    return Optional.of(new Miscount(words.apply(last), List.of(step)));
+  /** The latest of some answers, if they come from as many servers as are missing. */
+  private static Optional<Answer> enough(List<Answer> misread, int missing) {
+    long servers = misread.stream().map(its -> its.since().other()).distinct().count();
+    return missing > 0 && servers >= missing
+        ? Optional.of(misread.get(misread.size() - 1))
+        : Optional.empty();
   }
 }

@@ -45,13 +45,18 @@ final class NextIndex {
       int lacked = all.get(i).previous();
       for (Refusal earlier : all.subList(0, i)) {
         if (earlier.previous() == lacked) {
-          now.step("{p} goes back again")
+          now.cause("{p} goes back again for a second refusal about entry %d", lacked)
+              .label("next index %d", fell)
+              .at("nextIndex")
               .explains(
                   now,
-                  "%s's next index for %s fell to %d: %1$s went back as %2$s lacked entry %d, and %1$s went back again at %2$s's second refusal about entry %4$d."
+                  "%s's next index for %s fell to %d, below the first entry: it went back twice, although both refusals were about entry %d."
                       .formatted(now.node(), now.other(), fell, lacked),
-                  earlier.since().step("{other} lacks entry %d, so {p} goes back", lacked),
-                  all.get(i).since().step("A second refusal about entry %d arrives", lacked));
+                  earlier
+                      .since()
+                      .step("{other} lacked entry %d and refused, so {p} goes back", lacked)
+                      .label("next index %d", all.get(0).previous() - all.indexOf(earlier)),
+                  all.get(i).since());
           return;
         }
       }

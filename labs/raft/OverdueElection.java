@@ -164,14 +164,25 @@ final class OverdueElection {
       timer.since = now;
     } else if (timer.breach == null && now.time().minus(timer.reset.time()).compareTo(LONGEST) > 0) {
       String text = overdue(stopped(now.node(), timer).orElse(cause), now.millisSince(timer.reset));
+      boolean resets = stopped(now.node(), timer).isEmpty();
       List<Moment> proof =
           List.of(
-              timer.reset.step("{p}'s timer starts: it should end within 600 ms"),
-              timer.since.cause("{p} refuses {other}, and its timer should run on"));
+              timer
+                  .reset
+                  .step("{p}'s timer starts: it should end within 600 ms")
+                  .label("timer starts"),
+              timer
+                  .since
+                  .cause(
+                      "{p} refuses {other}, %s",
+                      resets ? "but resets its timer all the same" : "and its timer should run on")
+                  .label(resets ? "resets its timer" : "refuses")
+                  .at("timer", "timeout", "deadline", "heard"));
       Moment late =
           now.step(
-              "{p} has heard no leader for %d ms, and still hasn't timed out",
-              now.millisSince(timer.reset));
+                  "{p} has heard no leader for %d ms, and still hasn't timed out",
+                  now.millisSince(timer.reset))
+              .label("still waits after %d ms", now.millisSince(timer.reset));
       timer.breach = () -> late.breaks(text, proof);
     }
   }

@@ -26,8 +26,11 @@ final class RandomTimeout {
   /** A candidate that waits for its calls to fail needs so many milliseconds in each term. */
   private static final int CALL = 495;
 
+  /** The clue to a line that chooses a timeout. */
+  private static final String[] DRAWS = {"random", "timeout=", "millis"};
+
   /** How long a server had heard nothing when it stood. */
-  private record Wait(long millis, Moment until) {}
+  private record Wait(long millis, int term, Moment until) {}
 
   /** By term and server: when it stood. */
   private final Map<Integer, Map<String, Moment>> candidates = new HashMap<>();
@@ -46,7 +49,7 @@ final class RandomTimeout {
             "A server draws a new election timeout each time, so that others don't stand at the"
                 + " same time.")
         .from("Raft, section 5.2")
-        .asks("How does {p} choose how long it waits before it stands, and how do the others?")
+        .asks("When does {p} draw its timeout, and who wins if two servers always stand together?")
         .receives(EntriesArgs.class, (now, args) -> all.reset.put(now.node(), now))
         .receives(
             VoteArgs.class,
@@ -68,7 +71,7 @@ final class RandomTimeout {
     Map<String, Moment> rivals = candidates.computeIfAbsent(term, any -> new LinkedHashMap<>());
     if (rivals.putIfAbsent(now.node(), now) == null) {
       meets(now, term);
-      repeats(now);
+      repeats(now, term);
     }
   }
 
@@ -88,11 +91,22 @@ final class RandomTimeout {
   private static void together(
       Moment now, String other, int term, List<Map<String, Moment>> terms) {
     List<Moment> proof = new ArrayList<>();
-    terms.forEach(its -> proof.addAll(List.of(its.get(now.node()), its.get(other))));
-    proof.add(proof.get(0).step("{p} and %s both stand in term %d", other, term - TERMS + 1));
-    now.step("They meet in each term up to %d, as if they waited equally long", term)
+    for (int back = 0; back < 3; back++) {
+      Map<String, Moment> rivals = terms.get(TERMS - 1 - back);
+      proof.add(rivals.get(other));
+      if (back > 0) {
+        proof.add(
+            rivals
+                .get(now.node())
+                .step("{p} and %s stand at the same time in term %d", other, term - back)
+                .label("times out with %s", other));
+      }
+    }
+    now.cause("They time out together for the %dth time in a row", TERMS)
+        .label("with %s again", other)
+        .at(DRAWS)
         .breaks(
-            "%s stood for election at the same time as %s: they did so in %d terms in a row, as if they waited equally long."
+            "%s and %s always time out together: they stood for election at the same time in %d terms in a row, as if they waited equally long."
                 .formatted(now.node(), other, TERMS),
             proof);
   }
@@ -108,23 +122,29 @@ final class RandomTimeout {
         && Math.abs(candidates.get(one).millisSince(candidates.get(other))) < AT_ONCE;
   }
 
-  private void repeats(Moment now) {
+  private void repeats(Moment now, int term) {
     Moment since = reset.put(now.node(), now);
     if (since == null) {
       return;
     }
     List<Wait> all = waits.computeIfAbsent(now.node(), any -> new ArrayList<>());
     long waited = now.millisSince(since);
-    all.add(new Wait(waited, now));
+    all.add(new Wait(waited, term, now));
     if (all.size() == WAITS
         && waited < CALL
         && all.stream().allMatch(wait -> Math.abs(wait.millis() - waited) < AT_ONCE)) {
-      now.step("{p} waits %d ms for the %dth time", waited, WAITS)
+      now.cause("{p} waits %d ms for the %dth time, so that is not random", waited, WAITS)
+          .label("after %d ms again", waited)
+          .at(DRAWS)
           .breaks(
               "%s draws no new election timeout: it waited %d ms before each of %d elections."
                   .formatted(now.node(), waited, WAITS),
               all.subList(WAITS - 3, WAITS - 1).stream()
-                  .map(its -> its.until().step("{p} stands after %d ms", its.millis()))
+                  .map(
+                      its ->
+                          its.until()
+                              .step("{p} waits %d ms before term %d", its.millis(), its.term())
+                              .label("stands after %d ms", its.millis()))
                   .toList());
     }
   }

@@ -88,14 +88,19 @@ final class RefusedVotes {
     }
     Map<Integer, Moment> terms = refusals.computeIfAbsent(now.node(), any -> new LinkedHashMap<>());
     if (terms.putIfAbsent(vote.term(), now) == null && terms.size() == TERMS) {
-      List<Moment> proof = new ArrayList<>(terms.values());
+      List<Moment> proof = new ArrayList<>();
       Given old = latest.get(now.node());
       String compared = "whose log %s; its own %s".formatted(words(end), words(own));
       // A server that has ever changed its candidate doesn't stick to its first one.
       if (old == null || changesCandidate || old.candidate().equals(vote.candidateId())) {
-        proof.add(now.sent().step("{p} asks for a vote: its log %s", words(end)));
+        proof.add(
+            now.sent()
+                .step("{p} asks for a vote: its log %s", words(end))
+                .label(end.index() == 0 ? "has no entry" : "has " + end));
         String better = own.isBehind(end) ? "a more up-to-date" : "an equally up-to-date";
-        now.step("{p} refuses, although its vote is free, and its own log %s", words(own))
+        now.cause("{p} refuses, although its vote is free, and its own log %s", words(own))
+            .label("refuses a good candidate")
+            .decidedAt("lastLog")
             .asks(
                 "What does {p} compare first: the terms of the last entries, or the lengths of the logs?")
             .breaks(
@@ -104,13 +109,21 @@ final class RefusedVotes {
                 proof);
         return;
       }
-      proof.add(old.since().step("{p} votes for %s in term %d", old.candidate(), old.term()));
-      int first = terms.keySet().iterator().next();
+      proof.add(
+          old.since()
+              .step(
+                  "{p} votes for %s in term %d",
+                  old.candidate().replace(now.node(), "itself"), old.term()));
+      int first =
+          terms.keySet().stream().filter(term -> term > old.term()).findFirst().orElse(vote.term());
       proof.add(
           terms
               .get(first)
-              .cause("{p} refuses {other}, although term %d should free its vote", first));
+              .cause("Term %d begins, but {p} keeps its old vote and refuses {other}", first)
+              .label("keeps its old vote")
+              .at("currentTerm=", "voted"));
       now.step("{p} still refuses in term %d", vote.term())
+          .label("refuses again")
           .asks("What becomes of {p}'s vote when a new term begins?")
           .breaks(
               "{p} kept its vote of term %d in later terms: in term %d it refused %s, %s."

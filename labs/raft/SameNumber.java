@@ -69,7 +69,9 @@ final class SameNumber {
   private static void breaks(Renumbered its, Moment shows) {
     Moment again = its.again().since();
     again
-        .step("{p} asks for the same word again, with opId %d", its.again().write().opId())
+        .cause("{p} takes a new opId for each try, beginning with %d", its.again().write().opId())
+        .label("takes a new opId")
+        .at("new WriteArgs")
         .breaks(
             "%s asked for \"%s\" again with a new opId: first %d, then %d. So the text has that word twice."
                 .formatted(
@@ -82,6 +84,8 @@ final class SameNumber {
                 .step(
                     "{p} asks for \"%s\" with opId %d",
                     its.first().write().word(), its.first().write().opId()),
-            shows.step("Each opId counts, so {p}'s text has the word twice"));
+            shows
+                .step("Each opId counts, so {p}'s text has the word twice")
+                .label("has \"%s\" twice", its.first().write().word()));
   }
 }

@@ -121,7 +121,9 @@ final class SnapshotContents {
     String made = "%s made a snapshot up to entry %d ".formatted(now.node(), index);
     Place last = states.get(index).place();
     if (snapshot.lastIncludedTerm() != last.term()) {
-      now.step("{p} gives its snapshot up to that entry the term %d", snapshot.lastIncludedTerm())
+      now.cause("{p} gives its snapshot up to that entry the term %d", snapshot.lastIncludedTerm())
+          .label("snapshot of term %d", snapshot.lastIncludedTerm())
+          .at("save & index", "new Snapshot")
           .breaks(
               made
                   + "with the term %d, and that entry has the term %d."
@@ -136,7 +138,9 @@ final class SnapshotContents {
     if (wrong.isEmpty()) {
       taken.remove(now.node());
     } else if (before.isEmpty()) {
-      now.step("{p} makes a snapshot %s", wrong.get()).breaksByItself(made + wrong.get() + ".");
+      now.cause("{p} makes a snapshot %s", wrong.get())
+          .at("save & index", "new Snapshot")
+          .breaksByItself(made + wrong.get() + ".");
     } else {
       // Its state was right until then, so that is where to look.
       Taken since = before.get(before.size() - 1);
@@ -262,24 +266,28 @@ final class SnapshotContents {
                                   && !reply.text().equals(done.text()))) {
                 now.step("{other} asked again, and {p} gave another answer")
                     .breaks(
-                        "%s %s, in which %s's %s is done, and then didn't give the answer that the snapshot has for it."
+                        "{p} forgot the operations in its snapshot: %s %s, in which %s's %s is done, and then didn't give the answer that the snapshot has for it."
                             .formatted(now.node(), its.how(), now.other(), quoted(write.word(), 0)),
                         its.since()
-                            .step(
-                                "{p} %s, in which %s is done", its.how(), quoted(write.word(), 0)));
+                            .cause(
+                                "{p} %s, in which %s is done", its.how(), quoted(write.word(), 0))
+                            .label("forgets what is done")
+                            .at("restore", "answered"));
               } else if (!saved.startsWith(OF_MACHINE)
                   && !reply.text().startsWith(saved)
                   && !saved.startsWith(reply.text())) {
                 now.step("{p} answered {other} with the text %s", quoted(reply.text(), 0))
                     .breaks(
-                        "%s %s, whose text is %s, and then answered %s with the text %s."
+                        "{p} didn't go on from its snapshot: %s %s, whose text is %s, and then answered %s with the text %s."
                             .formatted(
                                 now.node(),
                                 its.how(),
                                 quoted(saved, 0),
                                 now.other(),
                                 quoted(reply.text(), 0)),
-                        its.since().step("{p} %s, whose text is %s", its.how(), quoted(saved, 0)));
+                        its.since()
+                            .step("{p} %s, whose text is %s", its.how(), quoted(saved, 0))
+                            .label("doesn't restore its text"));
               }
             });
   }

@@ -98,14 +98,17 @@ final class StepsDown {
       } else if (!own.sendsAtOnce) {
         deed = "waited for one server after the other, and went on";
       }
-      now.step("{p} sends as the leader of term %d, which it never won", term)
+      now.cause("{p} sends as the leader of term %d, which it never won", term)
+          .label("goes on sending")
+          .at("send", "call")
           .asks(
               "What becomes of a leader that hears of a later term, and does {p} check that before each message?")
           .breaks(
               "%s %s when its term %d was over: it sent as the leader of term %d, of which it had only heard from %s."
                   .formatted(now.node(), deed, own.led, term, since.other()),
-              since.step(
-                  "{p}, the leader of term %d, hears of term %d from {other}", own.led, term));
+              since
+                  .step("{p}, the leader of term %d, hears of term %d from {other}", own.led, term)
+                  .label("must step down"));
     }
     own.sendsAtOnce |=
         own.sent != null

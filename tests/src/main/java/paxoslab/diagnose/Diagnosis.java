@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
+import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /**
@@ -14,9 +15,24 @@ import paxoslab.trace.TraceEvent;
  * @param peer the peer that should have done otherwise
  * @param evidence ids of the events that show it, rising; the last is where it shows
  * @param where the student's line, or null
+ * @param steps the same as a proof for pictures; empty if the clause is all
  */
 public record Diagnosis(
-    Cause cause, String text, int peer, List<Integer> evidence, @Nullable String where) {
+    Cause cause,
+    String text,
+    int peer,
+    List<Integer> evidence,
+    @Nullable String where,
+    List<Finding.Step> steps) {
+  public Diagnosis(
+      Cause cause, String text, int peer, List<Integer> evidence, @Nullable String where) {
+    this(cause, text, peer, evidence, where, List.of());
+  }
+
+  Diagnosis with(Finding.Step... proof) {
+    return new Diagnosis(cause, text, peer, evidence, where, List.of(proof));
+  }
+
   /** Sorts the evidence. */
   static Diagnosis of(
       Cause cause,

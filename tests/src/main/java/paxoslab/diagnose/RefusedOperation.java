@@ -6,11 +6,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
+import paxoslab.trace.Finding.Clue;
+import paxoslab.trace.Finding.Step;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
@@ -41,6 +45,7 @@ public final class RefusedOperation {
   /** The servers that refuse another one such a part. */
   private final Set<Integer> withheldBy = new HashSet<>();
 
+  private @Nullable Reply first;
   private int count;
   private boolean hasOtherAnswers;
 
@@ -106,6 +111,7 @@ public final class RefusedOperation {
     } else if (event instanceof Reply reply && requests.containsKey(reply.rpc())) {
       if (StoreText.isRefusal(reply.msg())) {
         refusals.put(reply.from(), reply);
+        first = count == 0 ? reply : first;
         count++;
       } else {
         hasOtherAnswers = true;
@@ -135,11 +141,25 @@ public final class RefusedOperation {
         !hasOtherAnswers && asked.size() < header.peers() && refusals.keySet().containsAll(asked);
     return couldAskOthers
         ? Diagnosis.of(
-            Cause.REQUESTS_LOST,
-            text + ", and " + name(call.peer()) + " asks nobody else",
-            call.peer(),
-            null,
-            proof)
+                Cause.REQUESTS_LOST,
+                text + ", and " + name(call.peer()) + " asks nobody else",
+                call.peer(),
+                null,
+                proof)
+            .with(steps(Objects.requireNonNull(first), last))
         : Diagnosis.of(Cause.SERVER_REFUSES, text, last.from(), last.at(), proof);
+  }
+
+  private Step[] steps(Reply earliest, Reply last) {
+    String client = name(call.peer());
+    String server = name(last.from());
+    String again = "%s still asks %s, and tries no other server".formatted(client, server);
+    int asks = Objects.requireNonNull(requests.get(last.rpc())).id();
+    Clue calls = new Clue(List.of("call"), false);
+    return new Step[] {
+      new Step(earliest.id(), "%s refuses %s's request".formatted(name(earliest.from()), client)),
+      new Step(asks, again, "asks " + server + " again", true, calls, null),
+      new Step(last.id(), "%s has been refused %d times".formatted(client, count), "refuses again")
+    };
   }
 }

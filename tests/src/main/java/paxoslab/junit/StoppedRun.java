@@ -293,7 +293,8 @@ final class StoppedRun {
                         finding.text(),
                         why.text(),
                         tasks.suspect(peer -> peer == why.peer()),
-                        text(why.peer(), lines))))
+                        text(why.peer(), lines)),
+                why.steps()))
         .at(proof.isEmpty() ? finding.at() : proof.get(proof.size() - 1), why.peer())
         .shownBy(proof, line != null || lines.isEmpty() ? line : lines.get(0).getKey())
         .because(why.cause().id());

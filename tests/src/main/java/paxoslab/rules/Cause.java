@@ -43,7 +43,8 @@ public enum Cause {
   STATE_EXPIRED("Which code of {p} looks at the time, and until when does a promise bind it?"),
   WRITTEN_LATE(
       "What has {p} lost if it crashes right after this line, and what must it wait for first?"),
-  UNWRITTEN("What must {p} still know after a crash, and is that on its disk before this line?"),
+  UNWRITTEN(
+      "What must {p} still know after a crash, and is that on its disk before it tells anybody?"),
   WRITTEN_WRONG("What did {p} answer, and had it set that already when it wrote to its disk?"),
   HALF_WRITTEN(
       "Which of {p}'s values belong together, and how does one write save all of them at once?"),

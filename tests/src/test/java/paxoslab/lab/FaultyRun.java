@@ -21,13 +21,15 @@ public final class FaultyRun {
     Path file = lab.faults().resolve(fault + ".fault");
     Solution wrong =
         new FaultTrial(lab.referenceAsStudents(root), List.of()).broken(FaultFile.read(file));
-    LessonMethod method =
-        LessonMethod.of(lab).stream()
-            .filter(one -> one.id().equals(lesson))
-            .findFirst()
-            .orElseThrow();
     try (CarrierPool pool = new CarrierPool()) {
-      return new LessonRunner(wrong, pool).run(method, seed);
+      return new LessonRunner(wrong, pool).run(lesson(lab, lesson), seed);
     }
+  }
+
+  static LessonMethod lesson(InstalledLab lab, String id) {
+    return LessonMethod.of(lab).stream()
+        .filter(one -> one.id().equals(id))
+        .findFirst()
+        .orElseThrow();
   }
 }

@@ -178,8 +178,8 @@ class LabsTest {
   }
 
   @Test
-  void serversThatStandTogetherAreShownInEachTerm() {
-    assertThat(failure("raft", "all-wait-equally-long", "T01", 1).evidence()).hasSize(2 * 7);
+  void serversThatStandTogetherAreShownInTheirLastThreeTerms() {
+    assertThat(failure("raft", "all-wait-equally-long", "T01", 1).evidence()).hasSize(2 * 3);
   }
 
   private static Finding failure(String name, String fault, String id, long seed) {

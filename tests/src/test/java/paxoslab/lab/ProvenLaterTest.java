@@ -33,8 +33,7 @@ class ProvenLaterTest {
 
     assertThat(finding.rule()).isEqualTo("next-index");
     assertThat(finding.text())
-        .startsWith(
-            "s2's next index for s0 fell to 0: s2 went back as s0 lacked entry 6, and s2 went back")
+        .startsWith("s2's next index for s0 fell to 0, below the first entry: it went back twice")
         .endsWith(" So IndexOutOfBoundsException (fromIndex = -1) escaped from a callback.");
   }
 

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import paxoslab.diagnose.Names;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
@@ -17,7 +16,6 @@ import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.FirstDifference;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.ProofPoint;
-import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -30,7 +28,7 @@ import paxoslab.visualizer.playback.Timeline;
  * @param before the run without the choice
  * @param after the run with it
  * @param when such as {@code 96 ms later}, if it only gets there at another time; how it ends, if
- *     no test judges it; else empty
+ *     no test judges it or the same rule breaks; else empty
  */
 public record Consequence(String heading, String detail, Tale before, Tale after, String when) {
   /** Of so many milestones after a choice one may have needed its message. */
@@ -43,7 +41,8 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       "In this order of messages, the mistake happens to do no harm.";
   private static final String NEEDED =
       "As it ran, the mistake showed only because %s got this message in time.";
-  private static final String UNTIMED = "After your choice, the test sets no deadline.";
+  private static final String UNTIMED = "The test doesn't time a changed run.";
+  private static final String ENOUGH = "The other messages are enough to show the mistake.";
   private static final String STILL = " The code is still wrong";
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
@@ -92,6 +91,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
       List<String> deeds = cause.stream().map(ProofPoint::words).toList();
       String made = String.join("; ", deeds.subList(Math.max(0, deeds.size() - 2), deeds.size()));
       String early = "The mistake: " + made.replaceFirst("; [Bb]ut", ", but") + ".";
+      when = again ? "Same mistake" : "";
       result = again ? still : another + verdict;
       if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
         String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
@@ -103,16 +103,16 @@ public record Consequence(String heading, String detail, Tale before, Tale after
         boolean students = again && Stops.of(noted).notes().isEmpty();
         String at = students && broke != null ? where(broke, was, code) : "";
         String rest = at.isEmpty() ? "" : " The code is wrong" + at + ".";
-        String bare = again && missed ? needless(is) : rest.isEmpty() ? LIGHT : "";
+        String bare = again && missed ? ENOUGH : rest.isEmpty() ? LIGHT : "";
         detail = (why.isEmpty() ? bare : why) + rest;
       }
     } else if (broke != null && isExpectation(broke)) {
       var waits = is.operations().all().stream().filter(ClientOperation::isPending).findFirst();
       result =
           waits
-              .map(one -> is.laneName(one.client()) + " still gets no answer")
+              .map(one -> is.laneName(one.client()) + "'s operation is still not done")
               .orElse("the test gives no verdict");
-      when = waits.isPresent() ? "Still no answer" : "No verdict";
+      when = waits.isPresent() ? "Still not done" : "No verdict";
       detail = UNTIMED + STILL + where(broke, was, code) + ".";
     } else if (broke != null) {
       result = "the mistake stays hidden";
@@ -146,7 +146,7 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     } else if (!without && end.equals(before.verdict())) {
       return after.broken() ? "Same mistake" : when.isEmpty() ? "Same outcome" : "Same, " + when;
     } else if (tale(without).broken()) {
-      return "A rule breaks";
+      return without || when.isEmpty() ? "A rule breaks" : when;
     }
     String hidden = when.isEmpty() ? "Mistake hidden" : when;
     return tale(without).isHidden() ? hidden : end.replaceFirst(", whose .*", "");
@@ -158,26 +158,13 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     return before.title() + ", " + Character.toLowerCase(end.charAt(0)) + end.substring(1);
   }
 
-  /** Why a rule breaks without a message: a commit has its majority all the same. */
-  private static String needless(Timeline run) {
-    List<String> who = Round.counted(run).stream().map(ack -> run.laneName(ack.from())).toList();
-    return 2 * (who.size() + 1) > run.peerLanes().size() && !who.isEmpty()
-        ? "The leader counts itself, " + Names.listed(who) + ": that is still a majority."
-        : "The other messages are enough to show the mistake.";
-  }
-
   /** Names the server that breaks the same rule, if the verdict does. */
   private static String again(Timeline run, String verdict, boolean same) {
     String who = verdict.split(" ")[0];
     if (!run.peerLanes().contains(run.laneNames().indexOf(who))) {
       return "the same rule still breaks";
     }
-    String now = verdict.replace(who + " committed ", who + " still commits ");
-    now = now.replace(who + " voted ", who + " still votes ");
-    if (now.equals(verdict)) {
-      return who + (same ? " still makes its mistake" : " makes the same mistake");
-    }
-    return same ? now : now.replace(" still ", " ");
+    return who + (same ? " still makes its mistake" : " makes the same mistake");
   }
 
   /** The mistake that a lecture points to, if it is made before two runs part. */
@@ -191,12 +178,12 @@ public record Consequence(String heading, String detail, Tale before, Tale after
     return run.trace().failure().map(Finding::rule);
   }
 
-  /** The line to blame, after a comma; or "". */
+  /** The line to blame, after a colon; or "". */
   private static String where(Finding broke, Timeline run, Code code) {
     // Where two values are reported, no line is to blame.
     boolean blames = !broke.rule().equals(Rules.AGREEMENT.id());
     Optional<Blame> line = Blame.of(broke, run, code).filter(at -> blames && at.isCause());
-    return line.map(at -> (at.place().contains(":") ? ", at " : ", in ") + at.place()).orElse("");
+    return line.map(at -> ": look at " + at.place()).orElse("");
   }
 
   private static String result(Way before, Way after) {

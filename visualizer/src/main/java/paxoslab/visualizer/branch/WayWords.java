@@ -131,8 +131,9 @@ final class WayWords {
   String despite() {
     boolean late = way.choice() == Kind.DELAY && chosen != null && chosen.end() < 0;
     Optional<String> again = way.repeat().map(one -> run.laneName(one.from()) + TRIES_AGAIN);
+    var sibling = way.sibling(other).filter(any -> run.isPaxos() || other.needsChosen());
     String instead =
-        again.or(() -> way.sibling(other).map(this::enough)).orElse(run.isPaxos() ? refused() : "");
+        again.or(() -> sibling.map(this::enough)).orElse(run.isPaxos() ? refused() : "");
     instead = idle().map(copy -> end(copy) + ".").orElse(instead);
     return late ? "The rule breaks before the late message arrives." : instead;
   }
@@ -144,7 +145,7 @@ final class WayWords {
     String when = other.needsChosen() ? " instead." : " in both runs.";
     return run.isPaxosAlone() && sibling.phase() != Phase.DECIDE
         ? run.laneName(asker) + " gets its majority" + of + " with " + instead + when
-        : "The answer of %s is enough for %s.".formatted(instead, run.laneName(asker));
+        : run.laneName(asker) + " gets the answer of " + instead + when;
   }
 
   /** In Paxos, the proposal after the parting by which another value wins here. */
@@ -190,7 +191,8 @@ final class WayWords {
     }
     Optional<Arrow> elects = way.afterWait().filter(one -> run.table().asksForVote(one.start()));
     Optional<Arrow> again = broken == null ? way.retry(other).or(() -> elects) : way.repeat();
-    again.ifPresent(retry -> addRetry(steps, retry));
+    boolean full = broken != null && !run.isPaxos() && steps.size() > 2;
+    again.filter(any -> !full).ifPresent(retry -> addRetry(steps, retry));
     for (Arrow one : ends().toList()) {
       if (isOwn(one) && !isIdle(one)) {
         add(steps, one.end(), end(one));
@@ -351,7 +353,7 @@ final class WayWords {
     } else if (run.isClient(asks.from())) {
       return "";
     } else if (now.number() > run.roles().at(asks.start(), asks.from()).number()) {
-      return ", as it is in %s %d by now".formatted(now.time(), now.number());
+      return ", as it has reached %s %d by then".formatted(now.time(), now.number());
     }
     ServerTable table = run.table();
     String vote =

@@ -25,7 +25,9 @@ final class ArrowWords extends Marks {
 
   /** A message's word, with what became of it if that explains the run. */
   String text(Arrow arrow) {
-    String text = plan.label(arrow);
+    // A lab's word for a yes says what that should mean, and a proof may show that it doesn't.
+    String text =
+        plan.isOfSteps() && timeline.table().isAck(arrow.start()) ? "yes" : plan.label(arrow);
     if (isMissed(arrow)) {
       // A client's bar says already for what it asks.
       String reply = text.equals(Wording.NOT_YET) ? "\"" + text + "\" lost" : "reply lost";
@@ -33,7 +35,7 @@ final class ArrowWords extends Marks {
       return !plan.isOfBar(arrow) ? text + ", lost" : answers ? reply : lost(arrow);
     }
     if (arrow.copy()) {
-      return "a copy of " + text.replaceFirst(" #\\d+$", "");
+      return "a copy of " + text.replaceFirst(" #\\d+$| \\(\\d+ committed.", "");
     }
     if (!plan.number(arrow).isEmpty()) {
       return plan.number(arrow);
@@ -49,6 +51,9 @@ final class ArrowWords extends Marks {
       // A number in brackets would be taken for the reason.
       boolean aside = plan.isOfSteps() && !plan.proof().verdict().contains(topic);
       text = aside ? text.replaceFirst(" \\(.*" + topic + ".*", "") : text;
+    }
+    if (text.equals("heartbeat") && plan.isOfSteps() && plan.proof().verdict().contains("term")) {
+      text += " of term " + timeline.roles().at(arrow.start(), arrow.from()).number();
     }
     // The request says already what is promised; the value that comes with it is news.
     String told = text.replaceFirst("promise \\d+, ", "");
@@ -91,7 +96,8 @@ final class ArrowWords extends Marks {
     boolean idle = arrow.end() >= 0 && timeline.isIdle(arrow.end());
     boolean named = arrow.phase() == Phase.DECIDE && isNamed(arrow);
     boolean asked = parts.stream().anyMatch(text::contains);
-    boolean signed = !explains(arrow) && !asked && !plan.inShort(arrow.start()).isEmpty();
+    boolean needed = plan.isOfSteps() ? !arrow.isLost() || plan.isOfBar(arrow) : explains(arrow);
+    boolean signed = !needed && !asked && !plan.inShort(arrow.start()).isEmpty();
     boolean polite = text.equals("ok") || text.endsWith(" ok");
     return (idle && !arrow.rejected()) || named || polite || signed;
   }

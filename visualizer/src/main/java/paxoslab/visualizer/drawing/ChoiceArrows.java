@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.visualizer.drawing.Mark.Font;
+import paxoslab.visualizer.drawing.Strip.Fate;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.Phase;
@@ -60,8 +61,8 @@ final class ChoiceArrows extends Marks {
   void draw() {
     int earlier = 0;
     double edge = view.area().x() + view.columnWidth(); // Of an arrow, only a head has room there.
-    List<Arrow> seen =
-        timeline.arrows().stream().filter(a -> isSeen(a.start()) && !a.loopback()).toList();
+    Predicate<Arrow> drawn = a -> isSeen(a.start()) && !a.loopback() && !view.isFolded(a.to());
+    List<Arrow> seen = timeline.arrows().stream().filter(drawn).toList();
     for (Arrow arrow : seen.stream().filter(a -> a.start() != strip.asked()).toList()) {
       if (!isSeen(arrow.end())) {
         underWay(arrow);
@@ -139,11 +140,13 @@ final class ChoiceArrows extends Marks {
     boolean waits = look.isByHand() && !crowds && view.shows(sent) && !polite;
     boolean tells = timeline.table().asksForVote(sent) || timeline.bringsValue(sent);
     Point to = shortOf(arrow, from, from.x() + view.columnWidth());
-    if (isChosen(arrow) && !arrow.copy() && look.steps().endsLate()) {
+    Fate fate = isChosen(arrow) && !arrow.copy() ? look.steps().fate() : null;
+    boolean putOff = waits && isLate(arrow) && arrow.end() < 0;
+    if (fate == Fate.LAST) {
       late(arrow);
-    } else if (isChosen(arrow) ? !arrow.copy() : waits && isLate(arrow) && arrow.end() < 0) {
+    } else if (fate == Fate.LOST || fate == Fate.LATE || putOff) {
       stops(arrow);
-    } else if (!look.isByHand() && !look.parts() && tells) {
+    } else if (fate != null || (!look.isByHand() && !look.parts() && tells)) {
       name(arrow, point(arrow, from, to, 2, 4), ""); // The run may go on with it.
     } else if (waits && Round.isSpare(timeline, arrow)) {
       Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
@@ -177,10 +180,11 @@ final class ChoiceArrows extends Marks {
     next |= arrow.kind() == Kind.REPLY && !arrow.isOfClient(timeline);
     outer |= !timeline.isPaxosAlone() && !timeline.isClient(arrow.to());
     double own = next && outer ? 1.6 : 0.4;
-    boolean late = !isSeen(arrow.end());
+    boolean lost = arrow.isLost() || (isChosen(arrow) && look.steps().fate() == Fate.LOST);
+    boolean late = !isSeen(arrow.end()) && !lost;
     double share = look.isByHand() ? (late ? 1.25 : 1) : isChosen(arrow) ? own : next ? 1.2 : 0.5;
     double column = view.x(arrow.start()) + share * view.columnWidth();
-    column = late ? column : Math.max(view.x(arrow.end()), column);
+    column = !isSeen(arrow.end()) ? column : Math.max(view.x(arrow.end()), column);
     boolean cut = !late && Route.isCut(arrow, timeline);
     Point from = setsOut(arrow, cut || late ? 0 : column);
     Point to = cut ? Route.of(arrow, view).end() : shortOf(arrow, from, column);
@@ -193,7 +197,7 @@ final class ChoiceArrows extends Marks {
       double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS : CROSS);
       sketch.add(new Mark.Cross(to, size, 0.4 * size, told ? theme.text() : ink(arrow)));
       labels.reserve(Box.around(to, 2 * size, 2 * size));
-      say(to, Side.AFTER, !told ? "" : arrow.isLost() ? "lost" : "unheard");
+      say(to, Side.AFTER, !told ? "" : lost ? "lost" : "unheard");
       if (!told && look.parts() && arrow.isLost() && plan.isWith(strip.message(), arrow.start())) {
         labels.at(to, size, Side.AFTER, "lost" + whither, font, theme.second(), TELLS);
       }
@@ -358,13 +362,12 @@ final class ChoiceArrows extends Marks {
     return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
   }
 
-  /** Its word stands where it leaves, clear of a cut's, unless a client's bar has it. */
+  /** Its word stands where it leaves, unless a client's bar has it. */
   private void nameChosen(Arrow arrow, Line line) {
     boolean said = plan.says(arrow.start(), name(arrow));
     if (!arrow.copy() && !said && (!plan.isOfBar(arrow) || arrow.kind() == Kind.REPLY)) {
       Point start = view.at(arrow.start(), arrow.from());
-      boolean healed = view.cuts().stream().anyMatch(cut -> cut.end() < arrow.start());
-      Side side = view.y(arrow.to()) < start.y() ? Side.BELOW : healed ? Side.RIGHT : Side.MIDDLE;
+      Side side = view.y(arrow.to()) < start.y() ? Side.BELOW : Side.MIDDLE;
       List<Line> way = List.of(line);
       if (plan.isNumbered(arrow.start())) {
         labels.on(way, name(arrow), strong, theme.text(), TELLS + 1);
@@ -387,6 +390,7 @@ final class ChoiceArrows extends Marks {
             ? label.replaceFirst("promise \\d+$", none)
             : label;
     label = timeline.table().isAck(arrow.start()) ? "ack" : label;
-    return arrow.copy() ? "a copy" : label.replaceFirst("(?<=^refused),.*|(?<=^heartbeat) .*", "");
+    label = label.replaceFirst("(?<=^refused),.*|(?<=^heartbeat) .*", "");
+    return !arrow.copy() ? label : timeline.isPaxos() ? "a copy" : "a copy of " + label;
   }
 }

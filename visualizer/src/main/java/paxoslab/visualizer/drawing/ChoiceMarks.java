@@ -1,5 +1,6 @@
 package paxoslab.visualizer.drawing;
 
+import java.util.List;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Mark.Font;
@@ -29,6 +30,14 @@ final class ChoiceMarks extends Marks {
   void draw() {
     if (timeline.isPaxosAlone()) {
       timeline.arrows().stream().filter(this::isVote).forEach(this::vote);
+    }
+    List<Arrow> chosen = timeline.arrows().leaving(strip.message()).toList();
+    if (strip.steps().fate() == Strip.Fate.TWICE && chosen.size() == 1) {
+      // The run has ended before the copy arrives.
+      Point from = view.at(strip.message(), chosen.get(0).from());
+      Point to = from.plus(view.columnWidth(), (view.y(chosen.get(0).to()) - from.y()) / 3);
+      sketch.dashed(from, to, 3, 4, theme.text());
+      labels.at(to, 0, Side.AFTER, "the copy", sketch.font(16, true), theme.text(), 2 * TURN);
     }
     strip.steps().turns().forEach(this::turn);
     Stream<Arrow> drawn = timeline.arrows().stream().filter(a -> plan.isKept(a.start()));

@@ -45,6 +45,7 @@ public final class Columns {
   private static final long WAIT = 50_000;
 
   private final Timeline run;
+  private final BitSet kept;
   private final Strip.@Nullable Choice choice;
   private final boolean byHand;
   private final boolean outcome;
@@ -74,6 +75,7 @@ public final class Columns {
    */
   public Columns(Timeline run, BitSet kept, Set<Integer> marked, Strip.@Nullable Choice choice) {
     this.run = run;
+    this.kept = kept;
     this.choice = choice;
     this.byHand = choice != null && choice.byHand();
     this.outcome = choice == null;
@@ -179,7 +181,9 @@ public final class Columns {
   /** True if a step can stand at its origin: no other one lies between, nor two numbers there. */
   private boolean joins(int step, int origin) {
     boolean copy = run.arrows().ending(origin).anyMatch(Arrow::copy);
-    boolean next = origin < step && (copy || at(origin) == last.getOrDefault(run.lane(step), -1.0));
+    boolean drawn = kept.nextSetBit(run.firstOfStep(origin)) <= run.lastOfStep(origin);
+    boolean follows = copy || at(origin) == last.getOrDefault(run.lane(step), -1.0);
+    boolean next = origin < step && (drawn || run.isPaxos()) && follows;
     boolean hides =
         isNumbered(step)
             && IntStream.range(origin, run.firstOfStep(step))

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Notes.Note;
 import paxoslab.visualizer.playback.Origins;
@@ -203,13 +204,10 @@ public final class Diagram {
     double head = ColumnWords.HEAD - 4;
     double scale = STEP / Viewport.NARROWEST;
     Sketch page = new Sketch(new DrawingOptions(width, head + high, theme, 1), measure);
-    BitSet others = new BitSet();
-    others.set(0, timeline.laneNames().size());
-    lanes.forEach(others::clear);
-    // The row that the other lanes share lies beside the picture.
-    double shared = others.cardinality() > Viewport.FEW ? Viewport.THIN * scale : 0;
-    Box area = new Box(head, 0, high, width + shared);
-    Viewport view = Viewport.of(axis, area, scale, 0.0, 1).inPlainOrder().folding(others);
+    var all = IntStream.range(0, timeline.laneNames().size()).boxed();
+    List<Integer> others = all.filter(lane -> !lanes.contains(lane)).toList();
+    Box area = new Box(head, 0, high, width);
+    Viewport view = Viewport.of(axis, area, scale, 0.0, 1).inPlainOrder().without(others);
     Sketch sketch = page.down();
     Labels labels = new Labels(sketch, new Box(head, 0, high, width));
     Look look = Look.ALL.keeping(events).marking(List.of());

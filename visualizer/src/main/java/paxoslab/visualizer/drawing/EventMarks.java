@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Operations;
 import paxoslab.visualizer.playback.Selection;
 import paxoslab.visualizer.playback.Timeline;
@@ -76,9 +77,10 @@ final class EventMarks extends Marks {
       sketch.diamond(at, sketch.px(10), past ? ink : theme.faint(ink, 0.3));
     } else if (e instanceof TraceEvent.Kill && (look.isForClass() || !plan.hasDisc(i))) {
       sketch.add(new Mark.Cross(at, sketch.px(CROSS), sketch.px(5), text));
+    } else if (e instanceof TraceEvent.Restart) {
+      sketch.head(at.plus(sketch.px(8), 0), 0, sketch.px(16), Arrow.Kind.REQUEST, text);
     } else if (e instanceof TraceEvent.Timeout
         || e instanceof TraceEvent.Deaf
-        || e instanceof TraceEvent.Restart
         || (look.strip() != null && timeline.table().beginsElection(i))) {
       sketch.add(new Mark.Ring(at, sketch.px(6), sketch.px(2), text));
     } else if ((e instanceof TraceEvent.Reply reply && reply.from() != reply.to())
@@ -216,7 +218,7 @@ final class EventMarks extends Marks {
       return stopped(e, timeline);
     } else if (e instanceof TraceEvent.Restart r) {
       boolean blank = timeline.acceptors().disks().at(i, r.peer()).isEmpty();
-      return r.memory() ? "is back" : blank ? "is back, knows nothing" : "is back, disk only";
+      return r.memory() ? "is back" : blank ? "is back, knows nothing" : "restarts";
     } else if (e instanceof TraceEvent.Timeout) {
       // What proves something there has nothing to do with the wait.
       return evidence.contains(i) ? "" : unanswered(i);

@@ -1,13 +1,18 @@
 package paxoslab.visualizer.drawing;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.PartHistory;
 import paxoslab.visualizer.playback.ProofEvents;
@@ -61,7 +66,7 @@ final class Framing {
     Viewport view = Viewport.of(axis, lanes, frame.scale(), axis.at(present), frame.zoom());
     if (look.isForClass() && look.kept() != null) {
       view = room.in(view.whole(), look.kept());
-      return IdleClients.fold(view, look.kept());
+      return withoutIdleClients(view, look.kept());
     }
     BitSet placed = look.kept() == null ? shown(present, look) : look.kept();
     view = room.in(whole(view, frame, NARROWER), placed);
@@ -70,21 +75,51 @@ final class Framing {
     if (look.kept() != null && !proof(present, look).stream().allMatch(view::shows)) {
       view = whole(view, frame, PROOF);
     }
-    view = IdleClients.fold(view, placed);
+    view = withoutIdleClients(view, placed);
+    if (placed != null && ProofEvents.are(look.kept(), timeline)) {
+      view = view.without(ProofEvents.bystanders(placed, Evidence.of(timeline), timeline));
+    }
     // Of three servers a cut has one alone, which gets a fence wherever it stands.
     BitSet few = look.kept();
     boolean uncut =
         few != null && view.cuts().stream().allMatch(c -> few.get(c.start(), c.end()).isEmpty());
-    return view.ribbon() > 0 && (view.lanes().size() == 3 || uncut) ? view.inPlainOrder() : view;
+    boolean three = view.lanes().size() == 3 && view.lanes().containsAll(timeline.peerLanes());
+    return view.ribbon() > 0 && (three || uncut) ? view.inPlainOrder() : view;
   }
 
-  /** Where somebody chooses, a lane keeps its place from run to run. */
+  /** Where somebody chooses, lanes keep their order from run to run. */
   private Viewport strip(DrawingOptions frame, Box lanes, Strip strip, @Nullable BitSet kept) {
     Viewport view = Viewport.of(strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
     view = whole(view, frame, strip.parting() < 0 ? NARROWEST : 0);
-    boolean clients =
-        kept == null || kept.stream().map(timeline::lane).anyMatch(timeline::isClient);
-    return IdleClients.fold(view.inPlainOrder(), clients ? null : kept);
+    BitSet few = strip.message() < 0 ? null : kept;
+    view = withoutIdleClients(view.inPlainOrder(), few);
+    return few != null && !timeline.isPaxos() ? view.without(idle(strip.message(), few)) : view;
+  }
+
+  /** The servers that have no part in a what-if: they are dead, or bystanders in a crowd. */
+  private List<Integer> idle(int message, BitSet kept) {
+    List<Integer> idle = new ArrayList<>(timeline.peerLanes());
+    boolean many = idle.size() > 3 || ProofEvents.of(timeline).isPresent();
+    var spare = many ? ProofEvents.bystanders(kept, Evidence.of(timeline), timeline) : List.of();
+    idle.removeIf(lane -> !spare.contains(lane) && timeline.killedAt(lane) > message);
+    idle.removeAll(kept.stream().map(timeline::lane).boxed().toList());
+    idle.removeAll(timeline.arrows().leaving(message).map(Arrow::to).toList());
+    return idle;
+  }
+
+  /** Clients of which nothing is in sight have no lanes. */
+  private Viewport withoutIdleClients(Viewport view, @Nullable BitSet shown) {
+    // Bars count all events, and have no messages.
+    IntPredicate drawn = i -> shown == null || view.dense() || shown.get(i);
+    BitSet busy = new BitSet();
+    IntStream lanes = IntStream.range(view.first(), view.end()).filter(drawn).map(timeline::lane);
+    lanes.filter(timeline::isClient).forEach(busy::set);
+    Stream<Arrow> arrows = view.dense() ? Stream.empty() : view.arrows().stream();
+    arrows
+        .filter(a -> drawn.test(a.start()))
+        .forEach(a -> List.of(a.from(), a.to()).forEach(busy::set));
+    IntStream all = IntStream.range(0, timeline.laneNames().size());
+    return view.without(all.filter(i -> timeline.isClient(i) && !busy.get(i)).boxed().toList());
   }
 
   private Axis axis(boolean byTime) {

@@ -37,7 +37,7 @@ final class LaneHeads extends Marks {
 
   private static final double DISK = 300;
 
-  /** From this width on logs have a column, as wide as so many short entries need. */
+  /** From this width on, the column of logs is as wide as up to five short entries need. */
   private static final double WITH_LOG = 930;
 
   private static final double[] LOG = {0, 112, 138, 178, 178, 200};
@@ -60,9 +60,6 @@ final class LaneHeads extends Marks {
   /** So far such a line may reach over the lanes, which begin with free room. */
   private static final double BESIDE = 16;
 
-  /** So much of a low lane's height lies between a name and the log below it. */
-  private static final double TIGHT = 0.48;
-
   /** Between the lines below a name. */
   private static final double LINE = 19;
 
@@ -74,6 +71,8 @@ final class LaneHeads extends Marks {
   private final double firstColumn = sketch.px(INSET + NAME);
   private final int instance;
   private final Holdings holdings;
+  private final int columns;
+  private final LogBoxes entries;
 
   /** The baseline of the next line below the name of a lane, and where there is no room for one. */
   private double next;
@@ -83,9 +82,14 @@ final class LaneHeads extends Marks {
   LaneHeads(Plan plan, double width) {
     super(plan);
     this.width = width;
-    this.logs = width - logColumn(sketch, timeline);
     this.instance = timeline.foldsPaxos() ? TraceEvent.NONE : plan.lastInstance();
     this.holdings = new Holdings(timeline, instance);
+    // Logs take the room of votes that are no part of a proof.
+    double own = width > sketch.px(GROUPS) ? logColumn(sketch, timeline) : 0;
+    boolean votes = !plan.isOfSteps() || plan.proof().words().toString().contains("vote");
+    this.columns = Math.min(own > 0 && !votes ? 1 : Integer.MAX_VALUE, holdings.heads().size());
+    this.logs = width - own - sketch.px(COLUMN * (holdings.heads().size() - columns));
+    this.entries = new LogBoxes(plan, logs, width - sketch.px(14));
   }
 
   /** How wide they are in a picture: names alone where there is little room, or nothing else. */
@@ -109,12 +113,11 @@ final class LaneHeads extends Marks {
     return Math.max(disks ? sketch.px(DISK) : 0, sketch.px(INSET + NAME + COLUMN + BESIDE) + vote);
   }
 
-  /** The width of the logs' own column; 0 without room for it: then they stand below the names. */
+  /** The width of the logs' column; 0 if they stay empty. */
   private static double logColumn(Sketch sketch, Timeline run) {
-    var logs = run.peerLanes().stream().map(lane -> run.table().log().shown(run.size(), lane));
-    var sizes = logs.map(log -> log.stream().mapToInt(one -> 1 + one.text().length() / 5).sum());
-    int most = sketch.frame().width() < sketch.px(WITH_LOG) ? 0 : sizes.reduce(0, Math::max);
-    return sketch.px(LOG[Math.min(most, LOG.length - 1)]);
+    var sizes = run.peerLanes().stream().map(lane -> run.table().log().at(run.size(), lane).size());
+    int most = sketch.frame().width() < sketch.px(WITH_LOG) ? 1 : LOG.length - 1;
+    return sketch.px(LOG[Math.min(most, sizes.reduce(0, Math::max))]);
   }
 
   static boolean isNarrow(Sketch sketch) {
@@ -151,9 +154,6 @@ final class LaneHeads extends Marks {
       head(lane, baseline, size, cells);
       first &= !cells;
     }
-    if (!view.folded().isEmpty()) {
-      IdleClients.draw(sketch, view);
-    }
   }
 
   private void titles(double wanted) {
@@ -167,21 +167,23 @@ final class LaneHeads extends Marks {
     if (instance >= 0 && timeline.acceptors().manyInstances()) {
       sketch.words(sketch.px(INSET), baseline, "#" + instance, font, theme.second());
     }
-    for (int i = 0; i < holdings.heads().size(); i++) {
+    for (int i = 0; i < columns; i++) {
       sketch.fitted(
           left(i), baseline, left(i + 1) - left(i), holdings.heads().get(i), font, theme.muted());
     }
-    sketch.fitted(logs, baseline, width - logs, timeline.table().log().head(), font, theme.muted());
+    if (logs < width) {
+      entries.drawHead(baseline);
+    }
   }
 
   /** Where a column begins; the last one takes the rest. */
   private double left(int column) {
-    return column == holdings.heads().size() ? logs : firstColumn + sketch.px(column * COLUMN);
+    return column == columns ? logs : firstColumn + sketch.px(column * COLUMN);
   }
 
   /** A value that the present event has changed stands on the ground of what happens now. */
   private void row(int lane, double baseline) {
-    for (int i = 0; i < holdings.heads().size(); i++) {
+    for (int i = 0; i < columns; i++) {
       boolean changed = holdings.changes(plan.present(), lane, i);
       Font font = sketch.font(16, changed);
       boolean counts = holdings.heads().get(i).equals(timeline.roles().time());
@@ -221,12 +223,10 @@ final class LaneHeads extends Marks {
     // The last lane ends with the picture.
     double beyond = look.strip() != null ? BELOW_LANE : plan.hasRuler() ? 0 : -4;
     bottom = Math.min(low, view.area().bottom() + sketch.px(beyond));
-    bottom = view.folded().isEmpty() ? bottom : Math.min(bottom, view.thinRow().y());
-    boolean meetsIdleClients = !view.folded().isEmpty() && next > view.thinRow().y();
     if (group != null) {
       String servers = group.nodes().size() + " servers";
       sketch.fitted(left, next, width - left, servers, sketch.font(14, false), theme.second());
-    } else if (second && !meetsIdleClients && (stopped || timeline.isClient(lane))) {
+    } else if (second && (stopped || timeline.isClient(lane))) {
       String role = stopped ? "stopped" : "client";
       sketch.fitted(left, next, room, role, sketch.font(14, false), theme.second());
     }
@@ -255,12 +255,11 @@ final class LaneHeads extends Marks {
       line("", timeline.acceptors().forgetting().at(plan.present(), lane), false, theme.text());
     }
     if (logs < width) {
-      new LogBoxes(plan).draw(plan.present(), lane, logs, width - sketch.px(14), baseline);
-    } else if (!timeline.table().log().isEmpty()) {
-      log(lane, stopped, baseline);
+      entries.draw(lane, baseline);
     }
     // Until a crash, the disk of a lab's server says the same as its columns.
-    Predicate<TraceEvent> restart = TraceEvent.Restart.class::isInstance;
+    Predicate<TraceEvent> restart =
+        e -> e instanceof TraceEvent.Restart && plan.isKept(timeline.indexOf(e.id()));
     if (second
         && (timeline.isPaxos() || timeline.last(plan.present(), lane, restart).isPresent())) {
       // What the disk holds has a word below the name, too.
@@ -299,20 +298,6 @@ final class LaneHeads extends Marks {
         .last(plan.present(), lane, Origins::isCrash)
         .filter(event -> !(event instanceof TraceEvent.Restart back && back.memory()))
         .map(e -> e instanceof TraceEvent.Kill ? EventMarks.stopped(e, timeline) : "is back");
-  }
-
-  private void log(int lane, boolean stopped, double baseline) {
-    Font font = sketch.font(14, false);
-    if (next > bottom + font.size() * 0.3) {
-      return;
-    }
-    // Where lanes are low, the next name stands close below.
-    next = Math.min(next, baseline + TIGHT * view.laneHeight());
-    String head = stopped ? "stopped" : timeline.table().log().head();
-    sketch.words(sketch.px(INSET), next, head, font, theme.muted());
-    double left = firstColumn + sketch.px(stopped ? 6 : 0);
-    new LogBoxes(plan).draw(plan.present(), lane, left, width, next);
-    next += sketch.px(LINE + 4);
   }
 
   /** What a peer's store and disk hold. */

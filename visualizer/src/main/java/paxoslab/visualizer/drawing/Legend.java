@@ -3,12 +3,14 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Holdings;
 import paxoslab.visualizer.playback.Phase;
+import paxoslab.wire.Brief;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
 final class Legend extends Marks {
@@ -80,9 +82,16 @@ final class Legend extends Marks {
     } else if (look.kept() == null || sketch.hasDashes()) {
       line(look.proof() == null ? "on its way" : "on its way, or to come", theme.second(), 4);
     }
+    IntFunction<String> name =
+        i -> timeline.laneName(i) + (timeline.killedAt(i) < plan.present() ? " (stopped)" : "");
+    var lanes = view.folded().stream().filter(i -> look.strip() == null || !timeline.isClient(i));
+    List<String> absent = lanes.mapToObj(name).toList();
+    if (absent.size() > 2 || !view.lanes().containsAll(timeline.peerLanes())) {
+      entries.add(new Entry("not shown: " + Brief.fit(String.join(", ", absent), 32), 0, at -> {}));
+    }
     boolean table = look.strip() == null && view.area().x() > LaneHeads.names(sketch, timeline);
     if (!timeline.table().log().isEmpty()) {
-      entries.add(new Entry("filled entry: known to be committed", 0, at -> {}));
+      entries.add(new Entry("filled: known to be committed", 0, at -> {}));
     } else if (table && Holdings.areVotes(timeline) && timeline.acceptors().manyInstances()) {
       entries.add(new Entry("#%d: instance %<d".formatted(plan.lastInstance()), 0, at -> {}));
     }

@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import java.util.List;
 import java.util.stream.Stream;
+import paxoslab.rules.Rules;
 import paxoslab.visualizer.drawing.Mark.Font;
 import paxoslab.visualizer.playback.ClientOperation;
 import paxoslab.visualizer.playback.Evidence;
@@ -76,7 +77,7 @@ final class OperationMarks extends Marks {
   /** True once a client was told what no order of the operations allows. */
   private boolean isWrong(ClientOperation one) {
     return plan.findings().stream()
-        .filter(f -> (f.law() != null && !Pause.isSlow(timeline)) || Evidence.isOfAnswer(f))
+        .filter(f -> f.law() != null ? !f.rule().equals(Rules.LESSON.id()) : Evidence.isOfAnswer(f))
         .anyMatch(f -> isAnswered(one) && timeline.indexOf(f) == one.result());
   }
 

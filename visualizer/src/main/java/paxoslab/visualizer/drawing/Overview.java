@@ -3,45 +3,36 @@ package paxoslab.visualizer.drawing;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Evidence;
-import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ProofPoint;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * A whole run in one strip: its messages, where it is cut, who stops, what is decided, what broke,
- * where somebody left a note, and the playhead.
+ * A whole run in one strip: where it is cut, who stops, what is decided, what broke, where somebody
+ * left a note, and the playhead.
  */
 public final class Overview {
   private static final double INSET = 12;
 
   private final Timeline timeline;
-  private final BitSet messages;
   private final BitSet deaths;
   private final BitSet decisions;
 
   public Overview(Timeline timeline) {
     this.timeline = timeline;
     Set<Integer> decided = new HashSet<>();
-    messages = timeline.where(TraceEvent.Deliver.class::isInstance);
     deaths = timeline.where(TraceEvent.Kill.class::isInstance);
     decisions = timeline.where(e -> e instanceof Result r && r.isChosen() && decided.add(r.seq()));
   }
 
-  /**
-   * The strip: a tick for each message in the colour of its phase, discs for what proves the
-   * finding in focus.
-   *
-   * @param notes the indexes of the events with a note
-   */
+  /** The strip, with discs for the finding in focus, and flags at the indexes of some notes. */
   public Drawing draw(DrawingOptions frame, int present, Set<Integer> notes) {
     Sketch sketch = new Sketch(frame, (text, font) -> text.length() * font.size() * 0.6);
     Theme theme = frame.theme();
@@ -55,21 +46,11 @@ public final class Overview {
     }
     sketch.line(
         new Point(INSET, middle), new Point(frame.width() - INSET, middle), 2, theme.border());
-    double free = -1;
-    for (int i : messages.stream().toArray()) {
-      double x = x(frame, i);
-      // As many as can be told apart.
-      if (x >= free) {
-        Phase phase = Objects.requireNonNullElse(timeline.phase(i), Phase.FORGET);
-        int ink = theme.faint(theme.phase(phase), i <= present ? 0.9 : 0.45);
-        sketch.add(new Mark.Line(new Point(x, middle - 4), new Point(x, middle + 4), 2, 0, ink));
-        free = x + 3;
-      }
-    }
+    sketch.line(new Point(INSET, middle), new Point(x(frame, present), middle), 2, theme.muted());
     for (int i : deaths.stream().toArray()) {
       sketch.add(new Mark.Cross(new Point(x(frame, i), middle), 6, 3, theme.text()));
     }
-    free = -1;
+    double free = -1;
     for (int i : decisions.stream().toArray()) {
       if (x(frame, i) > free) {
         sketch.diamond(new Point(x(frame, i), middle), 6, theme.decided());
@@ -94,8 +75,11 @@ public final class Overview {
     }
     Evidence proof = focus.map(finding -> Evidence.of(finding, timeline)).orElse(Evidence.NONE);
     var red = focus.map(finding -> ProofPoint.wrong(finding, timeline)).orElse(i -> true);
-    for (Map.Entry<Integer, Integer> step : proof.steps().entrySet()) {
-      Point at = new Point(x(frame, step.getValue()), middle);
+    double free = frame.width();
+    for (var step : new TreeMap<>(proof.steps()).descendingMap().entrySet()) {
+      // Steps that follow each other closely would cover each other.
+      Point at = new Point(Math.max(INSET, Math.min(free, x(frame, step.getValue()))), middle);
+      free = at.x() - sketch.px(19);
       int ink = red.test(step.getValue()) ? frame.theme().violation() : frame.theme().text();
       FindingMarks.disc(sketch, at, step.getKey().toString(), 9, ink);
     }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
-import paxoslab.rules.Rules;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.ProofEvents;
 import paxoslab.visualizer.playback.Silence;
@@ -34,18 +33,17 @@ record Pause(int before, int after) {
   /**
    * The longest pauses between some events; what concerns the whole network doesn't end one. Where
    * a server is in charge, or has parts to hand over, the servers talk all the time: there only the
-   * time matters in which a client waits in vain, or too long for a lesson.
+   * time matters in which a client waits in vain.
    *
    * @param any true if others matter there as well
    */
   static List<Pause> among(BitSet events, Timeline timeline, boolean any) {
     int[] steps = events.stream().filter(i -> timeline.lane(i) >= 0).toArray();
     boolean vain = Silence.endsAt(timeline.size() - 1, timeline);
-    boolean slow = isSlow(timeline);
-    boolean told = ProofEvents.of(timeline).filter(events::equals).isPresent();
+    boolean told = ProofEvents.are(events, timeline);
     boolean busy = timeline.roles().begins(timeline).findAny().isPresent();
     boolean asked = IntStream.of(steps).anyMatch(i -> timeline.isClient(timeline.lane(i)));
-    if (timeline.parts().isPresent() || (busy && asked && !vain && !slow && !any && !told)) {
+    if (timeline.parts().isPresent() || (busy && asked && !vain && !any && !told)) {
       return List.of();
     }
     List<Pause> all = new ArrayList<>();
@@ -57,8 +55,7 @@ record Pause(int before, int after) {
     long[] times = all.stream().mapToLong(one -> one.micros(timeline)).sorted().toArray();
     if (times.length > 0) {
       long usual = times.length > 1 ? times[times.length / 4] : 0;
-      long longest =
-          times[Math.max(0, times.length - (any ? MOST + 1 : busy && asked && !slow ? 1 : MOST))];
+      long longest = times[Math.max(0, times.length - (any ? MOST + 1 : busy && asked ? 1 : MOST))];
       long least = Math.max(LEAST, Math.max(LONG * usual, longest));
       all.removeIf(one -> one.micros(timeline) < least);
       if (all.size() >= USUAL) {
@@ -75,11 +72,6 @@ record Pause(int before, int after) {
     return timeline.time(after) - timeline.time(before);
   }
 
-  /** True if a lesson's condition failed, such as how long its clients may wait. */
-  static boolean isSlow(Timeline timeline) {
-    return timeline.trace().failure().filter(f -> f.rule().equals(Rules.LESSON.id())).isPresent();
-  }
-
   /** Such as {@code p0 waits 660 ms}. */
   String words(Timeline timeline) {
     if (after == timeline.size()) {
@@ -87,9 +79,9 @@ record Pause(int before, int after) {
     }
     TraceEvent next = timeline.event(after);
     String time = Times.about(micros(timeline));
-    // A server in charge sends heartbeats all the time: it waits only in a lesson that is slow.
+    // A server in charge sends heartbeats all the time, so it doesn't wait.
     if (!(next instanceof TraceEvent.Timer || next instanceof TraceEvent.Timeout)
-        || (timeline.roles().at(before, next.peer()).leads() && !isSlow(timeline))) {
+        || timeline.roles().at(before, next.peer()).leads()) {
       return time + PASS;
     }
     IntStream between = IntStream.range(timeline.lastOfStep(before) + 1, after);

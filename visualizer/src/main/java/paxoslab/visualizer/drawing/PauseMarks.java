@@ -44,18 +44,14 @@ final class PauseMarks extends Marks {
   }
 
   private void draw(Pause pause, double middle) {
-    // A wait for an event that never came, or in a lesson that is too slow, is the mistake itself.
+    // A wait for an event that never came is the mistake itself.
     boolean last = pause.after() == timeline.size();
-    boolean loud = last || (Pause.isSlow(timeline) && !pause.words(timeline).endsWith(Pause.PASS));
-    Font font = sketch.font(loud ? 16 : FONT, loud);
+    Font font = sketch.font(last ? 16 : FONT, last);
     List<Point> places = new ArrayList<>();
     String words = pause.words(timeline);
     int waits = last ? -1 : timeline.lane(pause.after());
     for (int lane : view.lanes()) {
       double y = view.y(lane);
-      if (look.strip() != null && timeline.killedAt(lane) <= pause.before()) {
-        continue; // No time passes for a server that has stopped.
-      }
       sketch.box(cut(middle, lane), 0, theme.ground());
       sign(sketch, new Point(middle, y));
       // On another lane words with a name would tell of the wrong peer.
@@ -67,7 +63,7 @@ final class PauseMarks extends Marks {
     boolean needless = timed || (plan.isOfSteps() && !last);
     if ((look.isByHand() || look.message() < 0) && !look.parts() && !needless) {
       labels.near(
-          places, words, font, loud ? theme.text() : theme.second(), loud ? Labels.PROOF : RANK);
+          places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,8 @@ import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.ProofEvents;
+import paxoslab.visualizer.playback.Roles;
 import paxoslab.visualizer.playback.Silence;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -115,13 +118,24 @@ record Plan(
   /** The place of what begins at an event and lasts: what began before the picture starts there. */
   double left(int index) {
     boolean begun = index >= (shown == null ? 0 : Math.max(0, shown.nextSetBit(0)));
-    return begun ? view.clamp(view.x(index)) : view.area().x();
+    // In a proof, what begins unseen during a pause begins at its sign.
+    var pause = view.axis().pauses().stream().filter(p -> p.before() < index && index < p.after());
+    var sign = pause.mapToDouble(p -> (view.x(p.before()) + view.x(p.after())) / 2).findFirst();
+    boolean unseen = sign.isPresent() && isOfSteps() && !isInKeptStep(index);
+    return begun ? view.clamp(unseen ? sign.getAsDouble() : view.x(index)) : view.area().x();
   }
 
   /** The right end of what lasts: a class doesn't see that it goes on after the present event. */
   double until(double right) {
     boolean ends = look.endsNow() && look.strip() == null;
-    return ends ? Math.min(right, view.x(present) + view.columnWidth() / 2) : right;
+    double end = ends ? view.x(present) + view.columnWidth() / 2 : right;
+    // No ribbon shall claim an old term for a late arrival after all that is drawn.
+    Roles roles = timeline.roles();
+    Predicate<Arrow> moved =
+        a -> roles.at(a.end(), a.to()).number() > roles.at(present, a.to()).number();
+    boolean last = look.steps().fate() == Strip.Fate.LAST;
+    boolean open = last && timeline.arrows().leaving(look.message()).anyMatch(moved);
+    return Math.min(right, open ? view.area().right() - view.columnWidth() : end);
   }
 
   /** True where clients' operations are bars; elsewhere their begins and ends are signs. */
@@ -201,8 +215,7 @@ record Plan(
     String words = says ? EventWords.inShort(event, timeline) : "";
     // A number at an answer stands for the step that it confirms.
     int asked = says && words.isEmpty() && stops == null ? Origins.trigger(timeline, index) : -1;
-    words = asked < 0 ? words : timeline.table().told(asked);
-    return asked >= 0 && words.isEmpty() && timeline.table().isAck(index) ? "says yes" : words;
+    return asked < 0 ? words : timeline.table().told(asked);
   }
 
   /** The same for a step that is told beside the picture: what is sent there says most. */
@@ -232,8 +245,11 @@ record Plan(
         sent != null && tells ? timeline.label(sent) : EventWords.inShort(event, timeline);
     boolean same = first != null && words.equals(timeline.label(first));
     boolean again = same && differs && asks && timeline.lane(request) == timeline.lane(index);
+    // Beside a cluster that keeps the rule, the first offence says more than what it chooses.
+    Set<Integer> wrong = look.isOfClusters() ? look.steps().wrong() : Set.of();
+    boolean offends = wrong.contains(index) && wrong.stream().anyMatch(later -> later > index);
     return Milestone.decisions(timeline, timeline.acceptors().instance(index)).stream()
-        .filter(one -> one.index() == index && event instanceof TraceEvent.Reply)
+        .filter(one -> one.index() == index && event instanceof TraceEvent.Reply && !offends)
         .map(Milestone::words)
         .findFirst()
         .orElse(again ? AGAIN : words);
@@ -307,7 +323,7 @@ record Plan(
   /** True for the picture of a proof whose steps have their own words, and need few others. */
   boolean isOfSteps() {
     boolean alone = look.kept() != null && look.strip() == null && !look.isForClass();
-    return alone && focus.filter(one -> one.law() != null && !one.steps().isEmpty()).isPresent();
+    return alone && focus.filter(one -> ProofEvents.isWorded(one, timeline)).isPresent();
   }
 
   /** True if the step of an event has a disc with a number. */

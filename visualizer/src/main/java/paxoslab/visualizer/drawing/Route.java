@@ -158,10 +158,10 @@ record Route(Arrow arrow, List<Point> points) {
         .toList();
   }
 
-  /** The same to the edge of a bar, which would hide its head. */
-  Route endingAt(double edge) {
-    double way = Math.abs(end().y() - start().y());
-    boolean meets = arrow.isHeard() && way > edge;
+  /** The same to the edge of a bar or a round sign, which would hide its head. */
+  Route endingAt(double edge, boolean round) {
+    double way = round ? start().distance(end()) : Math.abs(end().y() - start().y());
+    boolean meets = arrow.isHeard() && !arrow.loopback() && edge > 0 && way > edge;
     return meets ? new Route(arrow, List.of(start(), along(1 - edge / way))) : this;
   }
 

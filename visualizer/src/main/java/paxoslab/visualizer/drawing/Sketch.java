@@ -129,11 +129,6 @@ record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks, boole
     return new Point(from.x() - length * Math.cos(angle), from.y() - length * Math.sin(angle));
   }
 
-  /** A ballot, or a dash for none. */
-  static String number(int n) {
-    return n < 0 ? "–" : Integer.toString(n);
-  }
-
   void box(Box at, double arc, int ink) {
     add(new Mark.Box(at.x(), at.y(), at.width(), at.height(), px(arc), ink));
   }

@@ -25,15 +25,28 @@ public record Strip(
    * can't find itself, and those for its turns, which need no sign.
    *
    * @param outcome the index of the step that says how the run ends; -1 for none
-   * @param endsLate true if the chosen message arrives in one more step, after all that is drawn
+   * @param fate that of the chosen message, which the events in the picture may not tell
    */
   public record Steps(
       Set<Integer> wrong,
       Map<Integer, String> words,
       Map<Integer, String> turns,
       int outcome,
-      boolean endsLate) {
-    static final Steps NONE = new Steps(Set.of(), Map.of(), Map.of(), -1, false);
+      Fate fate) {
+    static final Steps NONE = new Steps(Set.of(), Map.of(), Map.of());
+
+    public Steps(Set<Integer> wrong, Map<Integer, String> words, Map<Integer, String> turns) {
+      this(wrong, words, turns, -1, Fate.LATE);
+    }
+  }
+
+  /** A message that comes LAST arrives in one more step, after all that is drawn. */
+  public enum Fate {
+    ARRIVES,
+    LOST,
+    LATE,
+    TWICE,
+    LAST
   }
 
   /**

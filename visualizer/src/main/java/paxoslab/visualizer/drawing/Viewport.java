@@ -19,7 +19,7 @@ import paxoslab.visualizer.playback.Timeline;
  *
  * @param readable the width of a step that can be read
  * @param leastZoom the zoom at which the whole run is in sight
- * @param folded the lanes that share one thin row at the bottom
+ * @param folded the lanes that are left out
  * @param order the places of the lanes
  * @param rows their places where a group's servers share one; null if each has its own
  */
@@ -37,12 +37,6 @@ record Viewport(
   static final double NARROWEST = 34;
   private static final double WIDEST = 160;
   private static final double RIBBON = 26;
-
-  /** The height of a row that lanes share. */
-  static final double THIN = 28;
-
-  /** So few lanes get no such row: nobody misses them. */
-  static final int FEW = 2;
 
   /** Steps narrower than this can't be told apart. */
   private static final double DENSE = 10;
@@ -73,8 +67,10 @@ record Viewport(
         axis, area, scale, readable, columnWidth, leastZoom, firstColumn, shared, places, rows);
   }
 
-  Viewport folding(BitSet lanes) {
-    return with(lanes, order, rows);
+  Viewport without(List<Integer> lanes) {
+    BitSet absent = (BitSet) folded.clone();
+    lanes.forEach(absent::set);
+    return with(absent, order, rows);
   }
 
   /** The same run with so many pixels between two events, if there are fewer. */
@@ -125,12 +121,6 @@ record Viewport(
     return lane >= 0 && (folded.get(lane) || (rows != null && !rows.hasPlace(lane)));
   }
 
-  /** The place of the lanes that share a row. */
-  Box thinRow() {
-    double height = folded.cardinality() > FEW ? THIN * scale : 0;
-    return new Box(area.x(), area.bottom() - height, area.width(), height);
-  }
-
   /** True if steps are too narrow for messages to be drawn one by one. */
   boolean dense() {
     return columnWidth < DENSE * scale;
@@ -148,7 +138,7 @@ record Viewport(
   /** The middle of a lane. */
   double y(int lane) {
     if (isFolded(lane)) {
-      return thinRow().y() + thinRow().height() / 2;
+      return area.bottom();
     }
     return rows == null ? area.y() + (place(lane) + 0.5) * laneHeight() : rows.y(lane);
   }
@@ -173,9 +163,8 @@ record Viewport(
     if (rows != null) {
       return rows.row();
     }
-    double taken = thinRow().height();
     int lanes = timeline().laneNames().size() - folded.cardinality();
-    return (area.height() - taken) / Math.max(1, lanes);
+    return area.height() / Math.max(1, lanes);
   }
 
   /** The height of the ribbon that tells a lane's view or term; 0 where servers count none. */

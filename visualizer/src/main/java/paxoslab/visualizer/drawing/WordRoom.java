@@ -14,6 +14,7 @@ import paxoslab.visualizer.playback.EventWords;
 import paxoslab.visualizer.playback.Evidence;
 import paxoslab.visualizer.playback.ObjectHistory.Held;
 import paxoslab.visualizer.playback.PartHistory;
+import paxoslab.visualizer.playback.ProofEvents;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 
@@ -133,12 +134,13 @@ record WordRoom(Timeline timeline, TextMeasure measure) {
   /** Says at the beginning of a cut who is cut off, before messages are lost there. */
   private Viewport withRoomForCuts(Viewport view, BitSet shown) {
     Viewport wide = view;
+    boolean told = ProofEvents.are(shown, timeline);
     for (Cut cut : timeline.cuts()) {
       int next = shown.nextSetBit(cut.start() + 1);
       while (next >= 0 && !timeline.isPaxosAlone() && !isInTheWay(next)) {
         next = shown.nextSetBit(next + 1);
       }
-      boolean drawn = shown.get(cut.start()) || !timeline.isPaxosAlone();
+      boolean drawn = shown.get(cut.start()) || (!timeline.isPaxosAlone() && !told);
       if (drawn && next >= 0 && next < cut.end()) {
         wide = wide.wider(cut.start(), next, 1.2 * width(cut.words(timeline, lane -> true), view));
       }

@@ -53,8 +53,8 @@ final class PageWords {
       add(html, "h2", lecture ? "" : Wording.question(broken, timeline));
       add(html, "p", Wording.rule(broken, timeline.trace()));
     }
-    Code.Places places = new Code.Places(timeline);
-    Line line = places.named(index).or(() -> places.at(index)).orElse(null);
+    String blamed = broken != null && timeline.indexOf(broken) == index ? broken.line() : null;
+    Line line = Line.of(blamed).or(() -> new Code.Places(timeline).at(index)).orElse(null);
     if (line != null && code.text(line).isPresent()) {
       html.append(code(Snippet.of(code, line), "ran"));
       add(html, "small", line.file());

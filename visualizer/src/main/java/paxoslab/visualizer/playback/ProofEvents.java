@@ -1,29 +1,47 @@
 package paxoslab.visualizer.playback;
 
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /** The events in the picture of a law's proof: its steps, and the messages that they speak of. */
 public final class ProofEvents {
+  /** Between more lanes, a small picture has no room for the words of the steps. */
+  private static final int LANES = 3;
+
   private ProofEvents() {}
+
+  /** True if a law tells the steps, or a lab's finding knows which of its steps is the cause. */
+  public static boolean isWorded(Finding finding, Timeline run) {
+    return finding.law() != null
+        ? !finding.steps().isEmpty()
+        : !run.isPaxos() && finding.blamed().isPresent();
+  }
 
   /** Those of the finding that a run is about. */
   public static Optional<BitSet> of(Timeline run) {
     return Evidence.main(run.trace()).flatMap(finding -> of(finding, run));
   }
 
+  /** True if some events are exactly those. */
+  public static boolean are(@Nullable BitSet events, Timeline run) {
+    return events != null && of(run).filter(events::equals).isPresent();
+  }
+
   /** Empty unless the law tells several steps: a picture then has to find the causes itself. */
   public static Optional<BitSet> of(Finding finding, Timeline run) {
     Evidence proof = Evidence.of(finding, run);
     TreeSet<Integer> steps = new TreeSet<>(proof.steps().values());
-    boolean worded = finding.law() != null && !finding.steps().isEmpty();
-    if (!worded || steps.size() < 2 || run.parts().isPresent()) {
+    if (!isWorded(finding, run) || steps.size() < 2 || run.parts().isPresent()) {
       return Optional.empty();
     }
     int first = run.firstOfStep(steps.first());
@@ -53,11 +71,36 @@ public final class ProofEvents {
     kept.or(
         run.arrows().events(due.and(a -> kept.get(Math.max(0, Origins.trigger(run, a.start()))))));
     kept.andNot(run.arrows().events(Arrow::loopback));
+    List<Integer> idle = bystanders(kept, proof, run);
+    kept.andNot(run.arrows().events(a -> idle.contains(a.from()) || idle.contains(a.to())));
+    kept.andNot(run.where(event -> idle.contains(event.peer())));
     steps.forEach(kept::set);
     // A candidate's term begins with its timeout.
     var stands = proof.numbers().keySet().stream().filter(run.table()::asksForVote);
     stands.map(i -> Origins.trigger(run, i)).filter(i -> i >= 0).forEach(kept::set);
     return Optional.of(kept);
+  }
+
+  /**
+   * The servers that a crowded picture leaves out: no step names them, or has a message from them.
+   * A proof about how many servers do something needs them all.
+   */
+  public static List<Integer> bystanders(BitSet kept, Evidence proof, Timeline run) {
+    long clients = kept.stream().map(run::lane).filter(run::isClient).distinct().count();
+    if (run.peerLanes().size() + clients <= LANES
+        || proof.verdict().matches(".*(majority|votes|only).*")) {
+      return List.of();
+    }
+    Set<Integer> cast = new HashSet<>();
+    for (int index : proof.numbers().keySet().stream().filter(kept::get).toList()) {
+      IntStream ends = IntStream.of(index, run.sent(index), run.matter().sentAt(index));
+      ends.filter(i -> i >= 0).map(run::lane).forEach(cast::add);
+      boolean aims = run.isClient(run.lane(index)) || index == kept.length() - 1;
+      run.arrows().leaving(index).filter(any -> aims).forEach(sent -> cast.add(sent.to()));
+    }
+    String words = proof.verdict() + proof.words();
+    Predicate<Integer> named = lane -> words.contains(run.laneName(lane));
+    return run.peerLanes().stream().filter(named.or(cast::contains).negate()).toList();
   }
 
   /** Some events with their requests and answers, as far as these arrive by the last event. */

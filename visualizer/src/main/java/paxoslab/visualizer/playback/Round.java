@@ -1,13 +1,11 @@
 package paxoslab.visualizer.playback;
 
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
@@ -45,24 +43,6 @@ public record Round(TraceEvent.Send asked, List<Arrow> yes) {
         .distinct()
         .sorted()
         .toList();
-  }
-
-  /** The acks, one from each server, on which a leader commits an entry against a rule. */
-  public static List<Arrow> counted(Timeline run) {
-    String text = run.trace().failure().map(Finding::text).orElse("");
-    Map<Integer, Arrow> acks = new LinkedHashMap<>();
-    for (Arrow ack : run.arrows()) {
-      String commits = run.laneName(ack.to()) + " committed \"";
-      if (text.startsWith(commits) && ack.isHeard() && run.table().isAck(ack.start())) {
-        int term = run.roles().at(ack.start(), ack.from()).number();
-        var log = run.table().log().at(ack.start(), ack.from()).stream();
-        boolean has = log.anyMatch(entry -> text.startsWith(commits + entry.text() + '"'));
-        if (has && term == run.roles().at(run.size() - 1, ack.to()).number()) {
-          acks.putIfAbsent(ack.from(), ack);
-        }
-      }
-    }
-    return acks.values().stream().sorted(Comparator.comparing(Arrow::end)).toList();
   }
 
   static List<Arrow> yes(TraceEvent.Send asked, int last, Timeline timeline, List<Integer> marks) {

@@ -3,10 +3,8 @@ package paxoslab.visualizer.playback;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,9 +23,6 @@ public final class ServerLog {
 
   /** The indexes of the events at which a server commits an entry that it didn't hear to be so. */
   private final BitSet decides = new BitSet();
-
-  /** By the index of an event at which a server ignores other entries than its own, the words. */
-  private final Map<Integer, String> keeps = new HashMap<>();
 
   /**
    * An entry of a log.
@@ -53,12 +48,6 @@ public final class ServerLog {
     return head;
   }
 
-  /** An entry with its term or view: {@code x (term 2)}. */
-  public String words(Entry entry) {
-    String since = entry.number() < 0 ? "" : " (" + time + "\u00a0" + entry.number() + ")";
-    return entry.text() + since;
-  }
-
   /** True if no server has an entry when the run ends. */
   public boolean isEmpty() {
     return logs.keys().stream().allMatch(lane -> at(Integer.MAX_VALUE, lane).isEmpty());
@@ -69,16 +58,15 @@ public final class ServerLog {
     return logs.at(index, lane);
   }
 
-  /** The same with one entry in place of all that are in its snapshot. */
-  public List<Entry> shown(int index, int lane) {
-    List<Entry> all = at(index, lane);
+  /** The same in words, such as {@code x (term 2)}; one item stands for all in its snapshot. */
+  public List<String> inWords(int index, int lane) {
+    List<String> words = new ArrayList<>();
     int dropped = inSnapshot(index, lane);
-    if (dropped == 0) {
-      return all;
+    for (Entry entry : at(index, lane).stream().skip(Math.max(0, dropped - 1)).toList()) {
+      String since = entry.number() < 0 ? "" : " (" + time + "\u00a0" + entry.number() + ")";
+      words.add((dropped > 0 && words.isEmpty() ? "snapshot " + dropped : entry.text()) + since);
     }
-    Entry snapshot =
-        new Entry("snapshot " + dropped, all.get(dropped - 1).number(), new Value.Nil());
-    return Stream.concat(Stream.of(snapshot), all.stream().skip(dropped)).toList();
+    return words;
   }
 
   /**
@@ -131,11 +119,7 @@ public final class ServerLog {
 
   /** A server keeps its log, although what it is sent at an event replaces a part of that. */
   void keep(int index, int lane) {
-    int place = unchanged(index, lane);
-    List<Entry> own = at(index - 1, lane);
-    String sent = at(index, lane).get(place).text();
-    keeps.put(index, "keeps \"%s\", not \"%s\"".formatted(own.get(place).text(), sent));
-    logs.set(index, lane, own);
+    logs.set(index, lane, at(index - 1, lane));
   }
 
   /** How many of a server's first entries are the same before and after an event. */
@@ -194,9 +178,6 @@ public final class ServerLog {
     List<Entry> now = at(index, lane);
     if (inSnapshot(index, lane) != inSnapshot(index - 1, lane)) {
       return "snapshot up to " + inSnapshot(index, lane);
-    }
-    if (keeps.containsKey(index)) {
-      return keeps.get(index);
     }
     int same = unchanged(index, lane);
     int count = Math.min(now.size(), committed(index, lane));

@@ -283,16 +283,11 @@ public final class ServerTable {
         .filter(place -> !at(index, lane, place).equals(at(index - 1, lane, place)))
         .mapToObj(place -> heads.get(place) + " " + at(index, lane, place))
         .map(words -> words.replaceFirst(" " + timeline.laneName(lane) + "$", OWN))
-        .map(its -> its.endsWith(OWN) && asksForVote(index) && !accusesOwnVote() ? STANDS : its)
+        .map(its -> its.endsWith(OWN) && asksForVote(index) ? STANDS : its)
         .findFirst()
         .or(() -> Optional.of(log.told(index, lane)).filter(words -> !words.isEmpty()))
         .or(() -> Optional.of(answered(index)).filter(words -> !words.isEmpty()))
         .orElseGet(() -> timeline.operations().told(index));
-  }
-
-  /** True if a candidate's vote for itself is a mistake, and not only how an election begins. */
-  private boolean accusesOwnVote() {
-    return timeline.trace().findings().stream().anyMatch(f -> f.text().contains("for" + OWN));
   }
 
   /** The words for a server's answer to a client, such as {@code answers 5}. */
@@ -352,7 +347,7 @@ public final class ServerTable {
   public boolean isAck(int replied) {
     return timeline.event(replied) instanceof TraceEvent.Reply reply
         && Wording.ok(reply.msg())
-        && !(log().isEmpty() || isOfElection(replied) || timeline.isClient(reply.to()));
+        && !(log.head().isEmpty() || isOfElection(replied) || timeline.isClient(reply.to()));
   }
 
   /** True for a request for a vote, and for all that becomes of it. */

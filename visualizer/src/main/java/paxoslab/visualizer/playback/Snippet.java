@@ -40,7 +40,7 @@ public record Snippet(List<Row> rows) {
    */
   public record Row(int number, int indent, String text, boolean marked, boolean gap) {}
 
-  private record Statement(int first, int last, int indent, String text) {
+  record Statement(int first, int last, int indent, String text) {
     /** True for the head of a method or a class. */
     boolean isHead() {
       return text.endsWith("{") && !text.matches(CONTROL) && !text.endsWith("-> {");
@@ -89,40 +89,16 @@ public record Snippet(List<Row> rows) {
     return rows(all, line, own, shown);
   }
 
-  /** The method and its lines so far, if a line only returns what they have computed. */
-  static Optional<String> inMethod(Code code, Line line) {
-    String type = line.file().replaceFirst("\\.java$", "");
-    return method(code, line)
-        .map(m -> type + "." + m.name() + ", lines " + m.first() + " to " + line.number());
-  }
-
-  /** The number of such a method's first line; else that of the line itself. */
-  public static int head(Code code, Line line) {
-    return method(code, line).map(Statement::first).orElse(line.number());
-  }
-
   /** The number of the last line of a callback that a line's call goes on with; else its own. */
-  public static int end(Code code, Line line) {
+  static int end(Code code, Line line) {
     List<String> lines = code.files().getOrDefault(line.file(), List.of());
     int own = indent(code.text(line).orElse(""));
     var rest = lines.stream().skip(line.number()).takeWhile(next -> indent(next) > own).toList();
     return line.number() + (rest.isEmpty() || !rest.get(0).contains(".then") ? 0 : rest.size());
   }
 
-  /** In such a method, the first statement that uses all of some names; else the line itself. */
-  public static Line using(Code code, Line line, List<String> names) {
-    int head = head(code, line);
-    return statements(code, line.file()).stream()
-        .filter(one -> one.first() > head && one.first() < line.number())
-        .filter(one -> !names.isEmpty() && !one.text().contains("\"")) // A text is only logged.
-        .filter(one -> names.stream().allMatch(one.text()::contains))
-        .findFirst()
-        .map(one -> new Line(line.file(), one.first()))
-        .orElse(line);
-  }
-
   /** The head of the method, if a line only returns a variable. */
-  private static Optional<Statement> method(Code code, Line line) {
+  static Optional<Statement> method(Code code, Line line) {
     return statements(code, line.file()).stream()
         .filter(one -> one.isHead() && one.first() < line.number())
         .reduce((earlier, later) -> later)

@@ -137,13 +137,10 @@ final class Boxes extends VBox {
     String code = (line.place() + "  " + text).strip();
     boolean apart = code.length() > LONG && !text.isEmpty();
     // A long line that isn't the cause would take the room of the words that are.
-    List<String> rows =
-        !apart
-            ? List.of(code)
-            : line.isCause() ? List.of(line.place(), text) : List.of(line.place());
+    boolean twice = apart && line.isCause();
+    List<String> rows = twice ? List.of(line.place(), text) : List.of(apart ? line.place() : code);
     rows.forEach(row -> words(box).getChildren().add(Styles.text(row, "source")));
-    String cause = line.place().contains(", lines ") ? "Look in:" : "Cause:";
-    Label tag = Styles.label(line.isCause() ? cause : "Shows at:", "tag");
+    Label tag = Styles.label(line.tag(), "tag");
     tag.setMinWidth(USE_PREF_SIZE);
     ((Label) words(box).getChildren().get(1)).setGraphic(tag);
     Styles.toggle(box, "long", rows.size() > 1);

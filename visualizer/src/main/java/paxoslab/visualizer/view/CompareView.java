@@ -13,6 +13,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
+import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.Tale;
@@ -216,7 +217,7 @@ final class CompareView extends BorderPane {
     Map<Integer, String> turns = HandWords.turns(timeline);
     var red = Evidence.main(timeline.trace()).map(f -> ProofPoint.wrong(f, timeline));
     Set<Integer> wrong = Set.copyOf(past.stream().filter(red.orElse(i -> true)).toList());
-    var told = new Strip.Steps(wrong, words, turns, -1, false);
+    var told = new Strip.Steps(wrong, words, turns);
     Strip strip = new Strip(axis.until(length), place, message, choice, -1, told);
     lower.strip(run, run.index(), look.in(strip));
   }
@@ -240,7 +241,7 @@ final class CompareView extends BorderPane {
   }
 
   private void drawCluster(LanesView in, RunScreen of, Tale tale, Axis axis, Strip.Choice choice) {
-    Strip.Steps steps = new Strip.Steps(tale.wrong(), Map.of(), Map.of(), -1, false);
+    Strip.Steps steps = new Strip.Steps(tale.wrong(), Map.of(), Map.of());
     Look look = Look.ALL.marking(tale.events()).keeping(played(of.timeline()));
     in.strip(of, of.timeline().size() - 1, look.in(new Strip(axis, 0, -1, choice, fork(), steps)));
   }
@@ -250,7 +251,7 @@ final class CompareView extends BorderPane {
    *
    * @param message the index of the event at which the message of the choice leaves; else -1
    */
-  void drawOutcome(int message, Consequence came, boolean before) {
+  void drawOutcome(int message, Change.Kind choice, Consequence came, boolean before) {
     int first = parting.index();
     Excerpt own = new Excerpt(run.timeline(), message, first, came.after());
     Excerpt their =
@@ -262,7 +263,9 @@ final class CompareView extends BorderPane {
     int shared = ProofEvents.of(shown.run()).isPresent() ? 0 : first;
     events.or((before ? own : their).around(clients).get(0, shared));
     Axis axis = new Columns(shown.run(), events, Set.copyOf(shown.told()), null).axis();
-    Strip strip = new Strip(axis, 0, shown.message(), null, fork(), shown.steps(their.run()));
+    Strip.Steps told = shown.steps(their.run(), before ? Change.Kind.DELIVER : choice);
+    axis = axis.until(axis.length() + (told.fate() == Strip.Fate.LAST ? 1 : 0));
+    Strip strip = new Strip(axis, 0, shown.message(), null, fork(), told);
     Look look = Look.ALL.marking(shown.told()).keeping(events).in(strip);
     lower.strip(before ? compared() : run, shown.last(events), look);
     steps.show(Boxes.of(shown.tale()));

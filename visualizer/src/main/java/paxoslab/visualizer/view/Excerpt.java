@@ -10,9 +10,11 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.branch.HandWords;
 import paxoslab.visualizer.branch.Tale;
 import paxoslab.visualizer.drawing.Strip;
+import paxoslab.visualizer.drawing.Strip.Fate;
 import paxoslab.visualizer.playback.AcceptorState;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.ClientOperation;
@@ -22,7 +24,6 @@ import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ProofEvents;
-import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -49,7 +50,7 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
   }
 
   /** How its steps are drawn; those of a hidden mistake have the original run's words. */
-  Strip.Steps steps(Timeline original) {
+  Strip.Steps steps(Timeline original, Kind choice) {
     Map<Integer, String> words = new HashMap<>();
     boolean hidden = run.trace().failure().isEmpty() && original.trace().failure().isPresent();
     Stream<Integer> shared = told().stream().filter(step -> hidden && step < parting);
@@ -57,10 +58,10 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     words.values().removeIf(String::isEmpty);
     Map<Integer, String> turns = new HashMap<>(HandWords.turns(run).tailMap(parting));
     run.arrows().stream().filter(this::commits).forEach(ack -> turns.put(ack.end(), "commits"));
-    List<Arrow> acks = Round.counted(run);
-    acks.forEach(a -> turns.put(a.end(), acks.indexOf(a) + 2 + " of " + run.peerLanes().size()));
-    boolean endsLate = tale.steps().size() > tale.events().size();
-    return new Strip.Steps(tale.wrong(), words, turns, tale.outcome(), endsLate);
+    Fate late = tale.steps().size() > tale.events().size() ? Fate.LAST : Fate.LATE;
+    var fates = Map.of(Kind.DROP, Fate.LOST, Kind.DELAY, late, Kind.TWICE, Fate.TWICE);
+    Fate fate = fates.getOrDefault(choice, Fate.ARRIVES);
+    return new Strip.Steps(tale.wrong(), words, turns, tale.outcome(), fate);
   }
 
   /** True for the reply that commits what the message and those beside it bring. */
@@ -130,6 +131,9 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
       proof.or(run.arrows().events(a -> a.start() == message));
       told().forEach(proof::set);
       addRequest(proof, message);
+      // The other votes show how a candidate wins without the chosen one.
+      Predicate<Arrow> votes = a -> run.table().isVote(a.start()) && a.isHeard() && !a.loopback();
+      proof.or(run.arrows().events(votes.and(a -> isOfRound(a) && a.end() < proof.length())));
       return withClients ? proof : run.selection().withoutClients(proof, told());
     }
     int first = first(until(parting - 1).get(0, parting), SHARED);
@@ -144,7 +148,6 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
     }
     // Both runs shall be seen to commit, or the choice would seem to bring that about.
     kept.or(run.arrows().events(this::commits));
-    Round.counted(run).forEach(ack -> ack.addTo(kept));
     BitSet all = run.selection().all();
     int end = Math.max(parting, kept.length());
     // A server's term or log would change without a cause, so there all that matters is drawn.
@@ -238,11 +241,13 @@ record Excerpt(Timeline run, int message, int parting, Tale tale) {
 
   /** True for the round of a chosen reply: another server may make the majority. */
   private boolean isFellow(Arrow one) {
-    boolean replies = message >= 0 && run.event(message) instanceof TraceEvent.Reply;
-    int at = one.start();
-    boolean round = replies && Objects.equals(run.matter().asked(message), run.matter().asked(at));
     boolean votes = run.isPaxosAlone() && !tale.broken() && one.phase() != Phase.DECIDE;
-    return round && (votes || run.table().isAck(message));
+    return isOfRound(one) && (votes || run.table().isAck(message));
+  }
+
+  private boolean isOfRound(Arrow one) {
+    boolean replies = message >= 0 && run.event(message) instanceof TraceEvent.Reply;
+    return replies && Objects.equals(run.matter().asked(message), run.matter().asked(one.start()));
   }
 
   /** The index of the event with which the message's step begins; for a reply, its request's. */

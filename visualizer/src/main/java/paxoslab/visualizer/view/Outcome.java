@@ -43,6 +43,6 @@ record Outcome(Asking asking, Branches branches, Map<Branch, Map<Change, Consequ
     view.tell(new Words(heading, detail), run.timeline().trace().failure().orElse(null), boxes);
     view.headline.stress(before ? "" : change.condition(), came.tale(before).outcome() >= 0);
     Styles.toggle(view.headline, "hides", came.tale(before).isHidden());
-    view.drawOutcome(shown.timeline().indexOf(change.message()), came, before);
+    view.drawOutcome(shown.timeline().indexOf(change.message()), change.kind(), came, before);
   }
 }

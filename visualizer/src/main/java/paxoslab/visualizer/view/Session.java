@@ -16,6 +16,7 @@ import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Code;
 import paxoslab.visualizer.playback.Milestone;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -108,10 +109,15 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     int found = run.trace().failure().map(run::indexOf).orElse(run.size());
     // Once two values are chosen, no choice matters, although the peers have yet to report them.
     found = Milestone.choosesTwice(run) ? Milestone.decisions(run, 0).get(1).index() : found;
+    // Where a request is the cause, a later choice could not prevent it.
+    int cause = run.trace().failure().map(new Code.Places(run)::of).orElse(-1);
+    boolean request = cause >= 0 && run.event(cause) instanceof TraceEvent.Deliver;
+    found = request && !stop && !run.isPaxos() ? cause : found;
     int breaks = found < run.size() ? run.firstOfStep(found) : found;
     int last = Math.max(0, Math.min(arrives ? index - 1 : index, breaks - 1));
     Predicate<InFlight> inner = one -> stop && isAboutLogs(one);
-    int any = nearest(last, -1, inner).or(() -> nearest(last, -1, one -> true)).orElse(index);
+    Optional<Integer> telling = nearest(last, -1, inner).or(() -> nearest(last, -1, one -> true));
+    int any = telling.or(() -> choices(last, -1).findFirst()).orElse(index);
     long recent = run.time(Math.min(any, last)) - RECENT;
     IntPredicate seen = sent -> index >= breaks || (stop && run.time(sent) > recent);
     return nearest(last, -1, one -> seen.test(run.indexOf(one.message())) && shown.needs(one))
@@ -132,14 +138,17 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
 
   /** The end of the next step, backwards if negative, that asks about a message that matters. */
   private Optional<Integer> nearest(int from, int by, Predicate<InFlight> wanted) {
+    Predicate<InFlight> tells = wanted.and(one -> matters(shown.timeline(), one));
+    return choices(from, by).filter(i -> tells.test(first(shown.at(i).waiting()))).findFirst();
+  }
+
+  private Stream<Integer> choices(int from, int by) {
     Timeline run = shown.timeline();
     return Stream.iterate(from, i -> i >= 0 && i < run.size(), i -> i + by)
         .map(run::lastOfStep)
         .distinct()
         .limit(NEAR)
-        .filter(i -> !shown.at(i).waiting().isEmpty())
-        .filter(i -> wanted.and(one -> matters(run, one)).test(first(shown.at(i).waiting())))
-        .findFirst();
+        .filter(i -> !shown.at(i).waiting().isEmpty());
   }
 
   /** Where one stood when the last choice was made. */

@@ -257,7 +257,7 @@ class WhatIfTest {
         .isEqualTo("Before this choice");
     Branch back = whatIf.play(both, findAfter(both, 0, "deliver prepare 3 from p0 to p2"));
     assertThat(Consequence.of(back, both.timeline(), Code.NONE).detail())
-        .containsPattern("The code is still wrong, at \\w+\\.java:\\d+\\.$");
+        .containsPattern("The code is still wrong: look at \\w+\\.java:\\d+\\.$");
   }
 
   private static Change drop(Branch branch, String to) {

@@ -66,7 +66,7 @@ class ChoiceArrowsTest {
                     -1,
                     choice,
                     -1,
-                    new Strip.Steps(Set.of(), Map.of(), HandWords.turns(timeline), -1, false)));
+                    new Strip.Steps(Set.of(), Map.of(), HandWords.turns(timeline))));
     DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
     return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), look);
   }

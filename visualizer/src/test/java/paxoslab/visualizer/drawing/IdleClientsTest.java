@@ -19,20 +19,14 @@ class IdleClientsTest {
   /** The client that asks once more in the end. */
   private static final int LATE = SERVERS + 4;
 
-  private final Timeline run = new Timeline(run(false));
+  private final Timeline run = new Timeline(run());
 
-  /**
-   * A run of 400 events.
-   *
-   * @param waits whether one client gets no answer
-   */
-  private static Trace run(boolean waits) {
+  /** A run of 400 events. */
+  private static Trace run() {
     TraceBuilder b = TraceBuilder.store("M00", "Many clients", SERVERS, CLIENTS);
     for (int client = SERVERS; client < SERVERS + CLIENTS; client++) {
       int asked = b.after(1_000).asks(client, "put", 0, "k", "a");
-      if (!waits || client != SERVERS + 6) {
-        b.after(1_000).completes(client, "put", 0, null, asked);
-      }
+      b.after(1_000).completes(client, "put", 0, null, asked);
     }
     int cause = -1;
     for (int i = 0; i < 120; i++) {
@@ -57,9 +51,10 @@ class IdleClientsTest {
   }
 
   @Test
-  void clientsOfWhichNothingIsInSightShareALane() {
+  void clientsOfWhichNothingIsInSightAreOnlyNamedInTheLegend() {
     assertThat(texts(draw(run, run.size() - 1)))
-        .contains("s0", "s1", "s2", "c4", "19 more clients, idle here")
+        .contains("s0", "s1", "s2", "c4")
+        .anyMatch(text -> text.startsWith("not shown: c0, c1, c2, c3, c5"))
         .doesNotContain("c0", "c3", "c5", "c19");
   }
 
@@ -67,15 +62,8 @@ class IdleClientsTest {
   void whoDoesSomethingInSightKeepsALane() {
     assertThat(texts(draw(run, 0)))
         .contains("c0", "c1", "c4")
-        .anyMatch(t -> t.endsWith("idle here"));
+        .anyMatch(t -> t.startsWith("not shown"));
     assertThat(texts(draw(run, 39))).contains("c19").doesNotContain("c0");
-  }
-
-  @Test
-  void whoWaitsForAnAnswerIsNotCalledIdle() {
-    Timeline waits = new Timeline(run(true));
-    assertThat(texts(draw(waits, waits.size() - 1)))
-        .contains("19 more clients, 1 of them waiting here");
   }
 
   @Test
@@ -83,7 +71,6 @@ class IdleClientsTest {
     List<Mark.Words> names = draw(run, run.size() - 1).marks(Mark.Words.class);
     double first = baseline(names, "s0");
     assertThat(baseline(names, "s1") - first).isGreaterThan(100);
-    assertThat(baseline(names, "19 more clients, idle here")).isGreaterThan(baseline(names, "c4"));
   }
 
   private static double baseline(List<Mark.Words> words, String text) {
@@ -115,7 +102,7 @@ class IdleClientsTest {
     DrawingOptions whole = narrow.zoomed(diagram.zoom(narrow, -40));
     assertThat(texts(diagram.drawLanes(whole, 0, Look.ALL)))
         .contains("c0", "c19")
-        .noneMatch(text -> text.contains("more clients"));
+        .noneMatch(text -> text.contains("not shown"));
   }
 
   @Test
@@ -126,7 +113,7 @@ class IdleClientsTest {
     }
     Timeline few = new Timeline(b.build());
     assertThat(texts(draw(few, few.size() - 1)))
-        .contains("s0", "3 more clients, idle here")
+        .contains("s0", "not shown: c0, c1, c2")
         .doesNotContain("c0", "c1", "c2");
   }
 }

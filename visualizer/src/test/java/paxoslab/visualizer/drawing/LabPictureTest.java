@@ -52,10 +52,11 @@ class LabPictureTest {
   @Test
   void inAWidePictureALogStandsInItsServersRow() throws IOException {
     List<Mark.Words> words = draw(run("raft", "figure-8")).marks(Mark.Words.class);
-    Mark.Words entry = words.stream().filter(one -> one.text().equals("new")).findFirst().get();
+    Mark.Words entry =
+        words.stream().filter(one -> one.text().equals("term 2: new")).findFirst().get();
     assertThat(words)
         .filteredOn(one -> one.text().equals("s0") && one.left().x() < entry.left().x())
-        .hasSizeGreaterThan(1) // Its name, and its vote.
+        .isNotEmpty()
         .allMatch(one -> Math.abs(one.left().y() - entry.left().y()) < entry.font().size() / 2);
   }
 
@@ -71,8 +72,8 @@ class LabPictureTest {
         .contains("s1 voted twice in term 1")
         .contains(
             "voted for",
-            "voted for s2",
-            "voted for s0",
+            "votes for s2",
+            "also votes for s0",
             "vote in term 1?",
             "leads term 1, by 2 of 3 votes");
   }
@@ -102,7 +103,7 @@ class LabPictureTest {
             List.of("2new"), List.of("1old"), List.of("1old"), List.of("1old"), List.of("1old"));
     assertThat(log.at(broken - 100, 3)).isEmpty();
     assertThat(texts(draw(run)))
-        .contains("log", "new", "old", "entry \"old\"")
+        .contains("entry 1", "term 2: new", "term 1: old", "entry \"old\"")
         .as("the logs say what the clients have written")
         .doesNotContain("request lost", "write \"new\"", "write \"old\"")
         .as("messages that changed no log")

@@ -17,8 +17,8 @@ import paxoslab.visualizer.playback.TraceFile;
 class LogBoxesTest {
   private static final Theme THEME = Theme.DARK;
 
-  /** The red words of figure 8's logs, if its finding says this of a server, so much earlier. */
-  private static List<String> red(String verdict, int accused, int earlier) throws IOException {
+  /** Figure 8, if its finding says this of a server, so much earlier. */
+  private static Drawing drawn(String verdict, int accused, int earlier) throws IOException {
     Labs.use("raft", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8.jsonl");
     Trace run = TraceFile.open(file).trace();
@@ -27,21 +27,30 @@ class LogBoxesTest {
     Timeline timeline =
         new Timeline(new Trace(run.header(), run.choices(), run.events(), List.of(other)));
     return new Diagram(timeline, (text, font) -> text.length() * font.size() * 0.5)
-            .draw(DrawingOptions.of(1920, 1080, THEME), timeline.indexOf(other))
-            .marks(Mark.Words.class)
-            .stream()
-            .filter(words -> words.ink() == THEME.violation())
-            .map(Mark.Words::text)
-            .toList();
+        .draw(DrawingOptions.of(1920, 1080, THEME), timeline.indexOf(other));
+  }
+
+  private static List<String> red(Drawing picture) {
+    return picture.marks(Mark.Words.class).stream()
+        .filter(words -> words.ink() == THEME.violation())
+        .map(Mark.Words::text)
+        .toList();
   }
 
   @Test
   void othersThatHaveTheSameEntryAreNotAccused() throws IOException {
-    assertThat(red("s4 committed \"old\" too early.", 4, 0)).containsOnlyOnce("old");
+    Drawing picture = drawn("s4 committed \"old\" too early.", 4, 0);
+
+    assertThat(picture.marks(Mark.Words.class))
+        .filteredOn(words -> words.text().equals("term 1: old"))
+        .hasSize(4);
+    assertThat(picture.marks(Mark.Path.class))
+        .filteredOn(frame -> frame.ink() == THEME.violation())
+        .hasSize(1);
   }
 
   @Test
   void anEmptyLogIsRedIfItsServerLostAnEntryThatOthersKept() throws IOException {
-    assertThat(red("s3 lost \"old\".", 3, 100)).containsOnlyOnce("empty").doesNotContain("old");
+    assertThat(red(drawn("s3 lost \"old\".", 3, 100))).containsOnlyOnce("empty");
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.Samples;
 
@@ -14,12 +13,8 @@ class OverviewTest {
   private final Overview overview = new Overview(run);
 
   @Test
-  void messagesAndFindingsAreMarked() {
+  void findingsAreMarked() {
     Drawing strip = overview.draw(FRAME, 0, Set.of());
-    long heard = run.trace().events().stream().filter(TraceEvent.Deliver.class::isInstance).count();
-    assertThat(strip.marks(Mark.Line.class))
-        .filteredOn(line -> line.to().y() - line.from().y() == 8)
-        .hasSize((int) heard);
     assertThat(strip.marks(Mark.Area.class))
         .filteredOn(area -> area.ink() == Theme.DARK.violation())
         .as("a number tells more than a sign")

@@ -24,7 +24,7 @@ class TellingWordsTest {
         "docs/gallery/12-stopped-peer, |min 0, no done from p2|",
         "docs/gallery/09-forgetting, min 1",
         "docs/gallery/17-all-crash, to disk",
-        "labs/raft/gallery/forgotten-vote, writes",
+        "labs/raft/gallery/forgotten-vote, writes to its disk",
         "docs/gallery/17-all-crash, |is back, knows nothing|",
       })
   void pictureSaysWhyTheRunWentOnSo(String name, String words) throws IOException {

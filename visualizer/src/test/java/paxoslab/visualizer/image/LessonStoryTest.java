@@ -40,11 +40,9 @@ class LessonStoryTest {
   }
 
   @Test
-  void aCandidateStandsForElectionUnlessItsOwnVoteIsTheMistake() throws IOException {
+  void aCandidateStandsForElection() throws IOException {
     assertThat(told(failed("no leader was elected")))
         .contains(ServerTable.STANDS)
         .doesNotContain("voted for itself");
-    assertThat(told(failed("s0 voted twice: first for s1, then for itself")))
-        .contains("voted for itself");
   }
 }

@@ -19,6 +19,12 @@ import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.drawing.Diagram;
+import paxoslab.visualizer.drawing.Drawing;
+import paxoslab.visualizer.drawing.DrawingOptions;
+import paxoslab.visualizer.drawing.Look;
+import paxoslab.visualizer.drawing.Mark;
+import paxoslab.visualizer.drawing.Theme;
 
 /** Boxes, line and table tell the truth about servers with Raft's known faults. */
 class RaftProofsTest {
@@ -55,8 +61,7 @@ class RaftProofsTest {
         .as("the votes of both terms, of which three are under way")
         .filteredOn(run.table()::isVote)
         .hasSize(4);
-    assertThat(ProofPoint.cause(steps, finding, run).words())
-        .contains("vote of term 1 arrives late");
+    assertThat(ProofPoint.cause(steps, finding, run).words()).contains("late vote of term 1");
     assertThat(Blame.of(finding, run, Code.NONE).orElseThrow().place())
         .startsWith(run.event(steps.get(0).index()).at().replace(":", ", lines "));
   }
@@ -68,7 +73,7 @@ class RaftProofsTest {
     assertThat(steps.get(2).words()).isEqualTo("s1 crashed");
     assertThat(steps)
         .map(step -> ProofPoint.wrong(finding, run).test(step.index()))
-        .containsExactly(true, true, false, true);
+        .containsExactly(false, true, false, true);
     assertThat(Blame.of(finding, run, Code.NONE).orElseThrow().isCause())
         .as("the write itself is right")
         .isFalse();
@@ -79,8 +84,7 @@ class RaftProofsTest {
     play("entries-are-answered-before-sync", "T23", 10);
 
     assertThat(run.table().at(run.indexOf(finding), finding.peer(), 1)).isEqualTo("s0");
-    assertThat(Blame.of(finding, run, Code.NONE).orElseThrow().place())
-        .startsWith("the missing wait after");
+    assertThat(Blame.of(finding, run, Code.NONE).orElseThrow().tag()).isEqualTo("No sync before:");
   }
 
   @Test
@@ -91,8 +95,8 @@ class RaftProofsTest {
 
     Consequence came = Consequence.of(tree.play(tree.original(), other), run, Code.NONE);
 
-    assertThat(came.heading()).endsWith("c0 still gets no answer");
-    assertThat(came.inShort(false)).isEqualTo("Still no answer");
+    assertThat(came.heading()).endsWith("c0's operation is still not done");
+    assertThat(came.inShort(false)).isEqualTo("Still not done");
   }
 
   @Test
@@ -128,6 +132,44 @@ class RaftProofsTest {
   void anEntryThatShouldHaveBeenReplacedStaysInTheLog() {
     play("conflicting-entries-stay", "T16", 3);
 
-    assertThat(run.table().told(steps.get(0).index())).startsWith("keeps ");
+    assertThat(run.table().log().at(steps.get(1).index(), finding.peer()))
+        .map(ServerLog.Entry::number)
+        .containsOnly(1);
+  }
+
+  @Test
+  void aPictureHasTheLabelsOfItsOwnFindingAndNoBystanders() {
+    play("another-entry-is-answered", "T15", 8);
+
+    assertThat(run.trace().findings())
+        .as("another law labels the same answer")
+        .hasSizeGreaterThan(1);
+    assertThat(drawn())
+        .contains("s0", "s2")
+        .anyMatch(words -> words.startsWith("says that"))
+        .anyMatch(words -> words.startsWith("not shown: s1, s3, s4"))
+        .doesNotContain("s3", "commits too early");
+  }
+
+  @Test
+  void aProofAboutAMajorityKeepsAllServers() {
+    play("half-is-a-majority", "T04", 1);
+
+    assertThat(drawn()).contains("s0", "s1", "s2", "s3", "leads with 2 of 4 votes");
+  }
+
+  @Test
+  void ofALongLogTheEntryIsShownThatTheCauseNames() {
+    play("leader-never-goes-back", "T12", 5);
+
+    assertThat(steps.get(0).words()).contains("entry 8");
+    assertThat(drawn()).contains("#8").doesNotContain("#20");
+  }
+
+  private List<String> drawn() {
+    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
+    DrawingOptions frame = new DrawingOptions(1024, 400, Theme.DARK, 1);
+    Drawing lanes = diagram.drawLanes(frame, run.indexOf(finding), Look.ofProof(true));
+    return lanes.marks(Mark.Words.class).stream().map(Mark.Words::text).toList();
   }
 }

@@ -34,9 +34,7 @@ class ServerLogTest {
     log.snapshot(3, 1, 2);
     log.put(4, 1, 0, 2, entries("c"));
     log.crash(5, 1, List.of());
-    assertThat(log.shown(4, 1))
-        .extracting(ServerLog.Entry::text)
-        .containsExactly("snapshot 2", "c");
+    assertThat(log.inWords(4, 1)).containsExactly("snapshot 2", "c");
     assertThat(log.told(3, 1)).isEqualTo("snapshot up to 2");
     assertThat(texts(5, 1)).containsExactly("a", "b");
   }

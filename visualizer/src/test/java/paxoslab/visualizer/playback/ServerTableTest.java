@@ -76,7 +76,7 @@ class ServerTableTest {
         new Value.Struct("Entry", List.of(part("term", 2), part("word", new Value.Text("b"))));
     int ignored = answer(send(0, other), true);
     answer(send(1), false);
-    assertThat(log().told(ignored, 0)).isEqualTo("keeps \"a\", not \"b\"");
+
     assertThat(log().at(ignored, 0)).extracting(ServerLog.Entry::text).containsExactly("a");
   }
 
@@ -115,7 +115,6 @@ class ServerTableTest {
     Drawing picture = diagram.draw(DrawingOptions.of(1920, 1080, Theme.DARK), got + 1);
     assertThat(picture.marks(Mark.Words.class))
         .extracting(Mark.Words::text)
-        .contains("says yes")
         .anyMatch(words -> words.endsWith(", prevLogIndex 1"))
         .noneMatch(words -> words.contains("leaderCommit"));
   }

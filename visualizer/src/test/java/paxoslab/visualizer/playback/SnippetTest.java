@@ -8,30 +8,15 @@ import org.junit.jupiter.api.Test;
 
 class SnippetTest {
   @Test
-  void inAMethodTheLineThatUsesWhatIsAskedAboutComesCloser() {
-    List<String> lines =
-        List.of(
-            "Reply append(Args args) {",
-            "  log(\"got \" + args.prevIndex() + args.prevTerm());",
-            "  int index = args.prevIndex();",
-            "  Reply reply = new Reply(has(args.prevIndex(), args.prevTerm()));",
-            "  return reply;",
-            "}");
-    Code code = new Code(Map.of("Server.java", lines), false, false);
-    Code.Line blamed = new Code.Line("Server.java", 5);
-    assertThat(Snippet.using(code, blamed, List.of("prevIndex", "prevTerm")).number()).isEqualTo(4);
-    assertThat(Snippet.using(code, blamed, List.of("lastIndex"))).isEqualTo(blamed);
-  }
-
-  @Test
   void aLineThatOnlyReturnsAVariableStandsForItsMethod() {
     List<String> lines =
         List.of(
             "Reply vote(Args args) {", "  Reply reply = new Reply(true);", "  return reply;", "}");
     Code code = new Code(Map.of("Server.java", lines), false, false);
-    assertThat(Snippet.inMethod(code, new Code.Line("Server.java", 3)))
-        .hasValue("Server.vote, lines 1 to 3");
-    assertThat(Snippet.inMethod(code, new Code.Line("Server.java", 2))).isEmpty();
+    assertThat(Snippet.method(code, new Code.Line("Server.java", 3)))
+        .map(head -> head.name() + " " + head.first())
+        .hasValue("vote 1");
+    assertThat(Snippet.method(code, new Code.Line("Server.java", 2))).isEmpty();
   }
 
   @Test

@@ -78,7 +78,7 @@ class WhatIfPictureTest {
   @Test
   void theLegendNamesTheSignsOfTheRunsOwnProtocol() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8", true, KeyCode.DIGIT2))
-        .contains("time passes", "filled entry: known to be committed")
+        .contains("time passes", "filled: known to be committed")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
         .contains("prepare", "accept")
@@ -91,6 +91,12 @@ class WhatIfPictureTest {
     assertThat(lower(pane).marks(Mark.Words.class))
         .extracting(Mark.Words::text)
         .contains("p1 reports no value");
+  }
+
+  @Test
+  void aCopyIsDrawnAlthoughTheRuleBreaksBeforeItArrives() throws Exception {
+    assertThat(drawn("labs/raft/gallery/forgotten-vote", false, KeyCode.DIGIT4))
+        .contains("the copy");
   }
 
   @Test
@@ -248,10 +254,10 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void aServerThatHasStoppedKeepsItsTermAndVote() throws Exception {
-    assertThat(drawn("labs/raft/gallery/03-next-leader", false, KeyCode.DIGIT2))
-        .contains("stopped")
-        .doesNotContain("–");
+  void aServerThatHasStoppedIsOnlyNamedInTheLegend() throws Exception {
+    String run = "labs/raft/gallery/03-next-leader";
+    assertThat(drawn(run, false, KeyCode.DIGIT2)).contains("s1", "s2").doesNotContain("s0");
+    assertThat(drawn(run, true, KeyCode.DIGIT2)).contains("not shown: s0 (stopped)");
   }
 
   @Test

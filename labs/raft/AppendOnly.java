@@ -1,0 +1,53 @@
+package raft;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+import paxoslab.lab.ServerLogs.Place;
+import raft.api.EntriesArgs;
+import raft.api.VoteArgs;
+
+/** A server whose messages of one term give an entry of its log two terms. */
+final class AppendOnly {
+  private AppendOnly() {}
+
+  static Law law() {
+    Map<String, Integer> lives = new HashMap<>();
+    return Law.of("append-only", "A leader never changes or deletes an entry in its log.")
+        .from("Raft, figure 3, Leader Append-Only")
+        .asks(
+            "Which term does an entry keep when {p} becomes the leader, and what is prevLogTerm then?")
+        .sends(
+            VoteArgs.class,
+            (now, vote) ->
+                stays(stands(now, LogLaws.end(vote)), lives, vote.term(), LogLaws.end(vote)))
+        .sends(
+            EntriesArgs.class,
+            (now, args) ->
+                RaftLaws.piece(args)
+                    .places()
+                    .forEach(place -> stays(leads(now, place), lives, args.term(), place)))
+        // A candidate that crashes before it wins may have lost its last entries and its term.
+        .restarts(now -> lives.merge(now.node(), 1, Integer::sum));
+  }
+
+  private static Moment stands(Moment now, Place end) {
+    return now.step("As a candidate, {p} says that its log ends with %s", end).label("has %s", end);
+  }
+
+  private static Moment leads(Moment now, Place place) {
+    return now.cause(
+            "As the leader, {p} says that its entry %d is of term %d", place.index(), place.term())
+        .label("now calls it term %d", place.term())
+        .at("new Entry", "new EntriesArgs");
+  }
+
+  private static void stays(Moment now, Map<String, Integer> lives, int term, Place place) {
+    now.mustStay(
+        List.of(now.node(), lives.getOrDefault(now.node(), 0), term, place.index()),
+        place,
+        "{p} gave one of its entries another term: it spoke of {old}, and then of {new}.");
+  }
+}

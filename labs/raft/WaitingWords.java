@@ -1,0 +1,71 @@
+package raft;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+import raft.api.EntriesArgs;
+import raft.api.Entry;
+import raft.api.WriteArgs;
+
+/** Why a lesson took too long: its leader kept each new word until the next heartbeat. */
+final class WaitingWords {
+  /** Milliseconds: no disk takes as long. */
+  private static final int LONG = 50;
+
+  /** So many words in a row are a habit. */
+  private static final int HABIT = 15;
+
+  private record Wait(String word, Moment got, Moment sent) {}
+
+  /** By server and operation: when its request arrived, until the server sends its entry. */
+  private final Map<List<Object>, Moment> unsent = new HashMap<>();
+
+  private int inARow;
+  private @Nullable Wait latest;
+
+  private WaitingWords() {}
+
+  /** Adds this explanation to a law, after those that it has. */
+  static Law in(Law law) {
+    WaitingWords all = new WaitingWords();
+    return law.receives(
+            WriteArgs.class,
+            (now, write) ->
+                all.unsent.put(List.of(now.node(), write.clientId(), write.opId()), now))
+        .sends(EntriesArgs.class, (now, args) -> args.entries().forEach(its -> all.sends(now, its)))
+        .stalls(all::stalled);
+  }
+
+  private void sends(Moment now, Entry entry) {
+    Moment got = unsent.remove(List.of(now.node(), entry.clientId(), entry.opId()));
+    if (got != null) {
+      inARow = now.millisSince(got) > LONG ? inARow + 1 : 0;
+      latest = new Wait(entry.word(), got, now);
+    }
+  }
+
+  private void stalled(Moment end) {
+    if (latest == null || inARow < HABIT || end.millisSince(latest.sent()) > LONG) {
+      return;
+    }
+    long waited = latest.sent().millisSince(latest.got());
+    Moment keeps =
+        latest
+            .got()
+            .cause("{p} gets \"%s\", but doesn't send it to the others", latest.word())
+            .label("sends nothing")
+            .at("new Entry");
+    latest
+        .sent()
+        .step("{p} sends it %d ms later, and the client waits all that time", waited)
+        .label("sends it %d ms later", waited)
+        .asks("What does {p} wait for before it sends a new word to the other servers?")
+        .breaks(
+            "{p} is too slow with new words: it kept \"%s\" for %d ms before it sent it, and was as slow with %d words before."
+                .formatted(latest.word(), waited, inARow - 1),
+            keeps);
+  }
+}

@@ -1,0 +1,86 @@
+package paxoslab.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.host.CarrierPool;
+import paxoslab.junit.LessonMethod;
+import paxoslab.junit.LessonRunner;
+import paxoslab.junit.ProjectRoot;
+import paxoslab.junit.SeedRun;
+import paxoslab.solution.SolutionCompiler;
+import paxoslab.solution.Sources;
+import paxoslab.trace.Finding;
+
+/** A law's clue leads to the wrong line, also in servers that are unlike the staff's. */
+class BlamedLineTest {
+  private static final String FILE = "RaftServer.java";
+
+  private Finding unsearched;
+  private Finding searched;
+
+  /** Puts a mistake into a correct server, and returns the code that a replay points to. */
+  private String blamed(String style, String lesson, String right, String wrong) {
+    Path root = ProjectRoot.ofProcess();
+    InstalledLab lab = Labs.find("raft", root);
+    Sources correct =
+        lab.sources(root.resolve("tests/src/test/labs/raft/" + style).toString(), root);
+    Map<String, String> files = new HashMap<>(correct.files());
+    assertThat(files.get(FILE)).containsOnlyOnce(right);
+    files.put(FILE, files.get(FILE).replace(right, wrong));
+    LessonMethod method = FaultyRun.lesson(lab, lesson);
+
+    try (CarrierPool pool = new CarrierPool()) {
+      LessonRunner runner =
+          new LessonRunner(SolutionCompiler.compile(correct.with(style, files)), pool);
+      SeedRun run =
+          LongStream.rangeClosed(1, 20)
+              .mapToObj(seed -> runner.run(method, seed))
+              .filter(one -> !one.passed())
+              .findFirst()
+              .orElseThrow();
+      unsearched = run.failure().orElseThrow();
+      searched = runner.replay(method, run.trace()).failure().orElseThrow();
+    }
+    int number = Integer.parseInt(searched.line().replaceFirst(".*:", ""));
+    return files.get(FILE).lines().toList().get(number - 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      tasks     | T17 | votedFor == NOBODY && newer           | votedFor == NOBODY && me >= 0
+      tasks     | T05 | if (args.term() == term)              | if (args.term() <= term)
+      tasks     | T04 | 2 * votes[0] > servers.size()         | 2 * votes[0] >= servers.size()
+      callbacks | T07 | standing && state.term() == args.term() | standing && args.term() > 0
+      tasks     | T01 | 300 + env.random().nextInt(300)       | 301
+      tasks     | T02 | Duration.ofMillis(100)                | Duration.ofMillis(700)
+      callbacks | T04 | votes.size() > servers.size() / 2     | votes.size() >= servers.size() / 2
+      callbacks | T10 | stored(server, before + entries.size()) | stored(server, length())
+      callbacks | T03 | me, length(), termOf(length())        | me, length(), state.term()
+      """)
+  void theLineWithTheMistakeIsNamed(String style, String lesson, String right, String wrong) {
+    assertThat(blamed(style, lesson, right, wrong)).contains(wrong);
+    assertThat(searched.where())
+        .as("by which reports group failed lessons")
+        .isEqualTo(unsearched.where())
+        .isNotEqualTo(searched.line());
+  }
+
+  @Test
+  void aMissingSyncBlamesTheAnswerAndNotTheWriteThatAllHandlersShare() {
+    String line =
+        blamed(
+            "tasks", "T22", "env.disk().sync();\n    return new VoteReply", "return new VoteReply");
+
+    assertThat(line).contains("return new VoteReply");
+  }
+}
