@@ -40,7 +40,7 @@ final class AppendOnly {
   private static Moment leads(Moment now, Place place) {
     return now.cause(
             "As the leader, {p} says that its entry %d is of term %d", place.index(), place.term())
-        .label("now calls it term %d", place.term())
+        .label("calls it term %d", place.term())
         .at("new Entry", "new EntriesArgs");
   }
 
