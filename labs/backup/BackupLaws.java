@@ -4,8 +4,11 @@ import backup.api.CopyArgs;
 import backup.api.PingArgs;
 import backup.api.View;
 import backup.api.ViewArgs;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -80,26 +83,34 @@ final class BackupLaws {
   }
 
   private static Law nextPrimary() {
+    Map<String, Moment> heard = new HashMap<>();
     Law law =
         Law.of("next-primary", "Only the backup takes over, because nobody else has the accounts.")
             .from("handout, Views")
-            .asks("Who has all accounts when {p} begins this view?");
+            .asks("Who has all accounts when {p} begins this view?")
+            .receives(PingArgs.class, (now, ping) -> heard.put(ping.server(), now));
     return begins(
         law,
         (now, view, last) -> {
           String backup = last.view().backup();
           if (!List.of("", last.view().primary(), backup).contains(view.primary())) {
-            now.cause("{p} makes %s the primary of view %d", view.primary(), view.number())
-                .label("makes %s the primary", view.primary())
+            List<Moment> proof = new ArrayList<>(List.of(last.step()));
+            Moment ping = heard.get(last.view().primary());
+            if (ping != null && ping.follows(last.since())) {
+              proof.add(
+                  ping.step("{p} last hears the primary {other}").label("{other}'s last ping"));
+            }
+            now.cause("{p} makes %s the primary, but it was not the backup", view.primary())
+                .label("promotes the idle %s", view.primary())
                 .at("new View")
                 .breaks(
-                    "%s made %s the primary of view %d, and %s was the backup."
+                    "%s made %s the primary of view %d, although %s was the backup before."
                         .formatted(
                             now.node(),
                             view.primary(),
                             view.number(),
                             backup.isEmpty() ? "nobody" : backup),
-                    last.step());
+                    proof);
           }
         });
   }

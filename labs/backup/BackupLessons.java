@@ -272,8 +272,7 @@ class BackupLessons {
     bank.expect(
         !view.backup().isEmpty(),
         "%s, the primary of view %d, has no backup, though another server has been idle for 3 s"
-            .formatted(view.primary(), view.number()),
-        "When does the view service name a backup?");
+            .formatted(view.primary(), view.number()));
   }
 
   /** The latest view that a server got from the view service. */

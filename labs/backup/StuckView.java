@@ -13,6 +13,9 @@ final class StuckView {
   /** Milliseconds: the handout's two seconds of silence, and as long again. */
   private static final int OVERDUE = 4_000;
 
+  /** Milliseconds after which an idle server should be the backup. */
+  private static final int IDLE = 2_000;
+
   private View view = new View(0, "", "");
 
   /** When the view service first and last told of that view. */
@@ -25,6 +28,9 @@ final class StuckView {
   /** The primary's latest ping in this view, if it knew the view by then. */
   private @Nullable Moment unready;
 
+  /** The first ping of an idle server since the primary of this view is ready. */
+  private @Nullable Moment idle;
+
   private StuckView() {}
 
   static Law law() {
@@ -32,7 +38,7 @@ final class StuckView {
     return Law.of(
             "view-ends",
             "A primary gets ready for its view, and the view service ends a view whose primary or"
-                + " backup is silent.")
+                + " backup is silent, or that lacks a backup while a server is idle.")
         .from("handout, Views")
         .asks("What does {p} wait for, and who would have to do that?")
         .answers(PingArgs.class, (now, ping, answer) -> all.pinged(now, ping, answer.view()))
@@ -45,12 +51,15 @@ final class StuckView {
       begun = now;
       ready = false;
       unready = null;
+      idle = null;
     }
     told = now;
     heard.put(ping.server(), now);
     if (ping.server().equals(view.primary())) {
       ready |= ping.ready() == view.number();
       unready = now.sent();
+    } else if (ready && idle == null && view.backup().isEmpty()) {
+      idle = now;
     }
   }
 
@@ -66,6 +75,8 @@ final class StuckView {
                     .formatted(view.primary(), unready.millisSince(begun), view.number()),
                 begun.step("{p} begins view %d", view.number()));
       }
+    } else if (idle != null) {
+      lacksBackup(begun, idle);
     } else if (isSilent(view.primary(), end) != isSilent(view.backup(), end)
         && !view.backup().isEmpty()) {
       boolean primary = isSilent(view.primary(), end);
@@ -80,6 +91,26 @@ final class StuckView {
                       view.number(),
                       end.millisSince(last)),
               last.step("{p} hears {other} for the last time"));
+    }
+  }
+
+  private void lacksBackup(Moment began, Moment first) {
+    Moment last = heard.get(first.other());
+    long waited = last.millisSince(first);
+    if (waited > IDLE && heard.get(view.primary()).millisSince(first) > IDLE) {
+      last.step("%d ms later, %s still has no backup", waited, view.primary())
+          .label("still no backup")
+          .asks("When does {p} name a backup, and how does it find an idle server?")
+          .breaks(
+              "{p} gave %s no backup, although %s was idle: that server pinged for %d ms in view %d."
+                  .formatted(view.primary(), first.other(), waited, view.number()),
+              began
+                  .step("{p} begins view %d: %s is the primary", view.number(), view.primary())
+                  .label("no backup yet"),
+              first
+                  .cause("{other} is idle, but {p} doesn't make it the backup")
+                  .label("leaves {other} idle")
+                  .at("backup"));
     }
   }
 

@@ -17,9 +17,11 @@ final class Views {
   /** A view, and when a server learned or told of it. */
   record Known(View view, Moment since) {
     Moment step() {
-      return since.step(
-          "{p} knows view %d: %s is the primary, and %s is the backup",
-          view.number(), orNobody(view.primary()), orNobody(view.backup()));
+      return since
+          .step(
+              "{p} knows view %d: %s is the primary, and %s is the backup",
+              view.number(), orNobody(view.primary()), orNobody(view.backup()))
+          .label("backup: %s", orNobody(view.backup()));
     }
 
     private static String orNobody(String server) {
