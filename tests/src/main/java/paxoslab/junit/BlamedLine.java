@@ -1,11 +1,13 @@
 package paxoslab.junit;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import paxoslab.diagnose.StoreText;
 import paxoslab.host.Effect;
+import paxoslab.host.LonePeer;
 import paxoslab.host.Stimulus;
 import paxoslab.solution.LineNames;
 import paxoslab.solution.Solution;
@@ -23,6 +25,9 @@ final class BlamedLine {
 
   /** A task may go from one sync to the next for a whole run. */
   private static final int MOST_CAUSES = 6;
+
+  /** A changed condition may make a peer sync without end. */
+  private static final int MOST_SYNCS = 4;
 
   private final Rehearsal node;
   private final TraceEvent event;
@@ -87,15 +92,29 @@ final class BlamedLine {
    */
   private Optional<String> condition() {
     int first = turns.get(0);
-    List<?> wrong = outcome(node.untilSynced(node.upTo(first)));
+    List<?> wrong = outcome(untilSynced(node.upTo(first)));
     List<Effect.Located> deciding =
         node.conditions(first, first)
-            .filter(trial -> differs(node.untilSynced(trial.turns()), wrong))
+            .filter(trial -> differs(untilSynced(trial.turns()), wrong))
             .map(Rehearsal.Trial::here)
             .toList();
     Optional<Effect.Located> last = deciding.stream().reduce((earlier, later) -> later);
     return named(deciding.stream().flatMap(here -> here.stack().stream()))
         .or(() -> last.map(Effect.Located::at).map(Rehearsal::placeOf));
+  }
+
+  /** The effects of the last of some turns, and of those in which the disk then ends its syncs. */
+  private List<Effect> untilSynced(List<LonePeer.Turn> before) {
+    List<LonePeer.Turn> turns = new ArrayList<>(before);
+    long now = turns.get(turns.size() - 1).nowMicros();
+    List<Effect> effects = new ArrayList<>(node.last(turns));
+    for (int i = 0; i < effects.size() && turns.size() < before.size() + MOST_SYNCS; i++) {
+      if (effects.get(i) instanceof Effect.DiskSync sync) {
+        turns.add(new LonePeer.Turn(now, new Stimulus.TimerFired(sync.timer())));
+        effects.addAll(node.last(turns));
+      }
+    }
+    return effects;
   }
 
   private boolean differs(List<Effect> effects, List<?> wrong) {

@@ -35,9 +35,6 @@ final class Rehearsal {
   /** The lines of a turn that are looked at one by one. */
   private static final int MOST_LINES = 200;
 
-  /** A changed condition may make a peer sync without end. */
-  private static final int MOST_SYNCS = 4;
-
   private final LessonRun run;
   private final int peer;
   private final List<Heard> heard;
@@ -297,20 +294,6 @@ final class Rehearsal {
       }
     }
     return last(turns);
-  }
-
-  /** The effects of the last of some turns, and of those in which its disk then ends its syncs. */
-  List<Effect> untilSynced(List<LonePeer.Turn> before) {
-    List<LonePeer.Turn> turns = new ArrayList<>(before);
-    long now = turns.get(turns.size() - 1).nowMicros();
-    List<Effect> effects = new ArrayList<>(last(turns));
-    for (int i = 0; i < effects.size() && turns.size() < before.size() + MOST_SYNCS; i++) {
-      if (effects.get(i) instanceof Effect.DiskSync sync) {
-        turns.add(new LonePeer.Turn(now, new Stimulus.TimerFired(sync.timer())));
-        effects.addAll(last(turns));
-      }
-    }
-    return effects;
   }
 
   /** The effects of a turn, with each line that computes a number. */
