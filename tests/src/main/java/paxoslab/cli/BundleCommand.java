@@ -3,6 +3,7 @@ package paxoslab.cli;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,6 +66,7 @@ final class BundleCommand extends ZipCommand {
     }
     Bundle bundle;
     String lesson = "";
+    List<String> warnings = new ArrayList<>();
     try (Progress progress = progress()) {
       progress.now("fetching the window's toolkit for all systems");
       Path toolkit = toolkit();
@@ -74,6 +76,9 @@ final class BundleCommand extends ZipCommand {
       if (bundle.problems().isEmpty()) {
         progress.now("playing a lesson in the bundle");
         lesson = BundleTrial.play(bundle, root());
+        CourseFile course = CourseFile.in(root());
+        warnings.addAll(LabBases.of(course.labs(), root()).warnings());
+        warnings.addAll(RestartLessons.warnings(course, root()));
       }
     } catch (SolutionException | UserError e) {
       tell("not written: " + e.getMessage());
@@ -83,6 +88,7 @@ final class BundleCommand extends ZipCommand {
       tell(bundle.problems());
       return Main.FAILED;
     }
+    warnings.forEach(warning -> tell("warning: " + warning));
     if (!bundle.untracked().isEmpty()) {
       tell("warning: left out, because git doesn't track it; \"git add\" what students need:");
       bundle.untracked().forEach(path -> err().println("  " + path));

@@ -8,15 +8,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.bundle.Bundle;
 import paxoslab.course.CourseException;
-import paxoslab.faults.FaultTrial;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.OwnLessons;
 import paxoslab.lab.InstalledLab;
+import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
+import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Folders;
@@ -44,7 +47,7 @@ record BundleTrial(Path folder, Bundle bundle) {
               .findFirst()
               .map(LessonMethod::id)
               .orElseThrow(() -> new UserError("course.json leaves no lesson of " + first.name()));
-      Path solution = FaultsCommand.write(folder.resolve("solution"), solution(first, root));
+      Path solution = writeReference(first, root, folder.resolve("solution"));
       List<String> options = new ArrayList<>(List.of("--only", lesson, "--seeds", "1"));
       if (first.lab() != null) {
         options.addAll(List.of("--part", first.name()));
@@ -57,13 +60,25 @@ record BundleTrial(Path folder, Bundle bundle) {
     }
   }
 
-  /** The staff's solution as a student would have written it. */
-  private static Map<String, String> solution(Assignment assignment, Path root) throws IOException {
-    // The one in the bundle has no solution.
+  /** Writes the reference, and that of the lab below it, as a student would have written them. */
+  private static Path writeReference(Assignment assignment, Path root, Path to) throws IOException {
+    // The lab in the bundle has no reference.
     InstalledLab lab = Assignment.of(assignment.name(), root).lab();
-    return lab == null
-        ? FaultTrial.of(FaultsCommand.sources(root), List.of()).sources()
-        : lab.referenceAsStudents(root).files();
+    String paxos = assignment.part() == Part.D ? SolutionFinder.DURABLE : InstalledLab.REFERENCE;
+    Sources all =
+        lab == null
+            ? SolutionFinder.sources(paxos, root)
+            : lab.sources(InstalledLab.REFERENCE, root);
+    for (Sources part = all; part != null; part = part.peers()) {
+      String from = part.packageName();
+      String own =
+          SolutionCompiler.STUDENT_PACKAGE
+              + (part.kit().isPaxos() ? "" : "." + part.kit().origin());
+      Map<String, String> files = new TreeMap<>(part.files());
+      files.replaceAll((name, text) -> text.replace(from, own));
+      FaultsCommand.write(to.resolve(own.replace('.', '/')), files);
+    }
+    return to;
   }
 
   private void unpack() throws IOException {

@@ -126,7 +126,9 @@ record CourseFile(
       return labs.get(0);
     }
     boolean isStaff = SolutionFinder.hasDurable(root);
-    if (!isStaff && !named().isEmpty()) {
+    if (!isStaff
+        && !named().isEmpty()
+        && LabBases.of(labs, root).handedOut().stream().noneMatch(lab::equalsIgnoreCase)) {
       require(lab);
     }
     return Assignment.of(lab, root);

@@ -10,6 +10,7 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionRole;
 import paxoslab.store.Assignment;
+import paxoslab.store.Part;
 
 /**
  * The first pages that students get in a course with labs other than Paxos: they lead through all
@@ -63,7 +64,12 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
     }
     // Without a name the commands mean the lab that was begun. The name takes as many blanks, if
     // there are.
-    return way(about) + OF_FIRST.matcher(ofPaxos).replaceAll("$1 --lab A");
+    boolean handedIn = labs.stream().anyMatch(one -> one.part() != null);
+    return way(about)
+        + OF_FIRST
+            .matcher(ofPaxos)
+            .replaceAll(
+                command -> handedIn || command.group(1).endsWith("test") ? "$1 --lab A" : "$0");
   }
 
   /**
@@ -106,7 +112,30 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
       String what = one.lab() == null ? part(one, readme) : lab(one.lab());
       order.append(labs.indexOf(one) + 1).append(". ").append(what).append(base(one)).append('\n');
     }
-    return order.toString();
+    return order + bases();
+  }
+
+  /** What students have to write although the course doesn't list it. */
+  private String bases() {
+    List<String> names = LabBases.of(labs, root).handedOut();
+    String items =
+        LabContents.all(root).stream()
+            .filter(lab -> names.contains(lab.name()))
+            .map(
+                lab ->
+                    "- [%s](%s)%s: `./lab test --lab %s`\n"
+                        .formatted(
+                            lab.title(),
+                            lab.handout(),
+                            lab.name().equals(Part.D.name())
+                                ? ", for tests that restart servers"
+                                : "",
+                            lab.name()))
+            .collect(Collectors.joining());
+    return items.isEmpty()
+        ? ""
+        : "\nThese labs build on the following, which you write too. It earns no points by itself, and you\ndon't hand it in separately:\n\n"
+            + items;
   }
 
   /** A handout speaks of the student's own log, which some courses don't teach. */

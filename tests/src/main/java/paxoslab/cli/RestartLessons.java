@@ -1,36 +1,32 @@
 package paxoslab.cli;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.LessonRunner;
 import paxoslab.lab.InstalledLab;
 import paxoslab.store.Assignment;
-import paxoslab.store.Part;
 import paxoslab.trace.TraceEvent;
 
 /** Lessons that restart servers on Paxos: only the peers of part D can pass them. */
 final class RestartLessons {
   private RestartLessons() {}
 
-  /** Refuses a course that has such lessons, but not part D. */
-  static void requirePartD(CourseFile course, Path root) {
-    if (course.labs().stream().anyMatch(one -> one.part() == Part.D)) {
-      return;
-    }
-    for (Assignment one : course.labs()) {
-      InstalledLab lab = one.lab();
-      if (lab != null && lab.below() == null && !lab.durable().isEmpty()) {
-        String ids = String.join(" ", restarting(course.taught(one), one, root));
-        if (!ids.isEmpty()) {
-          throw new UserError(
-              ("%s: students can't do lessons %s of %s without D, because servers come back there;"
-                      + " add D to \"labs\", or give %3$s the field \"leaveOut\": \"%2$s\"")
-                  .formatted(CourseFile.NAME, ids, lab.name()));
-        }
+  /** One warning for each lab with such lessons, in a course without part D. */
+  static List<String> warnings(CourseFile course, Path root) {
+    List<String> warnings = new ArrayList<>();
+    for (Assignment lab : LabBases.of(course.labs(), root).onDisk()) {
+      String ids = String.join(" ", restarting(course.taught(lab), lab, root));
+      if (!ids.isEmpty()) {
+        warnings.add(
+            ("%s: %s restarts servers in %s, so students need the Paxos of part D without getting"
+                    + " points for it; add D to \"labs\", or give %2$s the field \"leaveOut\": \"%3$s\"")
+                .formatted(CourseFile.NAME, lab.name(), ids));
       }
     }
+    return warnings;
   }
 
   /** A lesson doesn't declare that it restarts a server, so the staff's solution plays it. */

@@ -35,7 +35,7 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
 /** The course's part of a bundle: the handout's dates and tables, and {@code course.json}. */
-record StudentsCourse(CourseFile course, JsonObject json) {
+record StudentsCourse(CourseFile course, JsonObject json, List<String> bases) {
   private static final List<String> SECRETS =
       List.of("secret", "attested", "solo", "secretPoints", "secretSeeds", "secretVisibility");
 
@@ -68,11 +68,13 @@ record StudentsCourse(CourseFile course, JsonObject json) {
   static Untaught untaught(Path root) throws IOException {
     List<LabContents> taught = TaughtLabs.in(root);
     // The other parts of Paxos are written beside the peer of part A, and judged by its rules.
-    List<String> needed = taught.stream().flatMap(lab -> lab.needs().stream()).toList();
+    List<String> needed =
+        new ArrayList<>(LabBases.of(CourseFile.in(root).labs(), root).handedOut());
+    taught.forEach(lab -> needed.addAll(lab.needs()));
     return new Untaught(
         LabContents.all(root).stream()
-            .filter(lab -> !taught.contains(lab))
-            .flatMap(lab -> (needed.contains(lab.name()) ? lab.gallery() : lab.begins()).stream())
+            .filter(lab -> !taught.contains(lab) && !needed.contains(lab.name()))
+            .flatMap(lab -> lab.begins().stream())
             .toList());
   }
 
@@ -83,15 +85,16 @@ record StudentsCourse(CourseFile course, JsonObject json) {
       return Map.of();
     }
     String text = Files.readString(root.resolve(CourseFile.NAME));
+    List<String> bases = LabBases.of(course.labs(), root).handedOut();
     StudentsCourse students =
-        new StudentsCourse(course, JsonParser.parseString(text).getAsJsonObject());
-    LabBases.require(course.labs(), students.json.keySet(), root);
+        new StudentsCourse(course, JsonParser.parseString(text).getAsJsonObject(), bases);
     List<InstalledLab> labs =
         course.labs().stream().map(Assignment::lab).filter(Objects::nonNull).toList();
-    Map<String, byte[]> files = new TreeMap<>(StudentLabs.files(labs));
-    if (!students.json.has("paxos")) {
-      RestartLessons.requirePartD(course, root);
-    }
+    List<InstalledLab> handedOut = new ArrayList<>(labs);
+    bases.stream()
+        .filter(base -> !LabBases.isPart(base))
+        .forEach(base -> handedOut.add(0, Labs.find(base, root)));
+    Map<String, byte[]> files = new TreeMap<>(StudentLabs.files(handedOut));
     String paxos = Files.readString(root.resolve(HANDOUT));
     String handout = students.handout(paxos, students.about());
     if (!labs.isEmpty() || course.labs().get(0).part() != Part.A) {
@@ -149,7 +152,8 @@ record StudentsCourse(CourseFile course, JsonObject json) {
 
   /** True if students learn Paxos in this course. */
   private boolean hasPaxos() {
-    return course.labs().stream().anyMatch(one -> one.part() != null);
+    return course.labs().stream().anyMatch(one -> one.part() != null)
+        || bases.contains(Part.A.name());
   }
 
   private static byte[] jar(Map<String, byte[]> classes) {

@@ -77,6 +77,16 @@ class CourseBundleTest {
         files, "kv-|\\bKv|\\ba store|store\\.\\w|part [BCD]\\b|\\braft|--lab counter");
   }
 
+  @Test
+  void courseWithoutTheLabThatItBuildsOnHasThatLabsStubsAndPages() throws IOException {
+    Map<String, String> files = bundle("shards");
+
+    assertThat(files).containsKeys(STUBS + "PaxosPeer.java", "docs/handout/crashes.md");
+    assertThat(files.get("README.md")).contains("./lab test --lab A", "./lab test --lab D");
+    assertThat(files.get("handout.md")).contains("## 4.").doesNotContain("submit --lab A");
+    assertThat(bundle("kv")).containsKeys(STUBS + "raft/RaftServer.java", "labs/raft/handout.md");
+  }
+
   @Nightly
   @Test
   void courseOfTheFirstLabAloneNamesNoOther() throws IOException {

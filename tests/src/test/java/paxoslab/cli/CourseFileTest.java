@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -286,34 +285,6 @@ class CourseFileTest {
     assertThat(StudentsCourse.untaught(root).fitted("handout.md", text(files, "handout.md")))
         .contains("store.md")
         .doesNotContain("crashes.md");
-  }
-
-  @Test
-  void bundleWithoutALabThatAnotherOneNeedsIsRefused() throws IOException {
-    Files.writeString(root.resolve("course.json"), "{\"labs\": \"D B\"}");
-    assertThatThrownBy(() -> StudentsCourse.files(root))
-        .hasMessage(
-            "course.json: students can't do D and B without A; add what is missing, as in"
-                + " \"labs\": \"A D B\", or hand out the staff's peers with \"paxos\":"
-                + " \"reference\"");
-  }
-
-  @Test
-  void labsOnPaxosNeedPartAOrTheStaffsPeers() {
-    Path project = ProjectRoot.ofProcess();
-    List<Assignment> shards = List.of(Assignment.of("shards", project));
-
-    assertThatThrownBy(() -> LabBases.require(shards, Set.of(), project))
-        .hasMessageContaining("can't do shards without A");
-    LabBases.require(shards, Set.of("paxos"), project);
-    LabBases.require(List.of(Assignment.of("raft", project)), Set.of(), project);
-    List<Assignment> kv = List.of(Assignment.of("kv", project));
-    assertThatThrownBy(() -> LabBases.require(kv, Set.of("paxos"), project))
-        .hasMessageEndingWith("hand out the staff's Raft with \"raft\": \"reference\"");
-    LabBases.require(kv, Set.of("raft"), project);
-    List<Assignment> snapshots = List.of(Assignment.of("snapshots", project));
-    assertThatThrownBy(() -> LabBases.require(snapshots, Set.of("raft"), project))
-        .hasMessageEndingWith("\"labs\": \"raft snapshots\"");
   }
 
   @Test

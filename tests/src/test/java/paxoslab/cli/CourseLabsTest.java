@@ -2,15 +2,18 @@ package paxoslab.cli;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.Nightly;
 import paxoslab.junit.ProjectRoot;
@@ -69,18 +72,48 @@ class CourseLabsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "D B, , A",
+    "D B, paxos, ''",
+    "shards, , A D",
+    "A shards, , D",
+    "shards, paxos, ''",
+    "raft, , ''",
+    "kv, paxos, raft",
+    "kv, raft, ''",
+    "snapshots, raft, raft"
+  })
+  void studentsGetTheLabsThatTheCourseBuildsOn(String labs, String reference, String expected) {
+    LabBases bases =
+        new LabBases(
+            Stream.of(labs.split(" ")).map(lab -> Assignment.of(lab, PROJECT)).toList(),
+            reference == null ? Set.of() : Set.of(reference),
+            PROJECT);
+
+    assertThat(String.join(" ", bases.handedOut())).isEqualTo(expected);
+    assertThat(bases.warnings().isEmpty()).isEqualTo(bases.missing().isEmpty());
+  }
+
+  @Test
+  void studentCanTestALabThatTheCourseBuildsOn() throws IOException {
+    course("{\"labs\": \"B\"}");
+
+    assertThat(CourseFile.in(root).asked("a", root).name()).isEqualTo("A");
+    assertThatThrownBy(() -> CourseFile.in(root).asked("D", root)).isInstanceOf(UserError.class);
+  }
+
   @Nightly
   @Test
   void lessonsThatRestartServersOnPaxosNeedPartD() throws IOException {
-    assertThatThrownBy(() -> shards("\"A\"", "W18"))
-        .hasMessageContaining("can't do lessons W17 of shards without D");
-    assertThatNoException().isThrownBy(() -> shards("\"A\"", "W17 W18"));
-    assertThatNoException().isThrownBy(() -> shards("\"A\", \"D\"", "W18"));
+    assertThat(shards("\"A\"", "W18")).singleElement().asString().contains("\"W17\"");
+    assertThat(shards("\"A\"", "W17 W18")).isEmpty();
+    assertThat(shards("\"A\", \"D\"", "W18")).isEmpty();
   }
 
-  private void shards(String before, String leftOut) throws IOException {
+  private List<String> shards(String before, String leftOut) throws IOException {
     String json = "{\"labs\": [%s, {\"lab\": \"shards\", \"leaveOut\": \"%s\"}]}";
     Path file = course(json.formatted(before, "W0 W11 W12 W13 W14 W15 W16 " + leftOut));
-    RestartLessons.requirePartD(CourseFile.read(file, PROJECT, null), PROJECT);
+    return RestartLessons.warnings(CourseFile.read(file, PROJECT, null), PROJECT);
   }
 }
