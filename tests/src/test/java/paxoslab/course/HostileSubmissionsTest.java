@@ -192,7 +192,7 @@ class HostileSubmissionsTest {
         new Package("link-in-a-directory", "is a link", HostileSubmissionsTest::linkInside),
         new Package("link-as-submission", "is a link", HostileSubmissionsTest::linkItself),
         zip("path-that-climbs-out", "climbs out", "../PaxosPeer.java", "x"),
-        zip("absolute-path", "absolute path", "/tmp/PaxosPeer.java", "x"),
+        new Package("absolute-path", "absolute path", HostileSubmissionsTest::absolutePath),
         zip("path-of-windows", "absolute path", windows, "x"),
         zip("bomb", "more than 2 MB", "PaxosPeer.java", " ".repeat(50_000_000)),
         zip(
@@ -223,6 +223,12 @@ class HostileSubmissionsTest {
         });
   }
 
+  /** The path leads to a place that the test watches. */
+  private static Path absolutePath(Path parent) throws IOException {
+    String path = parent.resolve("PaxosPeer.java").toAbsolutePath().toString();
+    return zip("absolute-path", "", path, "x").packer.pack(parent);
+  }
+
   private static Path linkInside(Path parent) throws IOException {
     Path secret = Files.writeString(parent.resolve("secret"), PACKAGE);
     Path directory = Files.createDirectories(parent.resolve("linked"));
@@ -238,15 +244,26 @@ class HostileSubmissionsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("packages")
   void packageIsRefusedInASentence(Package attack) throws IOException {
-    Path folderOfOthers = Files.createDirectories(folder.resolve("others"));
     Path handedIn = attack.packer.pack(Files.createDirectories(folder.resolve("in")));
+    Map<Path, String> before = files();
 
     GradeResult result = grade(handedIn);
 
     assertThat(result.status()).as(result.reason()).isEqualTo(Status.NEEDS_A_LOOK);
     assertThat(result.earned()).isZero();
     assertThat(result.reason()).contains(attack.says).doesNotContain("\n");
-    assertThat(folderOfOthers).isEmptyDirectory();
+    assertThat(files()).as("nothing is unpacked, wherever its path leads").isEqualTo(before);
+  }
+
+  /** The contents of all files around the submission and the results. */
+  private Map<Path, String> files() throws IOException {
+    Map<Path, String> contents = new TreeMap<>();
+    try (Stream<Path> all = Files.walk(folder)) {
+      for (Path file : all.filter(Files::isRegularFile).toList()) {
+        contents.put(file, Files.readString(file, StandardCharsets.ISO_8859_1));
+      }
+    }
+    return contents;
   }
 
   /** A friendlier Env, and a processor that javac would run: neither counts. */
