@@ -9,10 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.ExploreResult.ShardData;
 import paxoslab.cli.ExploreText.Broken;
+import paxoslab.course.CourseException;
 import paxoslab.course.Shard;
 import paxoslab.diagnose.Hints;
 import paxoslab.explore.Coverage;
@@ -34,12 +35,12 @@ import paxoslab.junit.LessonResult;
 import paxoslab.junit.LessonRunner;
 import paxoslab.lab.InstalledLab;
 import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionException;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.ParseResult;
 
 @Command(
     name = "explore",
@@ -71,10 +72,13 @@ import picocli.CommandLine.TypeConversionException;
       "Exit status: 0 no rule was broken, 1 a rule was broken, 2 the lab could not run."
     })
 final class ExploreCommand extends LabCommand {
-  private static final Budget USUAL = new Budget(5_000, Budget.YEAR);
+  private static final SearchBudget USUAL = new SearchBudget(5_000, SearchBudget.YEAR);
 
   /** Runs of a lab with many servers take long. */
-  private static final Budget USUAL_OF_LAB = new Budget(5_000, Duration.ofSeconds(90));
+  private static final SearchBudget USUAL_OF_LAB = new SearchBudget(5_000, Duration.ofSeconds(90));
+
+  private static final String[] SEARCH_OPTIONS =
+      "--solution --lab --peers --proposers --ballots --budget --seed --crashes --jobs".split(" ");
 
   @Option(
       names = "--solution",
@@ -116,11 +120,11 @@ final class ExploreCommand extends LabCommand {
   @Option(
       names = "--budget",
       paramLabel = "TIME|RUNS",
-      converter = BudgetReader.class,
+      converter = SearchBudget.Reader.class,
       description =
           "A time or a number of runs, such as 30s, 2m or 20000; default: 5000 runs, with --lab"
               + " at most 90 s, or all with --exhaustive.")
-  private @Nullable Budget budget;
+  private @Nullable SearchBudget budget;
 
   @Option(
       names = "--seed",
@@ -188,6 +192,12 @@ final class ExploreCommand extends LabCommand {
       throw new UserError("--shard shares out seeds, and --exhaustive has none; leave one out");
     }
     Scope scope = scope();
+    if (exhaustive) {
+      warnIfGiven("--exhaustive", "--seed", "--jobs");
+    }
+    if (json) {
+      warnIfGiven("--json", "--hints");
+    }
     Solution found = Assignment.of(crashes ? Part.D : Part.A).solution(solution, root());
     if (!found.refusals().isEmpty()) {
       throw new UserError(found.refusals().get(0) + "; \"./lab test\" lists all");
@@ -197,9 +207,27 @@ final class ExploreCommand extends LabCommand {
       print(
           json
               ? Json.text(text.result(shardResult(text, part, found)))
-              : text.report(
-                  palette(), again(solution), hints == null ? GradedSuite.hints() : hints));
+              : text.report(palette(), again(solution), hints(assignment)));
       return text.broken() == null ? Main.PASSED : Main.FAILED;
+    }
+  }
+
+  /** Scripts may pass options that have no effect, so they are no error. */
+  private void warnIfGiven(String mode, String... options) {
+    ParseResult line = spec.commandLine().getParseResult();
+    List<String> given = Stream.of(options).filter(line::hasMatchedOption).toList();
+    if (!given.isEmpty()) {
+      tell("warning: ignoring %s, which %s doesn't use".formatted(String.join(", ", given), mode));
+    }
+  }
+
+  /** The user's choice, or else the course's. A search needs nothing else of the course's file. */
+  private Hints hints(Assignment assignment) throws IOException {
+    try {
+      return hints == null ? CourseFile.in(root()).hints(assignment.lessons()) : hints;
+    } catch (CourseException | SolutionException e) {
+      tell("warning: using the default hints: " + e.getMessage());
+      return GradedSuite.hints();
     }
   }
 
@@ -217,13 +245,14 @@ final class ExploreCommand extends LabCommand {
           "--exhaustive, --shard and --json are for Paxos; leave them out with --lab "
               + its.name());
     }
+    warnIfGiven("lab " + its.name(), "--peers", "--proposers", "--ballots", "--jobs");
     Solution found = assignment.solution(solution, root());
     try (CarrierPool pool = new CarrierPool();
         Progress progress = progress()) {
       LessonRunner runner = new LessonRunner(found, pool);
       LessonMethod any = crashes ? withCrashes(its, runner) : AnyOperations.of(its);
       LabSearch search = new LabSearch(runner, any);
-      Budget most = budget == null ? USUAL_OF_LAB : budget;
+      SearchBudget most = budget == null ? USUAL_OF_LAB : budget;
       Optional<LessonResult> failure =
           search.firstFailure(seed, most.of(search::runs, Shard.WHOLE), progress);
       progress.clear();
@@ -236,7 +265,7 @@ final class ExploreCommand extends LabCommand {
       TraceFolder traces = new TraceFolder(TraceFolder.of(root()));
       traces.put(failure.get(), false);
       CodeLines code = new CodeLines(assignment.sources(solution, root()).quoted());
-      Hints told = hints == null ? GradedSuite.hints() : hints;
+      Hints told = hints(assignment);
       Report report = new Report(palette(), again(solution), traces::traceOf, told, code);
       print(report.text(new Grading(found.name(), found.sha256(), List.of(failure.get()))));
       return Main.FAILED;
@@ -258,8 +287,12 @@ final class ExploreCommand extends LabCommand {
     if (shard != null || exhaustive) {
       throw new UserError("--merge plays nothing; leave --shard and --exhaustive out");
     }
+    warnIfGiven("--merge", SEARCH_OPTIONS);
+    if (json) {
+      warnIfGiven("--json", "--hints");
+    }
     ExploreMerge all = ExploreMerge.of(merge.stream().map(this::file).toList());
-    print(json ? Json.text(all.result()) : all.report(palette()));
+    print(json ? Json.text(all.result()) : all.report(palette(), hints(Assignment.of(Part.A))));
     return all.result().found() == null ? Main.PASSED : Main.FAILED;
   }
 
@@ -336,33 +369,5 @@ final class ExploreCommand extends LabCommand {
     }
     String name = exhaustive ? "all" : String.valueOf(failing.trace().header().seed());
     return Broken.write(failing, shorten.apply(failing), schedules, output(), name);
-  }
-
-  /** The limits on a search, which ends at the first that it reaches. */
-  private record Budget(int runs, Duration time) {
-    /** Longer than any search. */
-    private static final Duration YEAR = Duration.ofDays(365);
-
-    /** True until a search that begins now, and counts its runs, has reached a limit. */
-    BooleanSupplier of(LongSupplier played, Shard part) {
-      long begin = System.nanoTime();
-      int most = part.share(runs);
-      return () -> played.getAsLong() < most && System.nanoTime() - begin < time.toNanos();
-    }
-  }
-
-  /** Reads {@code 5000}, {@code 30s}, {@code 2m} or {@code 1h}. */
-  private static final class BudgetReader implements ITypeConverter<Budget> {
-    @Override
-    public Budget convert(String text) {
-      if (text.matches("[1-9]\\d{0,5}[smh]")) {
-        return new Budget(Integer.MAX_VALUE, Duration.parse("PT" + text));
-      } else if (text.matches("[1-9]\\d{0,8}")) {
-        return new Budget(Integer.parseInt(text), Budget.YEAR);
-      }
-      throw new TypeConversionException(
-          "'%s' is neither a number of runs, such as 5000, nor a time, such as 30s or 2m"
-              .formatted(text));
-    }
   }
 }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.ExploreResult.Covered;
 import paxoslab.cli.ExploreResult.FoundRun;
 import paxoslab.cli.ExploreResult.ShardData;
+import paxoslab.diagnose.Hints;
 import paxoslab.grade.Palette;
 
 /** Combines the shards of one search; {@code one} is any of them. */
@@ -104,7 +105,7 @@ record ExploreMerge(ExploreResult result, ShardData one) {
     return all;
   }
 
-  String report(Palette palette) {
+  String report(Palette palette, Hints hints) {
     FoundRun first = result.found();
     List<String> missing = Objects.requireNonNullElse(result.missing(), List.of());
     StringBuilder out = new StringBuilder();
@@ -125,7 +126,8 @@ record ExploreMerge(ExploreResult result, ShardData one) {
       out.append('\n');
       for (FoundRun run : requireNonNull(result.findings())) {
         String where = run.where() == null ? "" : "  " + run.where();
-        out.append("  seed %-10d %s: %s%s\n".formatted(run.seed(), run.rule(), run.text(), where));
+        String found = hints == Hints.NONE ? run.text() : run.rule() + ": " + run.text() + where;
+        out.append("  seed %-10d %s\n".formatted(run.seed(), found));
       }
       out.append("\n  Again           ").append(again(first)).append('\n');
     }

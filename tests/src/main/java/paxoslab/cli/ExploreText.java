@@ -68,7 +68,9 @@ record ExploreText(
     out.append(
         broken == null
             ? palette.good("no rule broke")
-            : palette.bad("the last one broke " + broken.finding().rule()));
+            : palette.bad(
+                "the last one broke "
+                    + (hints == Hints.NONE ? "a rule" : broken.finding().rule())));
     out.append("\n");
     return exhaustive == null ? out + tables(result(null)) : out.toString();
   }
