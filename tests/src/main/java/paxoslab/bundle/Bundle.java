@@ -25,6 +25,7 @@ import paxoslab.solution.StaffPeers;
  * @param leftOut the number of files left out, by directory or by name
  * @param problems the reasons why it must not be handed out; empty if it may
  * @param untracked files that would be included if git tracked them
+ * @param unreadable files that aren't text, such as pictures: the check can't vouch for them
  * @param comparedWith the number of the staff's files with which everything was compared
  */
 public record Bundle(
@@ -33,6 +34,7 @@ public record Bundle(
     SortedMap<String, Integer> leftOut,
     List<Problem> problems,
     List<String> untracked,
+    List<String> unreadable,
     int comparedWith) {
   private static final String NAME = "paxos-lab";
 
@@ -83,27 +85,28 @@ public record Bundle(
     }
     for (Map.Entry<String, byte[]> page : files.entrySet()) {
       if (page.getKey().endsWith(".md")) {
-        String text = new String(page.getValue(), StandardCharsets.UTF_8);
+        String text = FileTexts.of(page.getValue());
         page.setValue(untaught.fitted(page.getKey(), text).getBytes(StandardCharsets.UTF_8));
       }
     }
     leftOut.keySet().removeAll(others.keySet());
     StaffTexts staff = StaffTexts.of(root);
-    List<Problem> problems = problems(files, jars, staff);
+    LeakCheck leaks = new LeakCheck(staff);
+    List<Problem> problems = problems(files, jars, leaks);
     if (!files.containsKey(PEER) && !untaught.has(PEER)) {
       problems.add(new Problem(PEER, 0, "missing; put the stub back"));
     }
+    List<String> unreadable = List.copyOf(leaks.unreadable());
     files.putAll(jars.files());
     String folder = folder(files);
     files.put(LabFiles.NAME, LabFiles.of(files, Optional.of(made)).text());
     List<String> untracked =
         ProjectFiles.untracked(root).stream().filter(StudentTree::holds).toList();
-    return new Bundle(folder, files, leftOut, problems, untracked, staff.files());
+    return new Bundle(folder, files, leftOut, problems, untracked, unreadable, staff.files());
   }
 
-  private static List<Problem> problems(Map<String, byte[]> files, LabJars jars, StaffTexts staff)
+  private static List<Problem> problems(Map<String, byte[]> files, LabJars jars, LeakCheck leaks)
       throws IOException {
-    LeakCheck leaks = new LeakCheck(staff);
     List<Problem> problems = new ArrayList<>();
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
       String path = file.getKey();
@@ -112,8 +115,7 @@ public record Bundle(
         problems.addAll(leaks.check(path, file.getValue()));
       }
       if (path.startsWith(STUB) && path.endsWith(".java")) {
-        String text = new String(file.getValue(), StandardCharsets.UTF_8);
-        problems.addAll(StubCheck.check(path, text));
+        problems.addAll(StubCheck.check(path, FileTexts.of(file.getValue())));
       }
     }
     for (Map.Entry<String, byte[]> file : jars.own().entrySet()) {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +89,18 @@ record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
 
   boolean isUntouched(String path, byte[] content) {
     return sum(content).equals(sums.get(path));
+  }
+
+  /** The listed files that have other contents in a tree. */
+  List<String> edited(Path tree) throws IOException {
+    List<String> edited = new ArrayList<>();
+    for (String path : sums.keySet()) {
+      Path file = tree.resolve(path);
+      if (Files.isRegularFile(file) && !isUntouched(path, Files.readAllBytes(file))) {
+        edited.add(path);
+      }
+    }
+    return edited;
   }
 
   /** True for a place where students write: an update never replaces their text there. */

@@ -9,11 +9,14 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import paxoslab.lab.HarnessCompiler;
 
 /** Searches a file for the staff's material: by its content, whatever the file's name. */
@@ -23,10 +26,13 @@ final class LeakCheck {
   private static final byte[] ZIP = {'P', 'K', 3, 4};
   private static final byte[] GZIP = {0x1f, (byte) 0x8b};
 
+  private static final byte[] BZIP2 = {'B', 'Z', 'h'};
+
   /** The part of a compressed file that is checked; one that holds more is refused. */
   private static final int MOST_UNPACKED = 64 << 20;
 
   private final StaffTexts staff;
+  private final SortedSet<String> unreadable = new TreeSet<>();
 
   /** Text that must not occur anywhere, with the reason; {@code %s} is the text that was found. */
   private final Map<Pattern, String> everywhere = new LinkedHashMap<>();
@@ -74,10 +80,21 @@ final class LeakCheck {
       return jar(path, content);
     } else if (startsWith(content, ZIP)) {
       return List.of(new Problem(path, 0, "an archive, which can't be checked; unpack it"));
-    } else if (startsWith(content, GZIP)) {
+    } else if (startsWith(content, GZIP) || startsWith(content, BZIP2)) {
       return compressed(path, content);
+    } else if (!FileTexts.isText(content)) {
+      unreadable.add(path);
     }
-    return text(path, new String(content, StandardCharsets.UTF_8));
+    return FileTexts.readings(content).stream()
+        .map(text -> text(path, text))
+        .filter(problems -> !problems.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  /** The files so far that aren't text: only what they hold as plain text was searched. */
+  SortedSet<String> unreadable() {
+    return unreadable;
   }
 
   /** The same for a file in one of the lab's jars, where compiled classes belong. */
@@ -101,7 +118,11 @@ final class LeakCheck {
   }
 
   private List<Problem> compressed(String path, byte[] content) {
-    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(content))) {
+    InputStream bytes = new ByteArrayInputStream(content);
+    try (InputStream in =
+        startsWith(content, GZIP)
+            ? new GZIPInputStream(bytes)
+            : new BZip2CompressorInputStream(bytes, true)) {
       byte[] unpacked = in.readNBytes(MOST_UNPACKED);
       return in.read() < 0
           ? check(path, unpacked)
@@ -116,8 +137,7 @@ final class LeakCheck {
     staff
         .runs()
         .find(text)
-        .map(hit -> new Problem(path, hit.line(), "\"" + hit.run() + "\" is from " + hit.origin()))
-        .ifPresent(problems::add);
+        .ifPresent(hit -> problems.add(new Problem(path, hit.line(), hit.what())));
     search(path, text, everywhere, problems);
     if (TRACE.matcher(text).find()) {
       search(path, text, IN_TRACES, problems);

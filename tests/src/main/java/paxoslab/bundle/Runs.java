@@ -1,6 +1,7 @@
 package paxoslab.bundle;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -31,7 +32,10 @@ final class Runs {
   private final Set<String> beginnings = new HashSet<>();
   private final Set<String> common = new LinkedHashSet<>();
 
-  record Hit(int line, String run, String origin) {}
+  private final Map<List<String>, String> originByFile = new HashMap<>();
+
+  /** Where a text has guarded words, and which; line 0 is the text as a whole. */
+  record Hit(int line, String what) {}
 
   /** Permits a text: students know its runs anyway. */
   void allow(String text) {
@@ -69,6 +73,14 @@ final class Runs {
         .putIfAbsent(words.run(0, words.size()), origin);
   }
 
+  /** Guards a file against whole copies only: its parts resemble files that students get. */
+  void guardFile(String origin, String text) {
+    TextTokens words = TextTokens.of(text);
+    if (words.size() >= LENGTH) {
+      originByFile.putIfAbsent(words.words(), origin);
+    }
+  }
+
   Optional<Hit> find(String text) {
     TextTokens words = TextTokens.of(text);
     for (int i = 0; i + BEGINNING <= words.size(); i++) {
@@ -81,12 +93,13 @@ final class Runs {
           String run = words.run(i, length);
           String origin = runs.getValue().get(run);
           if (origin != null) {
-            return Optional.of(new Hit(words.lines().get(i), run, origin));
+            return Optional.of(new Hit(words.lines().get(i), "\"" + run + "\" is from " + origin));
           }
         }
       }
     }
-    return Optional.empty();
+    return Optional.ofNullable(originByFile.get(words.words()))
+        .map(file -> new Hit(0, "a copy of " + file));
   }
 
   /**

@@ -28,6 +28,7 @@ public record StaffPackage(String folder, SortedMap<String, byte[]> files) {
           "lab.cmd",
           "labs/",
           "lessons/src/",
+          "reference-solution/src/durable/",
           "reference-solution/src/faults/",
           "reference-solution/src/main/");
 

@@ -2,7 +2,6 @@ package paxoslab.bundle;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +42,7 @@ record StaffTexts(Runs runs, Set<String> types, Set<String> hidden, Set<String> 
     for (String folder : List.of(STAFF, "tests/src/test", "visualizer/src/test")) {
       for (String file : ProjectFiles.found(root.resolve(folder))) {
         if (folder.equals(STAFF) || PEERS.matcher(file).find()) {
-          runs.guard(folder + "/" + file, Files.readString(root.resolve(folder).resolve(file)));
+          runs.guard(folder + "/" + file, FileTexts.read(root.resolve(folder).resolve(file)));
           files++;
         }
       }
@@ -53,17 +52,21 @@ record StaffTexts(Runs runs, Set<String> types, Set<String> hidden, Set<String> 
       // The code that the stub and the solution have in common.
       for (String folder : List.of(InstalledLab.STUB, InstalledLab.API)) {
         for (String file : ProjectFiles.found(lab.resolve(folder))) {
-          runs.allow(Files.readString(lab.resolve(folder).resolve(file)));
+          runs.allow(FileTexts.read(lab.resolve(folder).resolve(file)));
         }
       }
     }
     for (String name : Labs.names(root)) {
       Path solution = root.resolve(Labs.FOLDER).resolve(name).resolve(InstalledLab.REFERENCE);
       for (String file : ProjectFiles.found(solution)) {
-        runs.guard(name + "'s solution, " + file, Files.readString(solution.resolve(file)));
+        runs.guard(name + "'s solution, " + file, FileTexts.read(solution.resolve(file)));
         files++;
       }
+      for (String part : List.of("faults", "hidden")) {
+        guardFiles(runs, root, Labs.FOLDER + "/" + name + "/" + part);
+      }
     }
+    guardFiles(runs, root, HIDDEN);
     Set<String> faults = new TreeSet<>();
     for (FaultFile fault : FaultFile.all(root.resolve(STAFF + "/faults"))) {
       faults.add(fault.name());
@@ -72,7 +75,7 @@ record StaffTexts(Runs runs, Set<String> types, Set<String> hidden, Set<String> 
     Set<String> hidden = new TreeSet<>();
     for (String file : ProjectFiles.found(root.resolve(HIDDEN))) {
       hidden.add(typeOf(file));
-      String text = Files.readString(root.resolve(HIDDEN).resolve(file));
+      String text = FileTexts.read(root.resolve(HIDDEN).resolve(file));
       TITLE
           .matcher(text)
           .results()
@@ -88,10 +91,16 @@ record StaffTexts(Runs runs, Set<String> types, Set<String> hidden, Set<String> 
    */
   private static void allowStubs(Runs runs, Path folder) throws IOException {
     for (String file : ProjectFiles.found(folder)) {
-      String text = Files.readString(folder.resolve(file));
+      String text = FileTexts.read(folder.resolve(file));
       if (file.endsWith(".java") && StubCheck.check(file, text).isEmpty()) {
         runs.allow(COMMENT.matcher(text).replaceAll(" "));
       }
+    }
+  }
+
+  private static void guardFiles(Runs runs, Path root, String folder) throws IOException {
+    for (String file : ProjectFiles.found(root.resolve(folder))) {
+      runs.guardFile(folder + "/" + file, FileTexts.read(root.resolve(folder).resolve(file)));
     }
   }
 

@@ -128,7 +128,7 @@ public final class StudentLabs {
   private static byte[] content(InstalledLab lab, String path) throws IOException {
     Path file = lab.folder().resolve(path);
     return path.equals(InstalledLab.HANDOUT)
-        ? handout(lab.inCourse(Files.readString(file))).getBytes(StandardCharsets.UTF_8)
+        ? handout(lab.inCourse(FileTexts.read(file))).getBytes(StandardCharsets.UTF_8)
         : Files.readAllBytes(file);
   }
 

@@ -1,7 +1,6 @@
 package paxoslab.bundle;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -33,6 +32,7 @@ public final class TreeUpdate {
 
   private static final String CHANGELOG = "CHANGELOG.md";
   private static final String UPDATE = "update";
+  private static final String UNDO = "undo";
 
   /** In the zip: what the change wrote, to tell later whether somebody has edited it since. */
   private static final String WRITTEN = ".written";
@@ -53,11 +53,11 @@ public final class TreeUpdate {
     CHANGED,
     /** The lab no longer has it. */
     DELETED,
-    /** The student had edited this file of the lab. */
+    /** The student's version of this file was replaced, and is in the backup. */
     EDIT_REPLACED,
     /** Both the lab and the student changed it: the student's stays. */
     EDIT_KEPT,
-    /** The lab no longer has it, but the student had edited it: it stays. */
+    /** A file of the older lab that the student had edited: it stays where it is. */
     EDIT_LEFT
   }
 
@@ -117,14 +117,24 @@ public final class TreeUpdate {
           older + " holds no lab-skeleton with your peer; name the folder of the older lab");
     }
     LabFiles handedOut = LabFiles.in(older);
+    LabFiles current = LabFiles.in(tree);
     TreeUpdate update = new TreeUpdate(tree, older);
     for (String place : LabFiles.STUDENTS) {
       for (String file : ProjectFiles.found(older.resolve(place))) {
         String path = place + file;
         byte[] content = Files.readAllBytes(older.resolve(path));
         if (!handedOut.isUntouched(path, content)) {
-          update.put(path, read(tree.resolve(path)), content);
+          Optional<byte[]> here = read(tree.resolve(path));
+          if (here.isPresent() && !current.isUntouched(path, here.get()) && !same(here, content)) {
+            update.add(Fate.EDIT_REPLACED, path);
+          }
+          update.put(path, here, content);
         }
+      }
+    }
+    for (String path : handedOut.edited(older)) {
+      if (!LabFiles.isStudents(path)) {
+        update.add(Fate.EDIT_LEFT, path);
       }
     }
     return update;
@@ -143,9 +153,15 @@ public final class TreeUpdate {
       for (String path : written.sums().keySet()) {
         Optional<byte[]> here = read(tree.resolve(path));
         Optional<byte[]> before = read(kept.getPath(path));
-        if (LabFiles.isStudents(path)
-            && here.isPresent()
-            && !written.isUntouched(path, here.get())) {
+        boolean edited = here.isPresent() && !written.isUntouched(path, here.get());
+        // The jars that an update deletes stay while a lab runs from them.
+        if (edited
+            && !LabFiles.isStudents(path)
+            && !path.startsWith(LabJars.LIB)
+            && !before.map(old -> same(here, old)).orElse(false)) {
+          undone.add(Fate.EDIT_REPLACED, path);
+        }
+        if (edited && LabFiles.isStudents(path)) {
           undone.add(Fate.EDIT_KEPT, path);
         } else if (before.isPresent()) {
           undone.put(path, here, before.get());
@@ -154,9 +170,15 @@ public final class TreeUpdate {
         }
       }
     }
-    undone.apply("undo");
+    undone.apply(UNDO);
     Files.delete(zip);
     return Optional.of(undone);
+  }
+
+  /** The zip with the old contents, relative to the tree; valid once the change was applied. */
+  public Path backup() {
+    String name = from == null ? UNDO : UPDATE;
+    return tree.relativize(zip(tree, name, count(tree, name)));
   }
 
   /** The bundle or the older tree; empty if an update is taken back. */
@@ -169,7 +191,7 @@ public final class TreeUpdate {
     return paths.getOrDefault(fate, new TreeSet<>());
   }
 
-  /** The lines that are new in the changelog. */
+  /** The entries that are new in the changelog, each on one line. */
   public List<String> news() {
     return news;
   }
@@ -179,12 +201,12 @@ public final class TreeUpdate {
     return files.isEmpty();
   }
 
-  /** Changes the files; returns the zip with the old contents, relative to the tree. */
-  public Path apply() throws IOException {
-    return apply(UPDATE);
+  /** Changes the files. */
+  public void apply() throws IOException {
+    apply(UPDATE);
   }
 
-  private Path apply(String name) throws IOException {
+  private void apply(String name) throws IOException {
     Path zip = zip(tree, name, count(tree, name) + 1);
     SortedMap<String, byte[]> old = new TreeMap<>();
     SortedMap<String, byte[]> next = new TreeMap<>();
@@ -210,7 +232,6 @@ public final class TreeUpdate {
         }
       }
     }
-    return tree.relativize(zip);
   }
 
   /** Without its files a lab's folder must go as well, or it would count as a lab. */
@@ -291,13 +312,8 @@ public final class TreeUpdate {
     files.put(path, Optional.of(content));
     add(here.isPresent() ? Fate.CHANGED : Fate.ADDED, path);
     if (path.equals(CHANGELOG)) {
-      List<String> known = lines(here.orElse(new byte[0]));
-      lines(content).stream().filter(line -> !known.contains(line)).forEach(news::add);
+      news.addAll(Changelog.news(here.orElse(new byte[0]), content));
     }
-  }
-
-  private static List<String> lines(byte[] text) {
-    return new String(text, StandardCharsets.UTF_8).lines().toList();
   }
 
   private static boolean same(Optional<byte[]> here, byte[] content) {

@@ -1,13 +1,13 @@
 package paxoslab.cli;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.Autograder;
 import paxoslab.bundle.ZipFile;
+import paxoslab.intake.DecodedText;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.OwnLessons;
 import picocli.CommandLine.Command;
@@ -82,7 +82,7 @@ final class AutograderCommand extends ZipCommand {
     if (!Files.isRegularFile(file)) {
       throw new UserError(file + ": no such file; give one with the secret in its one line");
     }
-    List<String> lines = Files.readString(file, StandardCharsets.UTF_8).strip().lines().toList();
+    List<String> lines = DecodedText.of(Files.readAllBytes(file)).text().strip().lines().toList();
     if (lines.size() != 1) {
       throw new UserError(
           "%s has %d lines; write the secret, a long random text, in one"

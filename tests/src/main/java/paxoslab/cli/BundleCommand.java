@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.bundle.Bundle;
@@ -30,17 +31,19 @@ import picocli.CommandLine.Parameters;
       "",
       "Students unpack it and run ./lab: it holds the lab as jars, and needs a JDK, but",
       "neither Maven nor a network. Of the files that git tracks it holds those for",
-      "students, as they are on disk. The command first compares every file with the",
+      "students, as they are on disk. The command first compares all text with the",
       "solution, the known faults and the tests' peers, refuses a stub that was edited,",
       "and plays a lesson in the finished bundle. If a file changes, the folder in the",
       "zip gets another name, so that students can unpack a corrected lab beside the",
       "one they work in. The handout gets the course's name, dates and points from",
       "course.json, of which students get a copy without secrets and hidden lessons.",
+      "It can't read pictures and other binary files, and says which it didn't check.",
       "Exit status: 0 written, 1 the bundle would contain staff material, 2 the command",
       "could not run."
     })
 final class BundleCommand extends ZipCommand {
   private static final int MOST_TOLD = 20;
+  private static final Pattern PICTURE = Pattern.compile("(?i)\\.(?:png|jpe?g|gif|webp)$");
 
   @Parameters(paramLabel = "OUT.zip", description = "The file to write.")
   private Path out;
@@ -93,6 +96,13 @@ final class BundleCommand extends ZipCommand {
       tell("warning: left out, because git doesn't track it; \"git add\" what students need:");
       bundle.untracked().forEach(path -> err().println("  " + path));
     }
+    List<String> opaque =
+        bundle.unreadable().stream().filter(path -> !PICTURE.matcher(path).find()).toList();
+    int pictures = bundle.unreadable().size() - opaque.size();
+    if (!opaque.isEmpty()) {
+      tell("warning: not text, so not checked for staff material; check it yourself:");
+      opaque.forEach(path -> err().println("  " + path));
+    }
     byte[] zip = bundle.zip();
     ZipFile.write(file, zip, force);
     out().printf("%s: %d files, %s%n", out, bundle.files().size(), size(zip.length));
@@ -105,9 +115,13 @@ final class BundleCommand extends ZipCommand {
     if (bundle.files().contains(StaffPeers.BELOW)) {
       out().println("holds     the staff's Raft, as classes: course.json asks for it");
     }
-    String proved =
-        "proved    no text of %d staff files is in it; the stub is untouched; lesson %s runs%n";
-    out().printf(proved, bundle.comparedWith(), lesson);
+    out()
+        .printf(
+            "checked   no text file has a passage of the %d staff files%n", bundle.comparedWith());
+    out().printf("          the stubs are untouched, and test %s runs%n", lesson);
+    if (pictures > 0) {
+      out().printf("unchecked %d pictures%n", pictures);
+    }
     return Main.PASSED;
   }
 

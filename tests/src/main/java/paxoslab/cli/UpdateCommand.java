@@ -70,25 +70,27 @@ final class UpdateCommand extends LabCommand {
             : TreeUpdate.to(Optional.ofNullable(bundle).map(this::file), root);
     if (update.isEmpty()) {
       out().println("Nothing to do: this lab has all that is in " + source(update) + ".");
+      listLeft(update);
       return Main.PASSED;
     }
-    Path before = update.apply();
+    update.apply();
     String done =
         older != null
             ? "Your files are copied from %s."
             : "The lab is updated from %s; your own files are as they were.";
     out().println(done.formatted(source(update)));
     list(update);
-    update.news().forEach(line -> out().println("  " + line));
+    if (!update.news().isEmpty()) {
+      out().println("New in CHANGELOG.md:");
+      update.news().forEach(entry -> printWrapped("  " + entry));
+    }
+    listReplaced(update);
     list(
-        "You had edited these files of the lab, which are new now. Yours are in\n" + before + ":",
-        update.paths(Fate.EDIT_REPLACED));
-    list(
-        "Yours stay, and the lab's new versions are in " + TreeUpdate.NEW + ":",
+        "You had edited these files, so they are unchanged. The lab's new versions are\nin "
+            + TreeUpdate.NEW
+            + ":",
         update.paths(Fate.EDIT_KEPT));
-    list(
-        "The lab no longer has these files. They stay, because you had edited them:",
-        update.paths(Fate.EDIT_LEFT));
+    listLeft(update);
     if (Files.exists(root.resolve(".git"))) {
       out().println("Commit this update before you pull or push.");
     }
@@ -101,10 +103,27 @@ final class UpdateCommand extends LabCommand {
         TreeUpdate.undo(root).orElseThrow(() -> new UserError("there is no update to take back"));
     out().println("The last update is taken back.");
     list(update);
+    listReplaced(update);
     list(
         "You have changed these files since, so they stay as they are:",
         update.paths(Fate.EDIT_KEPT));
     return Main.PASSED;
+  }
+
+  private void listReplaced(TreeUpdate update) {
+    list(
+        "You had edited these files, which were replaced. Your versions are in\n"
+            + update.backup()
+            + ":",
+        update.paths(Fate.EDIT_REPLACED));
+  }
+
+  private void listLeft(TreeUpdate update) {
+    list(
+        older == null
+            ? "The lab no longer has these files. They stay, because you had edited them:"
+            : "You had also edited these files of the old lab, which were not copied:",
+        update.paths(Fate.EDIT_LEFT));
   }
 
   private static String source(TreeUpdate update) {

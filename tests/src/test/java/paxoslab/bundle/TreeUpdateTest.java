@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -153,7 +155,8 @@ class TreeUpdateTest {
     Map<String, String> before = texts(tree);
 
     TreeUpdate update = TreeUpdate.to(Optional.of(unpacked("new", SECOND)), tree);
-    assertThat(update.apply()).hasToString(".lab/before-update-1.zip");
+    update.apply();
+    assertThat(update.backup()).hasToString(".lab/before-update-1.zip");
     assertThat(update.paths(Fate.EDIT_REPLACED)).containsExactly("handout.md");
 
     assertThat(TreeUpdate.undo(tree)).isPresent();
@@ -172,6 +175,47 @@ class TreeUpdateTest {
     TreeUpdate.to(Optional.of(folder.resolve("new.zip")), tree).apply();
 
     assertThat(tree.resolve(STORE)).hasContent("my store");
+  }
+
+  @Test
+  void undoNamesTheEditsThatItReplacesAndKeepsThem() throws IOException {
+    Path tree = unpacked("mine", FIRST);
+    TreeUpdate.to(Optional.of(zip("new.zip", SECOND)), tree).apply();
+    Files.writeString(tree.resolve("docs/come.md"), "my notes");
+
+    TreeUpdate undone = TreeUpdate.undo(tree).orElseThrow();
+
+    assertThat(undone.paths(Fate.EDIT_REPLACED)).containsExactly("docs/come.md");
+    try (FileSystem backup = FileSystems.newFileSystem(tree.resolve(undone.backup()))) {
+      assertThat(backup.getPath("docs/come.md")).hasContent("my notes");
+    }
+  }
+
+  @Test
+  void copyFromAnOlderLabNamesTheWorkThatItReplacesOrLeavesBehind() throws IOException {
+    Path old = unpacked("old", FIRST);
+    Path tree = unpacked("new", SECOND);
+    for (String path : List.of(PEER, STORE, "handout.md")) {
+      Files.writeString(old.resolve(path), "last week");
+    }
+    Files.writeString(tree.resolve(PEER), "today");
+
+    TreeUpdate update = TreeUpdate.from(old, tree);
+
+    assertThat(update.paths(Fate.EDIT_REPLACED)).containsExactly(PEER);
+    assertThat(update.paths(Fate.EDIT_LEFT)).containsExactly("handout.md");
+  }
+
+  @Test
+  void newsAreWholeEntriesOfTheChangelogHoweverItsLinesAreBroken() throws IOException {
+    String before = "# Changes\r\n\r\n- Leaders wait\r\n  longer.\r\n- Traces are\r\n  small.\r\n";
+    String after =
+        "# Changes\n## Week 5\nA vote is\nfairer.\n\n- Leaders\n  wait longer.\n- Traces are\n  tiny.\n";
+    Path tree = unpacked("mine", Map.of("CHANGELOG.md", before));
+
+    assertThat(
+            TreeUpdate.to(Optional.of(zip("new.zip", Map.of("CHANGELOG.md", after))), tree).news())
+        .containsExactly("## Week 5", "A vote is fairer.", "- Traces are tiny.");
   }
 
   @Test

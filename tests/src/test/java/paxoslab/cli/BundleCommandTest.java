@@ -47,6 +47,7 @@ class BundleCommandTest {
   @Test
   void playsALessonInTheBundleAndTellsWhatItWroteAndLeftOut() throws Exception {
     tree.complete();
+    tree.put("docs/slides.pdf", "%PDF-1.7");
     track();
     tree.put("docs/gallery/yours/01-new.jsonl", "");
 
@@ -58,12 +59,14 @@ class BundleCommandTest {
         .containsPattern("sha256    [0-9a-f]{64}\\R")
         .containsPattern(
             "left out  lab-skeleton/ 1, notes-for-staff.md, reference-solution/ \\d+, ")
-        .containsPattern("no text of \\d+ staff files is in it; .*; lesson A01 runs\\R");
+        .containsPattern("checked   .* \\d+ staff files\\R.* A01 runs\\R");
     assertThat(lab.err())
         .isEqualTo(
             """
             lab bundle: warning: left out, because git doesn't track it; "git add" what students need:
               docs/gallery/yours/01-new.jsonl
+            lab bundle: warning: not text, so not checked for staff material; check it yourself:
+              docs/slides.pdf
             """);
     assertThat(root.resolve("out.zip")).isNotEmptyFile();
   }

@@ -1,0 +1,52 @@
+package paxoslab.bundle;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import paxoslab.intake.DecodedText;
+
+/** The text in a file, however it was saved. */
+final class FileTexts {
+  /** Control characters that text has no use for; a PDF may lack them and still be unreadable. */
+  private static final Pattern BINARY = Pattern.compile("[\\x01-\\x07\\x0e-\\x19]|\\A%PDF-");
+
+  /** What web pages, notebooks, terminal logs and numbered listings put between the words. */
+  private static final Pattern MARKUP =
+      Pattern.compile(
+          "(?m)</?[a-z][^<>\\n]*>|&#?\\w+;|\\\\(?:[nrt]|u\\p{XDigit}{4})|\\e\\[[\\d;]*m|^ *\\d+\\b");
+
+  private FileTexts() {}
+
+  /** The text in any common encoding, with line feeds for line ends. */
+  static String of(byte[] content) {
+    // Without its zero bytes, ASCII in UTF-16 or UTF-32 is readable wherever in the file it is.
+    return DecodedText.of(content)
+        .text()
+        .replace("\0", "")
+        .replace("\r\n", "\n")
+        .replace('\r', '\n');
+  }
+
+  static String read(Path file) throws IOException {
+    return of(Files.readAllBytes(file));
+  }
+
+  /** All readings of a file that could show copied source code; each keeps the lines. */
+  static List<String> readings(byte[] content) {
+    // A shell may append one encoding to another, and then the file's first bytes mislead.
+    String bytewise = new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
+    return Stream.of(of(content), bytewise)
+        .flatMap(text -> Stream.of(text, MARKUP.matcher(text).replaceAll(" ")))
+        .distinct()
+        .toList();
+  }
+
+  /** False for a picture, a document or an archive, whose words a search can't see. */
+  static boolean isText(byte[] content) {
+    return !BINARY.matcher(of(content)).find();
+  }
+}
