@@ -164,8 +164,9 @@ record GradeReport(
           "%s is damaged, so the files above lack this submission; grade it again with --regrade %s"
               .formatted(surroundings.named(results.file(name)), GradeProgress.shown(name)));
     }
+    boolean hasOpenDates = warnings.tellUnreadDates(students);
     return new Written(
-        look.isEmpty() && damaged.isEmpty() ? Main.PASSED : Main.FAILED,
+        look.isEmpty() && damaged.isEmpty() && !hasOpenDates ? Main.PASSED : Main.FAILED,
         students,
         students.stream().filter(grade -> !book.isWhole(grade)).toList());
   }

@@ -1,7 +1,9 @@
 package paxoslab.cli;
 
+import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -77,13 +79,6 @@ record GradeWarnings(
     if (sheet.platform() == Platform.CANVAS) {
       tellGroups(grades);
     }
-    String trouble = sheet.timeTrouble(rubric.zone());
-    if (!trouble.isEmpty()) {
-      warn(
-          "%s's times of submission don't count: %s. Export the table again with English as your"
-              + " language in %1$s, or add a column \"submitted\" to it",
-          platform, trouble);
-    }
     int points = grades.stream().mapToInt(grade -> grade.result().points()).max().orElse(0);
     String most = sheet.maximum().stripTrailingZeros().toPlainString();
     List<String> above =
@@ -140,13 +135,55 @@ record GradeWarnings(
     }
   }
 
+  /**
+   * Names the dates that can't be read, whether they keep a grade open or not.
+   *
+   * @return true if a grade is open because of them
+   */
+  boolean tellUnreadDates(List<Grade> grades) {
+    PrintWriter out = surroundings.out();
+    List<String> open =
+        grades.stream()
+            .filter(grade -> !grade.unreadDates().isEmpty())
+            .map(grade -> grade.student().name())
+            .toList();
+    List<String> cells =
+        grades.stream()
+            .sorted(Comparator.comparing(grade -> grade.unreadDates().isEmpty()))
+            .flatMap(grade -> grade.student().dateNotes().unread().stream())
+            .distinct()
+            .toList();
+    if (!open.isEmpty()) {
+      out.printf("%nNo grade yet, because a date is unclear: %s%n", GradeProgress.some(open));
+    }
+    rubric.late().unclear().forEach(field -> warn("%s", field));
+    if (!cells.isEmpty()) {
+      PeopleReport.print(
+          out,
+          open.isEmpty()
+              ? "These dates can't be read, but change no score:"
+              : "These dates can't be read:",
+          cells);
+      out.println(
+          "Write them as in 2026-10-12 23:59 into a column \"submitted\" or \"due\" of the roster,");
+      out.println("or export the table in English. Then run this command again with --roster.");
+    }
+    return !open.isEmpty();
+  }
+
   /** Lateness can cost nothing where nobody knows when a submission came. */
   private void tellNoTimes(List<Grade> grades) {
     List<Student> without =
-        grades.stream().map(Grade::student).filter(one -> one.submitted() == null).toList();
-    boolean costs =
-        rubric.late().percentPerDay() > 0 || rubric.late().mostDays() < Integer.MAX_VALUE;
-    if (costs && !without.isEmpty()) {
+        grades.stream()
+            .map(Grade::student)
+            .filter(one -> one.submitted() == null && one.dateNotes().unreadTime().isEmpty())
+            .toList();
+    if (!rubric.late().costs() || grades.isEmpty()) {
+      return;
+    }
+    if (grades.stream().allMatch(grade -> grade.due() == null && grade.unreadDates().isEmpty())) {
+      warn("the rubric has a late policy but no due date, so nobody counts as late; add \"due\"");
+    } else if (!without.isEmpty()) {
       warn(
           "no submission time is known of %d of %d, who don't count as late (%s); give %s as --roster",
           without.size(),

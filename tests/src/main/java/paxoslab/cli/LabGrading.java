@@ -235,7 +235,8 @@ final class LabGrading implements Closeable {
     Roster numbered = students;
     for (Worksheet sheet : worksheets) {
       forms.add(Form.of(sheet.platform()));
-      numbered = sheet.isMoodles() ? students.numbered(sheet, people) : numbered;
+      numbered =
+          sheet.isMoodles() || worksheets.size() == 1 ? students.numbered(sheet, people) : numbered;
     }
     var changes = PointChange.in(results, numbered, people, name());
     return report(forms, worksheets).write(submissions, numbered, changes, compared, replaced);

@@ -36,7 +36,8 @@ final class PeopleReport {
     return open.isEmpty() && twice.isEmpty() ? status : Math.max(status, Main.FAILED);
   }
 
-  private static void print(PrintWriter out, String head, List<String> lines) {
+  /** Prints the first few lines below a heading; nothing if there are none. */
+  static void print(PrintWriter out, String head, List<String> lines) {
     if (!lines.isEmpty()) {
       out.printf("%n%s%n", head);
     }

@@ -283,12 +283,4 @@ public final class CoursePeople {
     Map<Integer, String> doubts = doubts();
     return all.stream().map(who -> student(who).in(who, doubts.getOrDefault(who, ""))).toList();
   }
-
-  /** The students of a single table and a single download. */
-  Roster lookUp(RosterFile file, List<Student> handedIn) {
-    list(file);
-    works.handedIn("", handedIn, file);
-    handedIn.forEach(one -> works.place("", one.submission(), one.submission()));
-    return new LabStudents(this, "", file, handedIn, Roster.EMPTY).now();
-  }
 }

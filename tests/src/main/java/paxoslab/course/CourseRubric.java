@@ -221,7 +221,7 @@ public record CourseRubric(
   public @Nullable Instant closes(Collection<Student> students) {
     Instant last = due == null ? null : late.closes(due, late.freeDays());
     for (Student student : students) {
-      Instant own = student.due() == null ? due : student.due();
+      Instant own = student.dueOr(due);
       if (own == null) {
         return null;
       }

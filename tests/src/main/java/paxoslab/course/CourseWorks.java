@@ -108,7 +108,9 @@ final class CourseWorks {
           Work none = new Work(lab, folder, "", run, List.of(), null, false);
           Work old = works.getOrDefault(List.of(lab, folder), none);
           List<Integer> by = stated.by(folder, students.get(0).name(), old.by);
-          if (by.isEmpty() || keepsItsTeam(old)) {
+          if (by.isEmpty() && listsMembers(old, students)) {
+            by = members(old, students, handedIn);
+          } else if (by.isEmpty() || keepsItsTeam(old)) {
             by = old.by.isEmpty() ? team(folder) : old.by;
           }
           if (by.isEmpty()) {
@@ -125,6 +127,29 @@ final class CourseWorks {
       download.addAll(known.rows(table));
       known.table(List.copyOf(download));
     }
+  }
+
+  /** True if the download says who is in a team now, and no table of the staff has said it. */
+  private boolean listsMembers(Work old, List<Student> students) {
+    return DownloadForm.listsMembers(old.folder)
+        && !students.get(0).isNameless()
+        && old.by.stream().noneMatch(line -> known.lines.get(line).isRow())
+        && (old.by.isEmpty() || lastLabs.getOrDefault(old.folder, old.lab).equals(old.lab));
+  }
+
+  /** The lines of a team's members, and of earlier ones who have left the course. */
+  private List<Integer> members(Work old, List<Student> students, List<Student> handedIn) {
+    List<Integer> by = new ArrayList<>();
+    students.forEach(one -> by.add(known.add(PersonLine.handedIn(one))));
+    List<Integer> others =
+        old.by.stream()
+            .filter(line -> !by.contains(line) && !known.lines.get(line).name().isEmpty())
+            .toList();
+    if (!others.isEmpty()) {
+      Set<Integer> here = handedIn.stream().map(known::person).collect(Collectors.toSet());
+      others.stream().filter(line -> !here.contains(known.same().of(line))).forEach(by::add);
+    }
+    return by;
   }
 
   /** A team that hands in its project for a later lab may have other members by now. */

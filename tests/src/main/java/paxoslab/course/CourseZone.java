@@ -7,6 +7,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +39,12 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
         ? "times without a zone are read in this machine's, " + ZoneId.systemDefault()
         : "times without a zone have the offset of the nearest due date;"
             + " course.json can name your \"zone\": \"Europe/Berlin\"";
+  }
+
+  /** True for one of the course's due dates, to the minute, as platforms write no seconds. */
+  boolean isDueDate(Instant moment) {
+    return dueDates.stream()
+        .anyMatch(due -> due.toInstant().truncatedTo(ChronoUnit.MINUTES).equals(moment));
   }
 
   /** The moment at which the course's clocks show this time. */

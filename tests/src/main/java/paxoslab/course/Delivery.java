@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -34,8 +35,6 @@ import paxoslab.trace.Folders;
 final class Delivery {
   /** Below the folder of submissions, while one is being written. */
   private static final String UNPACKING = ".unpacking";
-
-  private static final String SAKAI_TABLE = "grades.csv";
 
   private final Path path;
   private final DownloadForm form;
@@ -123,7 +122,7 @@ final class Delivery {
     for (String name : download.names()) {
       Part part = read(name, download).orElse(null);
       if (part == null) {
-        if (!name.equals(GradescopeMetadata.FILE) && !name.equals(SAKAI_TABLE)) {
+        if (!name.equals(GradescopeMetadata.FILE) && !name.equals(SakaiFiles.TABLE)) {
           aside.add(name);
         }
         continue;
@@ -151,7 +150,7 @@ final class Delivery {
       }
       attempts.put(submission, part.attempt());
       parts.computeIfAbsent(submission, s -> new ArrayList<>()).add(name);
-      students.putIfAbsent(submission, List.of(handedIn(part)));
+      students.putIfAbsent(submission, List.of(handedIn(part, name)));
       if (form.isMarkedLate(name)) {
         markedLate.add(part.student().name());
       }
@@ -161,37 +160,32 @@ final class Delivery {
     all.keySet().stream().filter(s -> !parts.containsKey(s)).forEach(withoutFile::add);
     if (form == DownloadForm.GRADESCOPE) {
       metadata(download);
-    } else if (form == DownloadForm.SAKAI && download.names().contains(SAKAI_TABLE)) {
-      listed(download);
+    } else if (form == DownloadForm.SAKAI || form == DownloadForm.SAKAI_GROUPS) {
+      readSakaisFiles();
     }
   }
 
   /** The student, with the time of this attempt if the platform tells it. */
-  private Student handedIn(Part part) {
-    Student is = part.student();
-    if (part.attempt().isEmpty() || part.attempt().startsWith(DownloadForm.UNCLEAR)) {
-      return is;
+  private Student handedIn(Part part, String name) {
+    if (part.attempt().isEmpty()) {
+      return part.student();
     }
-    Instant time = zone.moment(LocalDateTime.parse(part.attempt()));
-    return new Student(
-        is.submission(),
-        is.name(),
-        is.email(),
-        is.id(),
-        is.sisId(),
-        is.login(),
-        is.section(),
-        time,
-        null,
-        null,
-        is.replyTo());
+    boolean isClear = !part.attempt().startsWith(DownloadForm.UNCLEAR);
+    Instant time = isClear ? zone.moment(LocalDateTime.parse(part.attempt())) : null;
+    return part.student().deliveredAt(time, "the time in the name \"%s\"".formatted(name));
   }
 
-  /** Sakai's table beside the submissions has names, numbers and times. */
-  private void listed(Download download) throws IOException {
-    byte[] table = download.file(SAKAI_TABLE).bytes(Integer.MAX_VALUE);
-    for (Student student : Roster.read(SAKAI_TABLE, table, students(), zone).students()) {
-      students.computeIfPresent(student.submission(), (name, found) -> List.of(student));
+  private void readSakaisFiles() throws IOException {
+    try (Download whole = Download.open(path, true)) {
+      Download download = whole.in(root);
+      SakaiFiles sakai = SakaiFiles.in(download, zone);
+      for (Map.Entry<String, List<String>> submission : parts.entrySet()) {
+        Student named = Objects.requireNonNull(all.get(submission.getKey()));
+        if (form.read(submission.getValue().get(0)).isPresent()) {
+          students.put(
+              submission.getKey(), sakai.students(named, files(submission.getValue(), download)));
+        }
+      }
     }
   }
 

@@ -103,8 +103,17 @@ enum DownloadForm {
     }
   },
 
+  /** {@code Team 1 (0a1b2c3d-…)}, a folder with the group's title and id. */
+  SAKAI_GROUPS(
+      "Sakai download", "(?<name>.+) \\(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}\\)") {
+    @Override
+    Part part(Matcher name) {
+      return new Part(student(name.group(), "", "", "", ""), "", null, true);
+    }
+  },
+
   /** {@code Doe, Jane(jdoe)}, a folder or the beginning of a file's name. */
-  SAKAI("Sakai download", "(?<name>[^()]*,[^()]*)\\((?<login>[^()]+)\\)(?:_(?<file>.+))?") {
+  SAKAI("Sakai download", "(?<name>[^,]*,.*?)\\((?<login>[^()]+)\\)(?:_(?<file>.+))?") {
     @Override
     Part part(Matcher name) {
       String person = name.group("name").strip().replaceFirst("^([^,]*),\\s*(.*)$", "$2 $1");
@@ -201,6 +210,11 @@ enum DownloadForm {
 
   final long count(List<String> names) {
     return names.stream().filter(name -> read(name).isPresent()).count();
+  }
+
+  /** True for a submission whose download lists its members, who may change under the same name. */
+  static boolean listsMembers(String submission) {
+    return Stream.of(GRADESCOPE, SAKAI_GROUPS).anyMatch(form -> form.read(submission).isPresent());
   }
 
   /** True if the platform marks a file as late. Canvas does, and doesn't tell the time. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -90,7 +91,7 @@ final class FolderText {
       Set<Integer> mailed = new TreeSet<>();
       people.forEach(
           (text, who) -> {
-            if (text.rank == MAIL && whole.contains(text.text)) {
+            if (text.rank == MAIL && hasAddress(whole, text.text)) {
               mailed.addAll(who);
             }
           });
@@ -111,6 +112,12 @@ final class FolderText {
     Set<Integer> called = new TreeSet<>();
     PersonName.keys(folder).forEach(name -> called.addAll(get(NAME, name)));
     return called.isEmpty() ? byLetters(folder) : new Found(called, NAME, false);
+  }
+
+  /** The address ann@uni.example is not in joann@uni.example. */
+  private static boolean hasAddress(String folder, String address) {
+    return folder.contains(address)
+        && Pattern.compile("(?<![\\p{L}\\p{N}.])" + Pattern.quote(address)).matcher(folder).find();
   }
 
   private static int next(String text, int from) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.GradeResult.PartResult;
 import paxoslab.grade.PricedMistake;
@@ -20,6 +21,7 @@ import paxoslab.grade.PricedMistake;
  * @param daysLate how late it was, in days, each begun day counting
  * @param inTime the points that remain after lateness; at most two decimals
  * @param changes points that the staff gave or took by hand
+ * @param unreadDates the cells or fields that can't be read and may change the score
  */
 public record Grade(
     GradeResult result,
@@ -27,14 +29,33 @@ public record Grade(
     @Nullable Instant due,
     int daysLate,
     BigDecimal inTime,
-    List<PointChange> changes) {
+    List<PointChange> changes,
+    List<String> unreadDates) {
   public static Grade of(
       GradeResult result, Student student, CourseRubric rubric, List<PointChange> changes) {
-    Instant due = student.due() == null ? rubric.due() : student.due();
+    Instant due = student.dueOr(rubric.due());
     LatePolicy late = rubric.late();
     int days = late.daysLate(student.submitted(), due);
+    List<String> unread = unreadDates(student, late, due, days);
+    if (!student.dateNotes().unreadDue().isEmpty()) {
+      days = 0;
+    }
     BigDecimal score = late.remains(result.earned(), days, late.freeDaysOf(student));
-    return new Grade(result, student, due, days, score, changes);
+    return new Grade(result, student, due, days, score, changes, unread);
+  }
+
+  private static List<String> unreadDates(
+      Student student, LatePolicy late, @Nullable Instant due, int days) {
+    DateNotes notes = student.dateNotes();
+    boolean hasTime = student.submitted() != null || !notes.unreadTime().isEmpty();
+    boolean mayCost = late.costs() || (due != null && !late.unclear().isEmpty());
+    boolean mayBeLate =
+        days > 0
+            || (due == null ? !late.unclear().isEmpty() : !notes.unreadTime().isEmpty())
+            || (!notes.unreadDue().isEmpty() && !notes.isExtension());
+    return hasTime && mayCost && mayBeLate
+        ? Stream.concat(notes.unread().stream(), late.unclear().stream()).toList()
+        : List.of();
   }
 
   /** The grade from some parts alone, for a reader who may not know the others. */
@@ -55,7 +76,14 @@ public record Grade(
     String names =
         grades.stream().map(grade -> grade.student().name()).collect(Collectors.joining(" and "));
     Student all = first.student.as(first.student.submission(), names);
-    return new Grade(first.result, all, first.due, first.daysLate, first.inTime, first.changes);
+    return new Grade(
+        first.result,
+        all,
+        first.due,
+        first.daysLate,
+        first.inTime,
+        first.changes,
+        first.unreadDates);
   }
 
   public String name() {
@@ -76,11 +104,11 @@ public record Grade(
   }
 
   /**
-   * False while the staff must look at it first, or say who the student is: no gradebook should get
-   * points that may not be the student's.
+   * False while the staff must look at it first, say who the student is, or correct a date: no
+   * gradebook should get points that may not be the student's.
    */
   public boolean isFinal() {
-    return student.doubt().isEmpty() && isDecided();
+    return student.doubt().isEmpty() && unreadDates.isEmpty() && isDecided();
   }
 
   private boolean isDecided() {
@@ -132,7 +160,7 @@ public record Grade(
     String reason = result.reasonInShort();
     String lateness = daysLate == 0 ? "" : "; " + PricedMistake.counted(daysLate, "day") + " late";
     String more =
-        lateness
+        (unreadDates.isEmpty() ? lateness : "; open until the staff have checked its dates")
             + changes.stream()
                 .map(one -> "; " + one.signed() + " by the staff")
                 .collect(Collectors.joining());

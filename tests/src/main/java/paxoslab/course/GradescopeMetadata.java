@@ -52,12 +52,12 @@ record GradescopeMetadata(Iterator<Event> events) {
   private void submissions(Map<String, List<Student>> found) {
     for (String name = key(); name != null; name = key()) {
       List<Map<String, String>> people = List.of(Map.of());
-      Instant submitted = null;
+      String created = "";
       if (events.next() instanceof MappingStartEvent) {
         for (String field = key(); field != null; field = key()) {
           switch (field) {
             case "submitters" -> people = people();
-            case "created_at" -> submitted = time(text());
+            case "created_at" -> created = text();
             default -> text();
           }
         }
@@ -68,7 +68,9 @@ record GradescopeMetadata(Iterator<Event> events) {
         String known = own.isEmpty() ? name : own;
         String email = is.getOrDefault("email", "");
         String sid = is.getOrDefault("sid", "");
-        students.add(new Student(name, known, email, "", sid, "", "", submitted, null, null, ""));
+        Student student = new Student(name, known, email, "", sid, "", "", null, null, null, "");
+        String cell = "%s: \"%s\" as created_at of %s".formatted(FILE, created, name);
+        students.add(created.isEmpty() ? student : student.deliveredAt(time(created), cell));
       }
       found.put(name, students);
     }

@@ -48,7 +48,12 @@ final class KnownPeople {
   /** Adds a table; returns its name. */
   String table(RosterFile file) {
     boolean isLasting = file.source() == RosterFile.Source.LASTING;
-    return table(file.rows().stream().map(row -> add(PersonLine.row(row, isLasting))).toList());
+    boolean hasStaffsIds = file.told().contains(RosterColumn.ID);
+    return table(
+        file.rows().stream()
+            .map(row -> PersonLine.row(row, isLasting))
+            .map(line -> add(hasStaffsIds ? line.ofTheStaff() : line))
+            .toList());
   }
 
   /** Adds lines that belong to one table or download; returns its name. */

@@ -124,6 +124,6 @@ public record LabPlan(
   }
 
   private static @Nullable Instant due(Student student, CourseRubric rubric) {
-    return student.due() == null ? rubric.due() : student.due();
+    return student.dueOr(rubric.due());
   }
 }

@@ -20,6 +20,9 @@ public final class LabStudents {
   /** The columns of the table that was given now. */
   private final Set<RosterColumn> told;
 
+  /** True if that table is Moodle's worksheet, which has all dates of its students. */
+  private final boolean isMoodles;
+
   // What each of them says of a person.
   private final Map<Integer, Student> rows = new HashMap<>();
   private final Map<Integer, Student> download = new HashMap<>();
@@ -44,6 +47,7 @@ public final class LabStudents {
     this.people = people;
     this.lab = lab;
     told = given == null ? Set.of() : given.told();
+    isMoodles = given != null && given.source() == RosterFile.Source.MOODLE;
     if (given != null && people.works().isOf(lab, handedIn, given)) {
       List<Integer> who = people.people(given);
       for (int i = 0; i < who.size(); i++) {
@@ -79,11 +83,24 @@ public final class LabStudents {
     Student is = people.student(person);
     Map<String, Student> olds = before.getOrDefault(person, Map.of());
     Student old = olds.getOrDefault(result, olds.values().stream().findFirst().orElse(is));
-    return isNow
-        ? is.dated(rows.getOrDefault(person, is), Set.of())
-            .dated(download.getOrDefault(person, is), Set.of())
-            .dated(old, told)
-        : is.dated(old, Set.of());
+    if (!isNow) {
+      return is.dated(old, Set.of());
+    }
+    boolean isListed = rows.containsKey(person);
+    Set<RosterColumn> meant = isListed ? told : Set.of();
+    if (isListed && isMoodles) {
+      old = old.withDates(old.submitted(), old.due(), old.dateNotes().withoutUnread());
+    }
+    Student delivered = download.getOrDefault(person, is);
+    if (delivered.dateNotes().delivered().equals(old.dateNotes().delivered())
+        && old.submitted() != null
+        && !meant.contains(RosterColumn.SUBMITTED)) {
+      // The download has nothing new, and the staff may have corrected its time.
+      delivered = delivered.withDates(null, null, DateNotes.NONE);
+    }
+    return is.dated(rows.getOrDefault(person, is), Set.of())
+        .dated(delivered, Set.of())
+        .dated(old, meant);
   }
 
   /** True if this run's table or download says when a person handed in. */

@@ -17,12 +17,24 @@ import org.jspecify.annotations.Nullable;
  *     0 to 100
  * @param mostDays a submission that is later than this earns nothing; free days count too
  * @param graceMinutes minutes after the due date that don't count as late
+ * @param unclear for each field of the rubric that leaves the policy or the due date open: its
+ *     place, and the remedy
  */
-public record LatePolicy(int freeDays, int percentPerDay, int mostDays, int graceMinutes) {
+public record LatePolicy(
+    int freeDays, int percentPerDay, int mostDays, int graceMinutes, List<String> unclear) {
   /** Lateness costs nothing. */
   public static final LatePolicy NONE = new LatePolicy(0, 0, Integer.MAX_VALUE, 0);
 
   private static final long DAY_SECONDS = 24 * 60 * 60;
+
+  public LatePolicy(int freeDays, int percentPerDay, int mostDays, int graceMinutes) {
+    this(freeDays, percentPerDay, mostDays, graceMinutes, List.of());
+  }
+
+  /** True if lateness can cost points. */
+  public boolean costs() {
+    return percentPerDay > 0 || mostDays < NONE.mostDays;
+  }
 
   /** The policy in words, for students; empty if lateness costs nothing. */
   public String inWords() {

@@ -3,13 +3,15 @@ package paxoslab.course;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterTable.Row;
 
@@ -24,53 +26,112 @@ import paxoslab.course.RosterTable.Row;
  *     table</a>
  */
 record MoodleTimes(RosterTable table, int grade) {
-  private static final Pattern CLOCK = Pattern.compile("\\d[:.h]\\d\\d");
+  private static final Pattern CLOCK =
+      Pattern.compile(
+          "(?<![\\d.:])\\d{1,2}[:.h]\\d\\d(?::\\d\\d)?(?![\\d.:])",
+          Pattern.UNICODE_CHARACTER_CLASS);
 
-  /** Between the parts of a submission's status, the last of which can be an extension. */
+  private static final Pattern NUMBER = Pattern.compile("\\p{Nd}+");
+
+  /** Between the parts of a submission's status, and in Moodle 4.5 and later also at its end. */
   private static final String BESIDE = " - ";
 
   /** The dates that students have: when submissions open, are due, and close. */
   private static final int DATES = 3;
 
+  /** From the grade to the time of the submission: over the maximum and "can be changed". */
+  private static final int TO_SUBMITTED = 3;
+
+  /** A date of one student; {@code unread} names its cell if that can't be read. */
+  private record Read(@Nullable Instant moment, String unread) {
+    static final Read NONE = new Read(null, "");
+
+    Read or(Read other) {
+      return equals(NONE) ? other : this;
+    }
+  }
+
+  /**
+   * The students with their dates. Those in the staff's own columns, {@code submitted} and {@code
+   * due}, count before Moodle's.
+   *
+   * @param students one for each row
+   */
+  List<Student> dated(List<Student> students, CourseZone zone) {
+    List<Read> ownTimes = read(named(RosterColumn.SUBMITTED), zone);
+    List<Read> times = read(submitted(), zone);
+    List<Read> ownDue = read(called("due"), zone);
+    List<Read> overrides = overrides(zone);
+    int status = status();
+    // Moodle writes the assignment's own date for all students without an override.
+    Instant usual =
+        overrides.stream()
+            .flatMap(date -> Stream.ofNullable(date.moment))
+            .filter(zone::isDueDate)
+            .min(Comparator.naturalOrder())
+            .orElse(null);
+    List<Student> dated = new ArrayList<>();
+    for (int i = 0; i < students.size(); i++) {
+      Read time = ownTimes.get(i).or(times.get(i));
+      Read extension = status < 0 ? Read.NONE : extension(table.rows().get(i), status, zone);
+      Instant date = overrides.get(i).moment;
+      Read override = date != null && date.equals(usual) ? Read.NONE : overrides.get(i);
+      // If nobody has the course's date, an earlier one may be what the course has replaced.
+      boolean onlyExtends =
+          override.moment != null && (usual == null || usual.isBefore(override.moment));
+      boolean isExtension =
+          ownDue.get(i).equals(Read.NONE) && (!extension.equals(Read.NONE) || onlyExtends);
+      Read due = ownDue.get(i).or(extension).or(override);
+      DateNotes notes = new DateNotes(isExtension, time.unread, due.unread, "");
+      dated.add(students.get(i).withDates(time.moment, due.moment, notes));
+    }
+    return dated;
+  }
+
+  /** The dates in a column; none for the column -1. */
+  private List<Read> read(int column, CourseZone zone) {
+    if (column < 0) {
+      return Collections.nCopies(table.rows().size(), Read.NONE);
+    }
+    WrittenTimes times = WrittenTimes.of(cells(column), zone);
+    return IntStream.range(0, table.rows().size())
+        .mapToObj(
+            i ->
+                times.unread().contains(i)
+                    ? unread(table.rows().get(i), column)
+                    : new Read(times.moments().get(i), ""))
+        .toList();
+  }
+
+  private Read unread(Row row, int column) {
+    return new Read(null, DateNotes.cell(table, row, column));
+  }
+
   /** The column with the time of each submission; -1 if the assignment takes none. */
   private int submitted() {
-    int first = next(grade + 2, this::isTimes);
+    int named = called("Last modified (submission)");
+    if (named >= 0 || called("Last modified (grade)") >= 0) {
+      return named;
+    }
+    // The words before it have no digits. Its own cells need not be readable.
+    int first =
+        next(
+            grade + TO_SUBMITTED,
+            column ->
+                isMoodles(column)
+                    && cells(column).stream()
+                        .anyMatch(cell -> cell.equals("-") || NUMBER.matcher(cell).find()));
     return first < 0 || next(first + 1, this::isTimes) < 0 ? -1 : first;
   }
 
   /** The column with the time of each grade; -1 if there is none. */
   int graded() {
-    int submitted = submitted();
-    return next(submitted < 0 ? grade + 2 : submitted + 1, this::isTimes);
+    int named = called("Last modified (grade)");
+    return named >= 0 ? named : next(Math.max(grade + 2, submitted() + 1), this::isTimes);
   }
 
   private int next(int from, IntPredicate wanted) {
     return IntStream.range(from, table.header().size()).filter(wanted).findFirst().orElse(-1);
-  }
-
-  private List<String> cells(int column) {
-    return table.rows().stream().map(row -> row.cells().get(column).strip()).toList();
-  }
-
-  /** True for a column that Moodle has filled with times; a user may have added one. */
-  private boolean isTimes(int column) {
-    return RosterColumn.named(table.header().get(column)).isEmpty()
-        && cells(column).stream().allMatch(cell -> cell.equals("-") || CLOCK.matcher(cell).find());
-  }
-
-  /**
-   * The time of each row's submission; one that staff have written in a column of their own counts.
-   */
-  WrittenTimes submissions(CourseZone zone) {
-    int column = submitted();
-    List<String> cells =
-        new ArrayList<>(column < 0 ? Collections.nCopies(table.rows().size(), "") : cells(column));
-    int own = named(RosterColumn.SUBMITTED);
-    for (int i = 0; own >= 0 && i < cells.size(); i++) {
-      String written = cells(own).get(i);
-      cells.set(i, written.isEmpty() ? cells.get(i) : written);
-    }
-    return WrittenTimes.of(cells, zone);
   }
 
   private int named(RosterColumn column) {
@@ -78,51 +139,98 @@ record MoodleTimes(RosterTable table, int grade) {
         1, i -> RosterColumn.named(table.header().get(i)).filter(column::equals).isPresent());
   }
 
-  /**
-   * The due date of each student who has another one than most; null for all others. Whoever grants
-   * an extension in Moodle doesn't write it into a second table.
-   */
-  List<@Nullable Instant> dueDates(CourseZone zone) {
-    List<@Nullable Instant> dates = new ArrayList<>(overrides(zone));
-    for (int i = 0; i < dates.size(); i++) {
-      Row row = table.rows().get(i);
-      Instant granted =
-          row.cells().subList(1, grade).stream()
-              .filter(cell -> cell.contains(BESIDE))
-              .map(cell -> cell.substring(cell.lastIndexOf(BESIDE) + BESIDE.length()))
-              .filter(cell -> CLOCK.matcher(cell).find())
-              .flatMap(cell -> WrittenTimes.in(cell, zone).stream())
-              .findFirst()
-              .orElse(null);
-      dates.set(i, granted == null ? dates.get(i) : granted);
-    }
-    return dates;
+  private int called(String name) {
+    return next(1, i -> RosterColumn.plain(table.header().get(i)).equals(RosterColumn.plain(name)));
   }
 
-  private List<@Nullable Instant> overrides(CourseZone zone) {
-    int[] dates =
+  private List<String> cells(int column) {
+    return table.rows().stream().map(row -> row.cells().get(column).strip()).toList();
+  }
+
+  /** False for a roster's column that a user has added. */
+  private boolean isMoodles(int column) {
+    return RosterColumn.named(table.header().get(column)).isEmpty();
+  }
+
+  private boolean isTimes(int column) {
+    return isMoodles(column)
+        && cells(column).stream().allMatch(cell -> cell.equals("-") || CLOCK.matcher(cell).find());
+  }
+
+  /** The column with the status; -1 if it has no English name and nobody has an extension. */
+  private int status() {
+    int named = called("Status");
+    int column =
+        named >= 0 ? named : next(1, i -> cells(i).stream().anyMatch(MoodleTimes::hasExtension));
+    return column < grade ? column : -1;
+  }
+
+  /** The other parts of a status have durations at most, such as "2 days 3 hours late". */
+  private static boolean hasExtension(String status) {
+    int first = status.indexOf(BESIDE);
+    String rest = first < 0 ? "" : status.substring(first);
+    List<String> numbers = numbers(rest);
+    return isDate(rest)
+        || (numbers.size() > 1 && numbers.stream().anyMatch(number -> number.length() == 4))
+        || rest.toLowerCase(Locale.ROOT).contains("extension");
+  }
+
+  private Read extension(Row row, int column, CourseZone zone) {
+    String status = row.cells().get(column).replaceFirst("[-\\s]+$", "");
+    if (!hasExtension(status)) {
+      return Read.NONE;
+    }
+    // It is the last part, or the last two if the site writes a dash before the time of day.
+    List<String> parts = List.of(status.split(BESIDE));
+    for (int from = parts.size() - 1; from >= Math.max(0, parts.size() - 2); from--) {
+      Optional<Instant> date =
+          WrittenTimes.in(String.join(", ", parts.subList(from, parts.size())), zone);
+      if (date.isPresent()) {
+        return new Read(date.get(), "");
+      }
+    }
+    return unread(row, column);
+  }
+
+  /** Each student's due date. Moodle adds the three dates if somebody has an override. */
+  private List<Read> overrides(CourseZone zone) {
+    int named = called("Due date");
+    List<Integer> filled =
         IntStream.range(1, grade)
+            .filter(column -> isMoodles(column) && column != status())
             .filter(column -> cells(column).stream().anyMatch(MoodleTimes::isDate))
-            .toArray();
-    int named = named(RosterColumn.DUE);
-    int column = named < 0 && dates.length == DATES ? dates[1] : named;
-    if (column < 0) {
-      return Collections.nCopies(table.rows().size(), null);
+            .boxed()
+            .toList();
+    if (named >= 0 || filled.isEmpty()) {
+      return read(named, zone);
     }
-    List<Optional<Instant>> due =
-        WrittenTimes.of(cells(column), zone).moments().stream().map(Optional::ofNullable).toList();
-    Map<Optional<Instant>, Integer> counts = new HashMap<>();
-    due.forEach(date -> counts.merge(date, 1, Integer::sum));
-    int most = Collections.max(counts.values());
-    boolean isUsual = Collections.frequency(counts.values(), most) == 1;
-    List<@Nullable Instant> own = new ArrayList<>();
-    due.forEach(
-        date ->
-            own.add(isUsual && counts.getOrDefault(date, 0) == most ? null : date.orElse(null)));
-    return own;
+    // A date that isn't set is an empty cell. The status before them is never empty.
+    int opens = filled.get(0);
+    while (cells(opens - 1).stream().allMatch(String::isEmpty)) {
+      opens--;
+    }
+    int end = opens + DATES;
+    if (filled.get(0) < end && end <= grade) {
+      return read(opens + 1, zone);
+    }
+    // Somebody has deleted or moved columns, so any of them may have the due dates.
+    return table.rows().stream()
+        .map(
+            row ->
+                filled.stream()
+                    .filter(column -> !row.cells().get(column).isBlank())
+                    .map(column -> unread(row, column))
+                    .findFirst()
+                    .orElse(Read.NONE))
+        .toList();
   }
 
-  private static boolean isDate(String cell) {
-    return !cell.contains(BESIDE) && CLOCK.matcher(cell).find();
+  /** True for a day and a time in any language; a group may be called "Tuesday 14:00". */
+  private static boolean isDate(String text) {
+    return CLOCK.matcher(text).find() && numbers(text).size() >= 4;
+  }
+
+  private static List<String> numbers(String text) {
+    return NUMBER.matcher(text).results().map(MatchResult::group).toList();
   }
 }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  *     in each assignment
  * @param folder the submission that the line names; its text may tell who handed it in
  * @param groups texts in a row, one of which may be the name of the person's group
+ * @param isStaffsId true if the staff have written the id into their own table
  */
 record PersonLine(
     boolean isRow,
@@ -28,8 +29,12 @@ record PersonLine(
     String login,
     String section,
     String folder,
-    List<String> groups) {
+    List<String> groups,
+    boolean isStaffsId) {
   private static final Pattern NUMBERED = Pattern.compile("(.+)_(\\d{3,})", Pattern.DOTALL);
+
+  /** An id such as u1234, whose letters are part of it, unlike those of "Participant 17". */
+  private static final Pattern LETTERED = Pattern.compile("[^\\s/\\d]*\\p{L}[^\\s/\\d]*\\d.*");
 
   /** The kinds of texts that tell one person from all others. */
   enum Kind {
@@ -62,7 +67,25 @@ record PersonLine(
         is.login(),
         is.section(),
         is.submission(),
-        row.groups().stream().filter(group -> !group.isBlank()).toList());
+        row.groups().stream().filter(group -> !group.isBlank()).toList(),
+        false);
+  }
+
+  /** The same row in a table that the staff have written. */
+  PersonLine ofTheStaff() {
+    return new PersonLine(
+        isRow,
+        name,
+        email,
+        id,
+        number,
+        isLasting,
+        sisId,
+        login,
+        section,
+        folder,
+        groups,
+        id.matches("\\d+"));
   }
 
   /** A student as a download names them. */
@@ -82,13 +105,25 @@ record PersonLine(
         is.login(),
         is.section(),
         is.submission(),
-        List.of());
+        List.of(),
+        false);
   }
 
   /** The same without a number that is a group's, or with another name. */
   PersonLine as(String itsName, String itsNumber) {
     return new PersonLine(
-        isRow, itsName, email, id, itsNumber, isLasting, sisId, login, section, folder, groups);
+        isRow,
+        itsName,
+        email,
+        id,
+        itsNumber,
+        isLasting,
+        sisId,
+        login,
+        section,
+        folder,
+        groups,
+        isStaffsId);
   }
 
   /**
@@ -119,13 +154,24 @@ record PersonLine(
   /** What tells the person from all others. */
   List<Key> keys() {
     return Stream.of(
-            new Key(Kind.ID, number(id.replaceFirst("^\\D+(?=\\d)", ""))),
+            new Key(Kind.ID, letteredId()),
+            new Key(Kind.ID, digitsOfId()),
             new Key(Kind.ID, number(number)),
             new Key(Kind.SIS_ID, number(sisId)),
             new Key(Kind.LOGIN, login.toLowerCase(Locale.ROOT)),
             new Key(Kind.EMAIL, email.toLowerCase(Locale.ROOT)))
         .filter(key -> !key.text.isEmpty())
         .toList();
+  }
+
+  /** The whole id if it begins with letters; else empty. */
+  String letteredId() {
+    return LETTERED.matcher(id).matches() ? number(id) : "";
+  }
+
+  /** The id from its first digit on, as another table may have it. */
+  String digitsOfId() {
+    return number(id.replaceFirst("^\\D+(?=\\d)", ""));
   }
 
   /** True for a text of which a person has one for the whole term, unless something changes. */
@@ -138,8 +184,14 @@ record PersonLine(
     return RosterColumn.plain(text).replaceFirst("^0+(?=\\d)", "");
   }
 
-  /** True if two lines have the same name, or one has none. */
-  boolean mayBeCalled(PersonLine other) {
-    return name.isEmpty() || other.name.isEmpty() || PersonName.alike(name, other.name);
+  /** True if two lines of one table may be one person's: no name, id or student number differs. */
+  boolean mayRepeat(PersonLine other) {
+    return (name.isEmpty() || other.name.isEmpty() || PersonName.alike(name, other.name))
+        && mayEqual(id, other.id)
+        && mayEqual(sisId, other.sisId);
+  }
+
+  private static boolean mayEqual(String one, String other) {
+    return one.isEmpty() || other.isEmpty() || number(one).equals(number(other));
   }
 }

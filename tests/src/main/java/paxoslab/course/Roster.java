@@ -3,11 +3,14 @@ package paxoslab.course;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,50 +63,59 @@ public final class Roster {
   public Roster numbered(Worksheet sheet, CoursePeople people) {
     Map<Integer, String> numbers = new HashMap<>();
     sheet.people().forEach(listed -> numbers.put(people.person(listed), listed.id()));
-    return new Roster(
-        students.stream().map(is -> is.withId(numbers.getOrDefault(is.person(), is.id()))).toList(),
-        isWhole);
+    Set<String> taken = new HashSet<>(numbers.values());
+    List<Student> numbered = new ArrayList<>();
+    for (Student is : students) {
+      // Who has no row there must not get that of another student with a similar id.
+      String own = taken.contains(is.number()) ? "" : is.id();
+      numbered.add(is.withId(numbers.getOrDefault(is.person(), own)));
+    }
+    return new Roster(numbered, isWhole);
   }
 
   public byte[] csv() throws IOException {
     StringBuilder text = new StringBuilder();
     try (CSVPrinter rows = new CSVPrinter(text, CSVFormat.DEFAULT)) {
-      rows.printRecord(
+      Stream<String> columns =
           Stream.of(RosterColumn.values())
               .filter(column -> !READ_ONLY.contains(column))
-              .map(column -> column.name().toLowerCase(Locale.ROOT)));
+              .map(column -> column.name().toLowerCase(Locale.ROOT));
+      rows.printRecord(Stream.concat(columns, DateNotes.COLUMNS.stream()));
       for (Student student : students) {
-        rows.printRecord(
-            student.submission(),
-            student.name(),
-            student.email(),
-            student.id(),
-            student.sisId(),
-            student.login(),
-            student.section(),
-            student.submitted(),
-            student.due(),
-            student.lateDays(),
-            student.replyTo());
+        Stream<Object> cells =
+            Stream.of(
+                student.submission(),
+                student.name(),
+                student.email(),
+                student.id(),
+                student.sisId(),
+                student.login(),
+                student.section(),
+                Objects.toString(student.submitted(), ""),
+                Objects.toString(student.due(), ""),
+                Objects.toString(student.lateDays(), ""),
+                student.replyTo());
+        rows.printRecord(Stream.concat(cells, student.dateNotes().cells().stream()));
       }
     }
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Reads a table that lies in a platform's download. */
-  static Roster read(String name, byte[] table, List<Student> handedIn, CourseZone zone) {
-    RosterFile read = RosterFile.own(RosterTable.read(name, table, Roster::isColumn), zone);
-    return new CoursePeople().lookUp(read, handedIn);
-  }
-
-  private static boolean isColumn(String name) {
+  static boolean isColumn(String name) {
     return RosterColumn.named(name).isPresent();
   }
 
   /** Reads what {@link #csv} wrote. */
   public static Roster written(Path file) throws IOException {
-    List<Listed> rows = RosterFile.own(table(file), CourseZone.HERE).rows();
-    return new Roster(rows.stream().map(Listed::student).toList(), false);
+    RosterTable table = table(file);
+    List<Listed> rows = RosterFile.own(table, CourseZone.HERE).rows();
+    List<Student> students = new ArrayList<>();
+    for (RosterTable.Row row : table.rows()) {
+      Student is = rows.get(students.size()).student();
+      DateNotes notes = DateNotes.read(column -> table.cell(row, column));
+      students.add(is.withDates(is.submitted(), is.due(), notes));
+    }
+    return new Roster(students, false);
   }
 
   static RosterTable table(Path file) throws IOException {

@@ -1,25 +1,28 @@
 package paxoslab.course;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.PersonFacts.Fit;
 import paxoslab.course.PersonLine.Key;
 import paxoslab.course.PersonLine.Kind;
 
 /**
- * Decides which lines are one person's. The same number, login or address decides it, and so does
- * an answer of the staff. A name does if it is one person's alone, and nothing that a platform
- * keeps for a whole term is different. All else is a question.
+ * Decides which lines are one person's. The same number, login or address decides it unless other
+ * fields contradict it ({@link PersonFacts}), and so does an answer of the staff. A name does if it
+ * is one person's alone, and no number, login or address is different. All else is a question.
  */
 final class SamePerson {
   /**
@@ -34,13 +37,22 @@ final class SamePerson {
   /** All that the lines of one person say together. */
   private static final class Person {
     final Set<Integer> tables = new HashSet<>();
-    final Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+
+    /** The tables in which the person has a row, and as ~index the downloads that name them. */
+    final Set<Integer> lists = new HashSet<>();
+
+    final PersonFacts facts;
     final Set<String> names = new LinkedHashSet<>();
     final Set<String> folders = new LinkedHashSet<>();
 
+    Person(PersonFacts facts) {
+      this.facts = facts;
+    }
+
     void add(Person other) {
       tables.addAll(other.tables);
-      kinds.addAll(other.kinds);
+      lists.addAll(other.lists);
+      facts.add(other.facts);
       names.addAll(other.names);
       folders.addAll(other.folders);
     }
@@ -72,30 +84,86 @@ final class SamePerson {
     }
     int table = 0;
     for (List<Integer> rows : tables) {
-      int its = table++;
-      rows.forEach(line -> get(line).tables.add(its));
+      addTable(table++, rows, shared);
     }
-    Map<Object, Integer> first = new HashMap<>();
+    Map<Object, List<Integer>> alike = new LinkedHashMap<>();
     for (int i = 0; i < parent.length; i++) {
       PersonLine line = lines.get(i);
-      for (Key key : line.keys()) {
-        if (!shared.contains(key)) {
-          Integer other = first.putIfAbsent(key, i);
-          join(i, other == null ? i : other);
-        }
-      }
+      List<Object> keys = new ArrayList<>(line.keys());
+      keys.removeIf(shared::contains);
       if (line.name().isEmpty() && !line.folder().isEmpty()) {
-        Integer other = first.putIfAbsent(line.folder(), i);
-        join(i, other == null ? i : other);
+        keys.add(line.folder());
+      }
+      for (Object key : keys) {
+        alike.computeIfAbsent(key, k -> new ArrayList<>()).add(i);
       }
     }
+    joinByKeys(alike, Fit.SAME);
     for (Question answer : answers) {
       if (Boolean.TRUE.equals(answer.isSame)) {
         join(answer.one, answer.other);
       }
     }
+    // Two tables are likelier to swap two people's numbers than their addresses.
+    Map<Object, List<Integer>> withoutIds = new LinkedHashMap<>(alike);
+    withoutIds.keySet().removeIf(SamePerson::isId);
+    joinByKeys(withoutIds, Fit.CHANGED);
+    joinByKeys(alike, Fit.CHANGED);
+    forPairs(alike, this::ask);
     joinByFolders();
     joinByNames();
+  }
+
+  /** Notes who is in a table, and joins its rows that repeat a person. */
+  private void addTable(int table, List<Integer> rows, Set<Key> shared) {
+    Map<List<Object>, Integer> first = new HashMap<>();
+    for (int row : rows) {
+      PersonLine line = lines.get(row);
+      get(row).tables.add(table);
+      get(row).lists.add(line.isRow() ? table : ~table);
+      line.keys().stream()
+          .filter(key -> !shared.contains(key))
+          .forEach(key -> join(row, first.computeIfAbsent(List.of(line.isRow(), key), k -> row)));
+    }
+  }
+
+  /** Joins people who share a key, and whose other fields fit at least so well. */
+  private void joinByKeys(Map<Object, List<Integer>> alike, Fit least) {
+    int before;
+    do {
+      // A join may explain another difference: a new address, and later a new name.
+      before = people.size();
+      forPairs(
+          alike,
+          (one, other) -> {
+            if (get(one).facts.fit(get(other).facts).compareTo(least) <= 0
+                && !areTwoRows(one, other)
+                && !isDenied(one, other)) {
+              join(one, other);
+            }
+          });
+    } while (people.size() < before);
+  }
+
+  /** Visits the pairs of different people who share a key. */
+  private void forPairs(Map<Object, List<Integer>> alike, BiConsumer<Integer, Integer> visitor) {
+    alike.forEach(
+        (key, its) -> {
+          List<Integer> all = its.stream().map(this::of).distinct().toList();
+          for (int i = 1; i < all.size(); i++) {
+            for (int earlier : all.subList(0, i)) {
+              int one = of(earlier);
+              int other = of(all.get(i));
+              if (one != other && (!isId(key) || get(one).facts.sharesId(get(other).facts))) {
+                visitor.accept(one, other);
+              }
+            }
+          }
+        });
+  }
+
+  private static boolean isId(Object key) {
+    return key instanceof Key id && id.kind() == Kind.ID;
   }
 
   /** The person of a line, by the person's first line. */
@@ -127,7 +195,7 @@ final class SamePerson {
         for (Key key : line.keys()) {
           // A download may still have a name that its table no longer has.
           PersonLine other = seen.putIfAbsent(List.of(line.isRow(), key), line);
-          if (other != null && !other.mayBeCalled(line)) {
+          if (other != null && !other.mayRepeat(line)) {
             shared.add(key);
           }
         }
@@ -137,10 +205,7 @@ final class SamePerson {
   }
 
   private static Person person(PersonLine line, Set<Key> shared) {
-    Person person = new Person();
-    line.keys().stream()
-        .filter(key -> line.isLasting(key) && !shared.contains(key))
-        .forEach(key -> person.kinds.add(key.kind()));
+    Person person = new Person(new PersonFacts(line, shared));
     person.names.addAll(PersonName.keys(line.name()));
     if (!line.login().isEmpty() && !line.name().isEmpty()) {
       // Some universities have Brightspace write the login before the name.
@@ -166,15 +231,25 @@ final class SamePerson {
   }
 
   private Person get(int person) {
-    return people.getOrDefault(person, new Person());
+    return Objects.requireNonNull(people.get(of(person)));
   }
 
   /** A submission that names nobody may be a second one of somebody in the same download. */
   private boolean areApart(int one, int other) {
     return (shareATable(one, other) && !get(one).names.isEmpty() && !get(other).names.isEmpty())
-        || answers.stream()
-            .filter(answer -> Boolean.FALSE.equals(answer.isSame))
-            .anyMatch(no -> List.of(of(no.one), of(no.other)).containsAll(List.of(one, other)));
+        || get(one).lists.stream().anyMatch(list -> list >= 0 && get(other).lists.contains(list))
+        || isDenied(one, other);
+  }
+
+  private boolean areTwoRows(int one, int other) {
+    return !Collections.disjoint(get(one).lists, get(other).lists);
+  }
+
+  /** True if the staff have said that these are two people. */
+  private boolean isDenied(int one, int other) {
+    return answers.stream()
+        .filter(answer -> Boolean.FALSE.equals(answer.isSame))
+        .anyMatch(no -> List.of(of(no.one), of(no.other)).containsAll(List.of(one, other)));
   }
 
   private boolean shareATable(int one, int other) {
@@ -183,7 +258,7 @@ final class SamePerson {
 
   /** True if both have an address, say, and not the same. */
   private boolean differ(int one, int other) {
-    return !Collections.disjoint(get(one).kinds, get(other).kinds);
+    return get(one).facts.haveKeysOfOneKind(get(other).facts);
   }
 
   /** Finds whose the submissions are that tell a person by the text of their own name alone. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param replyTo the name by which the platform takes a file for the student back
  * @param person the number in {@link CoursePeople}, the same in all labs
  * @param doubt why the staff must say first who it is; empty if that is clear
+ * @param dateNotes where the dates are from, and which of them can't be read
  */
 public record Student(
     String submission,
@@ -33,7 +34,8 @@ public record Student(
     @Nullable Integer lateDays,
     String replyTo,
     int person,
-    String doubt) {
+    String doubt,
+    DateNotes dateNotes) {
   /** Before a number that may be a group's and not the student's. */
   static final String UNSURE = "?";
 
@@ -63,7 +65,8 @@ public record Student(
         lateDays,
         replyTo,
         CoursePeople.NOBODY,
-        "");
+        "",
+        DateNotes.NONE);
   }
 
   public static Student of(String submission) {
@@ -129,12 +132,34 @@ public record Student(
     return (id + sisId + login + email).isEmpty();
   }
 
+  /** The due date that counts for this student, given the course's; null if there is none. */
+  public @Nullable Instant dueOr(@Nullable Instant usual) {
+    boolean counts =
+        due != null && (!dateNotes.isExtension() || (usual != null && due.isAfter(usual)));
+    return counts ? due : usual;
+  }
+
   /**
    * This student, with the dates of another one where there are none.
    *
-   * @param told what is empty here and was meant so
+   * @param told what is empty here and was meant so. An empty cell withdraws neither a platform's
+   *     extension nor a date that can't be read
    */
   Student dated(Student other, Set<RosterColumn> told) {
+    DateNotes others = other.dateNotes;
+    boolean hasTime =
+        submitted != null
+            || !dateNotes.unreadTime().isEmpty()
+            || (told.contains(RosterColumn.SUBMITTED) && others.unreadTime().isEmpty());
+    boolean hasDue =
+        due != null
+            ? others.isExtension() || other.due == null || due.equals(dueOr(other.due))
+            : !dateNotes.unreadDue().isEmpty()
+                || (told.contains(RosterColumn.DUE)
+                    && !others.isExtension()
+                    && others.unreadDue().isEmpty());
+    Student withTime = hasTime ? this : other;
+    Student withDue = hasDue ? this : other;
     return new Student(
         submission,
         name,
@@ -143,12 +168,47 @@ public record Student(
         sisId,
         login,
         section,
-        submitted != null || told.contains(RosterColumn.SUBMITTED) ? submitted : other.submitted,
-        due != null || told.contains(RosterColumn.DUE) ? due : other.due,
+        withTime.submitted,
+        withDue.due,
         lateDays != null || told.contains(RosterColumn.LATE_DAYS) ? lateDays : other.lateDays,
         replyTo.isEmpty() ? other.replyTo : replyTo,
         person,
-        doubt);
+        doubt,
+        new DateNotes(
+            withDue.dateNotes.isExtension(),
+            withTime.dateNotes.unreadTime(),
+            withDue.dateNotes.unreadDue(),
+            dateNotes.delivered().isEmpty() ? others.delivered() : dateNotes.delivered()));
+  }
+
+  /**
+   * The student with the time that a download has.
+   *
+   * @param time null if it can't be read
+   * @param cell the place and text of that time
+   */
+  Student deliveredAt(@Nullable Instant time, String cell) {
+    return time == null
+        ? withDates(null, due, new DateNotes(false, cell, "", cell))
+        : withDates(time, due, new DateNotes(false, "", "", time.toString()));
+  }
+
+  Student withDates(@Nullable Instant itsTime, @Nullable Instant itsDue, DateNotes notes) {
+    return new Student(
+        submission,
+        name,
+        email,
+        id,
+        sisId,
+        login,
+        section,
+        itsTime,
+        itsDue,
+        lateDays,
+        replyTo,
+        person,
+        doubt,
+        notes);
   }
 
   /** The same student, looked up. */
@@ -168,6 +228,6 @@ public record Student(
   private Student with(String work, String known, String itsId, int number, String why) {
     return new Student(
         work, known, email, itsId, sisId, login, section, submitted, due, lateDays, replyTo, number,
-        why);
+        why, dateNotes);
   }
 }

@@ -3,12 +3,10 @@ package paxoslab.course;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -17,7 +15,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterTable.Row;
 
 /**
@@ -225,8 +222,8 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
 
   /** True if Moodle's worksheet has a time at which somebody handed in. */
   boolean hasSubmissions() {
-    WrittenTimes times = new MoodleTimes(table, grade).submissions(CourseZone.HERE);
-    return !times.problem().isEmpty() || times.moments().stream().anyMatch(Objects::nonNull);
+    return people().stream()
+        .anyMatch(one -> one.submitted() != null || !one.dateNotes().unreadTime().isEmpty());
   }
 
   /** The numbers by which it names its students. */
@@ -283,33 +280,25 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
     return students;
   }
 
-  /**
-   * Why the times of submission in this table can't be read; empty if they can, or if it has none.
-   */
-  public String timeTrouble(CourseZone zone) {
-    return isMoodles() ? new MoodleTimes(table, grade).submissions(zone).problem() : "";
-  }
-
   private List<Listed> moodleStudents(CourseZone zone) {
-    MoodleTimes times = new MoodleTimes(table, grade);
-    List<@Nullable Instant> submitted = times.submissions(zone).moments();
-    List<@Nullable Instant> due = times.dueDates(zone);
-    List<Listed> students = new ArrayList<>();
-    for (int i = 0; i < table.rows().size(); i++) {
-      students.add(moodleStudent(table.rows().get(i), submitted.get(i), due.get(i)));
+    List<Student> students =
+        new MoodleTimes(table, grade)
+            .dated(table.rows().stream().map(this::moodleStudent).toList(), zone);
+    List<Listed> listed = new ArrayList<>();
+    for (Row row : table.rows()) {
+      List<String> groups = row.cells().subList(Math.min(3, grade), grade);
+      listed.add(new Listed(students.get(listed.size()), groups));
     }
-    return students;
+    return listed;
   }
 
-  private Listed moodleStudent(Row row, @Nullable Instant submitted, @Nullable Instant due) {
+  private Student moodleStudent(Row row) {
     List<String> before = row.cells().subList(1, grade);
     // Where names are hidden from the markers, the status comes first.
-    String name = before.size() > 1 ? before.get(0).strip() : "";
+    boolean hasNames = before.size() > 1 && !table.header().get(1).equalsIgnoreCase("Status");
+    String name = hasNames ? before.get(0).strip() : "";
     String email = before.stream().filter(cell -> cell.contains("@")).findFirst().orElse("");
-    List<String> groups = before.subList(Math.min(2, before.size()), before.size());
-    return new Listed(
-        new Student("", name, email.strip(), id(row), "", "", "", submitted, due, null, ""),
-        groups);
+    return new Student("", name, email.strip(), id(row), "", "", "", null, null, null, "");
   }
 
   private Listed canvasStudent(Row row, String place) {

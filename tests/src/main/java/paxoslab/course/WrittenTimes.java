@@ -7,26 +7,27 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The times in one column of a table. Platforms write them for people: in the language of whoever
  * exports the table, and without a zone.
  *
- * @param moments one for each cell; null for an empty one, and for each if there is a problem
- * @param problem why the column can't be read; empty if it can
+ * @param moments one for each cell; null for an empty one, and for one that can't be read
+ * @param unread the indexes of the cells that can't be read, or can be one of two days
  * @see <a href="https://github.com/moodle/moodle/blob/main/public/lib/classes/date.php">how Moodle
  *     writes dates</a>
  */
-record WrittenTimes(List<@Nullable Instant> moments, String problem) {
+record WrittenTimes(List<@Nullable Instant> moments, Set<Integer> unread) {
   private static final Pattern CLOCK =
       Pattern.compile(
           "(?<![\\d.:])(\\d{1,2})[:.h](\\d\\d)(?:[:.](\\d\\d)(?:\\.\\d+)?)?(?![\\d.:])");
@@ -42,30 +43,32 @@ record WrittenTimes(List<@Nullable Instant> moments, String problem) {
           Pattern.CASE_INSENSITIVE);
 
   static WrittenTimes of(List<String> cells, CourseZone zone) {
-    Set<List<@Nullable Instant>> found = new LinkedHashSet<>();
-    String unread = "";
-    for (boolean monthFirst : new boolean[] {false, true}) {
-      List<@Nullable Instant> moments = new ArrayList<>();
-      for (String cell : cells) {
-        Instant moment = isNone(cell) ? null : moment(cell, monthFirst, zone).orElse(null);
-        if (moment == null && !isNone(cell)) {
-          unread = unread.isEmpty() ? cell.strip() : unread;
-          break;
-        }
-        moments.add(moment);
+    List<Optional<Instant>> dayFirst = cells.stream().map(c -> moment(c, false, zone)).toList();
+    List<Optional<Instant>> monthFirst = cells.stream().map(c -> moment(c, true, zone)).toList();
+    // A date that can be read in one order only gives the order of the whole column.
+    boolean isDayFirst = readsMore(dayFirst, monthFirst);
+    boolean isMonthFirst = readsMore(monthFirst, dayFirst);
+    List<@Nullable Instant> moments = new ArrayList<>();
+    Set<Integer> unread = new TreeSet<>();
+    for (int i = 0; i < cells.size(); i++) {
+      Set<Instant> readings = new HashSet<>();
+      if (isDayFirst || !isMonthFirst) {
+        dayFirst.get(i).ifPresent(readings::add);
       }
-      if (moments.size() == cells.size()) {
-        found.add(moments);
+      if (isMonthFirst || !isDayFirst) {
+        monthFirst.get(i).ifPresent(readings::add);
+      }
+      moments.add(readings.size() == 1 ? readings.iterator().next() : null);
+      if (readings.size() != 1 && !isNone(cells.get(i))) {
+        unread.add(i);
       }
     }
-    if (found.size() == 1) {
-      return new WrittenTimes(found.iterator().next(), "");
-    }
-    String problem =
-        found.isEmpty()
-            ? "\"" + unread + "\" isn't a time that the lab can read"
-            : "\"" + twofold(cells, zone) + "\" can be one of two days";
-    return new WrittenTimes(Collections.nCopies(cells.size(), null), problem);
+    return new WrittenTimes(moments, unread);
+  }
+
+  private static boolean readsMore(List<Optional<Instant>> one, List<Optional<Instant>> other) {
+    return IntStream.range(0, one.size())
+        .anyMatch(i -> one.get(i).isPresent() && other.get(i).isEmpty());
   }
 
   /** The time in a text, if there is one and it is clear. */
@@ -73,14 +76,7 @@ record WrittenTimes(List<@Nullable Instant> moments, String problem) {
     return Optional.ofNullable(of(List.of(text), zone).moments.get(0));
   }
 
-  private static String twofold(List<String> cells, CourseZone zone) {
-    return cells.stream()
-        .filter(cell -> !moment(cell, false, zone).equals(moment(cell, true, zone)))
-        .findFirst()
-        .orElse("");
-  }
-
-  private static boolean isNone(String cell) {
+  static boolean isNone(String cell) {
     return cell.isBlank() || cell.strip().equals("-");
   }
 

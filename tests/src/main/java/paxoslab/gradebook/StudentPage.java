@@ -80,6 +80,9 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
   }
 
   private static String open(List<Grade> members) {
+    if (members.stream().anyMatch(member -> !member.unreadDates().isEmpty())) {
+      return "<p><b>This is no grade yet: the staff must first check its dates.</b></p>\n";
+    }
     return members.stream().allMatch(member -> member.student().doubt().isEmpty())
         ? ""
         : "<p><b>This is no grade yet: the staff must first decide for whom it counts.</b></p>\n";

@@ -242,6 +242,16 @@ public final class JsonFile {
       return get(name) != null;
     }
 
+    /** True for a field that is there, with the value null. */
+    public boolean isNull(String name) {
+      return holding(name).json.get(name) instanceof JsonNull;
+    }
+
+    /** The more general object that {@link #or} has added. */
+    public Optional<Fields> general() {
+      return Optional.ofNullable(general);
+    }
+
     /** The object in a field; one without fields if there is none. */
     public Fields object(String name) {
       return new Fields(get(name), holding(name).path + "." + name, name, null);

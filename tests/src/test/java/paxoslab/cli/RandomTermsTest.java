@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +16,10 @@ import paxoslab.junit.Nightly;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.trace.Folders;
 
-/** A person stays one person, in all grades of a term, whatever changes and whatever staff type. */
+/**
+ * In all grades of a term, whatever changes and whatever staff type: a person stays one person, two
+ * stay two, and no deduction rests on a date that wasn't understood.
+ */
 class RandomTermsTest {
   private static final int TERMS = Integer.getInteger("lab.terms", Nightly.IS_ON ? 5 : 1);
   private static final int FIRST_SEED = Integer.getInteger("lab.terms.from", 1);
@@ -55,7 +59,8 @@ class RandomTermsTest {
     for (RandomTerm.Event event : term.events()) {
       Command command = world.next(event);
       told.add(command == null ? event.toString() : command.inWords());
-      List<String> wrong = command == null ? List.of() : wrong(term, world, grading, command);
+      List<String> wrong =
+          command == null ? List.of() : wrong(term, world, grading, command, event);
       if (!wrong.isEmpty()) {
         return List.of("after %s: %s%n%s".formatted(told, wrong.get(0), grading.said()));
       }
@@ -63,11 +68,29 @@ class RandomTermsTest {
     return List.of();
   }
 
-  /** Types a command, and again after each answer that the lab asks for. */
+  /** Types a command: a lab's first one with garbled dates before, and again after each answer. */
   private static List<String> wrong(
-      RandomTerm term, TermWorld world, TermGrading grading, Command command) throws IOException {
+      RandomTerm term,
+      TermWorld world,
+      TermGrading grading,
+      Command command,
+      RandomTerm.Event event)
+      throws IOException {
     for (TermWorld.Change change : command.changes()) {
       grading.change(change);
+    }
+    Set<Integer> late = command.late();
+    if (event instanceof RandomTerm.Due due
+        && term.platform().writesDatesAsText()
+        && !late.isEmpty()) {
+      int status = grading.grade(command.garbled(late));
+      List<String> wrong =
+          status == 1
+              ? new TermCheck(world, grading, term.platform(), true).wrongWhileOpen(due.lab(), late)
+              : List.of("status " + status + " with dates that can't be read");
+      if (!wrong.isEmpty()) {
+        return wrong;
+      }
     }
     while (true) {
       int status = grading.grade(command);

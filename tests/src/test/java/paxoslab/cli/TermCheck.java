@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +39,32 @@ record TermCheck(TermWorld world, TermGrading grading, TermPlatform platform, bo
     }
     for (Map.Entry<Integer, Sheet> sheet : grading.sheets.entrySet()) {
       checkUpload(sheet.getKey(), sheet.getValue(), wrong);
+    }
+    return wrong;
+  }
+
+  /**
+   * After a command with garbled dates: these people have no points, and the others have theirs.
+   */
+  List<String> wrongWhileOpen(int lab, Set<Integer> garbled) throws IOException {
+    List<String> wrong = new ArrayList<>();
+    String name = grading.labs.get(lab);
+    List<Row> rows = grading.rows();
+    Sheet sheet = grading.sheets.get(lab);
+    Map<String, String> uploaded = sheet == null ? Map.of() : uploaded(upload(lab));
+    for (int who = 0; who < world.people(); who++) {
+      int one = who;
+      List<Row> own = rows.stream().filter(row -> isOf(one, row)).toList();
+      Integer points = garbled.contains(who) ? null : world.expected(who).get(name);
+      if (!world.mayBeAsked(who)
+          && own.stream().anyMatch(row -> !Objects.equals(row.points().get(name), points))) {
+        wrong.add("%s should have %s in %s: %s".formatted(world.names.get(who), points, name, own));
+      } else if (garbled.contains(who) && uploaded.containsKey(platform.id(lab, who))) {
+        wrong.add("the upload has a grade for " + world.names.get(who));
+      }
+    }
+    if (!grading.said().contains("Nivose")) {
+      wrong.add("the date that can't be read isn't named");
     }
     return wrong;
   }
@@ -116,16 +143,8 @@ record TermCheck(TermWorld world, TermGrading grading, TermPlatform platform, bo
   private void checkUpload(int lab, Sheet sheet, List<String> wrong) throws IOException {
     boolean isTotal = lab == TermWorld.TOTAL;
     boolean isMoodle = platform == TermPlatform.MOODLE;
-    String file =
-        (isTotal ? "" : "labs/" + grading.labs.get(lab) + "/") + (isMoodle ? "moodle" : "canvas");
-    Map<String, String> grades = new HashMap<>();
-    if (Files.exists(grading.file(file + ".csv"))) {
-      for (CSVRecord row : grading.table(file + ".csv")) {
-        grades.put(
-            row.get(isMoodle ? 0 : 1).replaceFirst("\\D+", ""),
-            row.get(isMoodle && !sheet.hasGroups() ? 4 : 5));
-      }
-    }
+    String file = upload(lab);
+    Map<String, String> grades = uploaded(file);
     Map<String, String> pages = isMoodle ? pages(grading.file(file + "-feedback.zip")) : Map.of();
     for (Line line : sheet.lines()) {
       Map<String, Integer> all = world.expected(line.who());
@@ -142,6 +161,25 @@ record TermCheck(TermWorld world, TermGrading grading, TermPlatform platform, bo
         wrong.add("%s has no page with %d points for %s".formatted(file, points, line));
       }
     }
+  }
+
+  private String upload(int lab) {
+    return (lab == TermWorld.TOTAL ? "" : "labs/" + grading.labs.get(lab) + "/")
+        + (platform == TermPlatform.MOODLE ? "moodle" : "canvas");
+  }
+
+  /** The grades in a filled table, by the platform's numbers. */
+  private Map<String, String> uploaded(String file) throws IOException {
+    boolean isMoodle = platform == TermPlatform.MOODLE;
+    Map<String, String> grades = new HashMap<>();
+    if (Files.exists(grading.file(file + ".csv"))) {
+      for (CSVRecord row : grading.table(file + ".csv")) {
+        grades.put(
+            row.get(isMoodle ? 0 : 1).replaceFirst("\\D+", ""),
+            row.get(isMoodle ? row.size() - 6 : 5));
+      }
+    }
+    return grades;
   }
 
   /** The page with the grade that Moodle gives to each number. */

@@ -88,6 +88,17 @@ final class TermGrading implements WorkerCommands.Maker {
 
   /** The exit status; what the command said is in {@link #said}. */
   int grade(Command command) throws IOException {
+    if (platform != TermPlatform.SECTIONS) {
+      return type(command);
+    }
+    int status = 0;
+    for (Command section : List.of(command.ofSection(0), command.ofSection(1))) {
+      status = status > 1 || section.works().isEmpty() ? status : type(section);
+    }
+    return status;
+  }
+
+  private int type(Command command) throws IOException {
     String number = "c" + ++commands;
     Path download = Files.createDirectories(root.resolve(number));
     for (Delivered one : command.works()) {
@@ -95,7 +106,7 @@ final class TermGrading implements WorkerCommands.Maker {
       write(download, one, "paxoslab.student", "PaxosPeer", "");
       for (Work work : one.work().earlier()) {
         // Some have improved their earlier labs, too late.
-        write(download, one, work.lab(), work.points() + (one.work().points() % 3 == 0 ? 500 : 0));
+        write(download, one, work.lab(), work.points() + (one.work().points() % 3 == 2 ? 500 : 0));
       }
       write(download, one, one.work().lab(), one.work().points());
       keys.put(platform.folder(one), one.members().get(0).who());

@@ -4,14 +4,17 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import paxoslab.cli.RandomTerm.Form;
 import paxoslab.cli.TermWorld.Delivered;
+import paxoslab.cli.TermWorld.Excuse;
 import paxoslab.cli.TermWorld.Line;
 import paxoslab.cli.TermWorld.Sheet;
 import paxoslab.cli.TermWorld.Work;
@@ -39,6 +42,7 @@ enum TermPlatform {
     @Override
     String head(Sheet sheet) {
       return "Identifier,Full name,Email address,Status,"
+          + (hasOverrides(sheet) ? "Opens,Ends,Closes," : "")
           + (sheet.hasGroups() ? "Group," : "")
           + "Grade,Maximum grade,Grade can be changed,Last modified (submission),"
           + "Last modified (grade),Feedback comments";
@@ -46,14 +50,30 @@ enum TermPlatform {
 
     @Override
     String row(Sheet sheet, Line line) {
-      return "Participant %d,%s,%s,Submitted for grading,%s,%d.00,Yes,%s,-,"
+      LocalDateTime due = TermWorld.due(sheet.lab());
+      boolean isExtended = line.excuse() == Excuse.EXTENSION;
+      String later = line.isGarbled() ? GARBLED : time(due.plusDays(1), MOODLES_TIME);
+      String own = line.excuse() == Excuse.OVERRIDE ? later : time(due, MOODLES_TIME);
+      String submitted =
+          line.time() == null
+              ? "-"
+              : line.isGarbled() && line.excuse() == Excuse.NONE
+                  ? GARBLED
+                  : time(line.time(), MOODLES_TIME);
+      return "Participant %d,%s,%s,\"Submitted for grading%s -  - \",%s%s,%d.00,Yes,\"%s\",-,"
           .formatted(
               moodles(sheet.lab(), line.who()),
               line.name(),
               line.mail(),
+              isExtended ? " - Extension granted until: " + later : "",
+              hasOverrides(sheet) ? ",\"" + own + "\",," : "",
               sheet.hasGroups() ? line.group() + "," : "",
               sheet.lab() == TermWorld.TOTAL ? 7000 : 3000,
-              line.time() == null ? "-" : time(line.time(), "\"EEEE, d MMMM yyyy, h:mm a\""));
+              submitted);
+    }
+
+    private boolean hasOverrides(Sheet sheet) {
+      return sheet.lines().stream().anyMatch(line -> line.excuse() == Excuse.OVERRIDE);
     }
   },
 
@@ -127,7 +147,9 @@ enum TermPlatform {
               90_000 + line.who(),
               300 + one.work().lab(),
               line.name(),
-              time(one.work().time(), "MMM d, yyyy hmm a"),
+              line.isGarbled()
+                  ? GARBLED.replace(":", "")
+                  : time(one.work().time(), "MMM d, yyyy hmm a"),
               name);
     }
 
@@ -164,18 +186,27 @@ enum TermPlatform {
           text.append("  - :name: %s\n    :email: %s\n".formatted(line.name(), line.mail()));
           text.append("    :sid: '47%d'\n".formatted(line.who()));
         }
-        text.append(
-            "  :created_at: %s\n".formatted(time(one.work().time(), "yyyy-MM-dd HH:mm:ss xxx")));
+        text.append("  :created_at: %s\n".formatted(written(one, "yyyy-MM-dd HH:mm:ss xxx")));
       }
       Files.writeString(download.resolve("submission_metadata.yml"), text);
     }
   },
 
   /** Has logins in its folders, and a table with names and times beside them. */
-  SAKAI(Form.ALONE) {
+  SAKAI(Form.ALONE, Form.TEAMS) {
     @Override
     String folder(Delivered one) {
-      Line line = one.members().get(0);
+      // A group keeps its folder in all labs, whoever is in it.
+      return one.work().isTeam()
+          ? one.work().group() + " (" + groupId(one) + ")"
+          : member(one.members().get(0));
+    }
+
+    private String groupId(Delivered one) {
+      return new UUID(7, number(one.work().group())).toString();
+    }
+
+    private String member(Line line) {
       return "%s, %s(login%d)".formatted(last(line), first(line), line.who());
     }
 
@@ -186,14 +217,24 @@ enum TermPlatform {
 
     @Override
     void about(Path download, List<Delivered> all) throws IOException {
-      StringBuilder text =
-          new StringBuilder(
-              "Lab,Points\n\nDisplay ID,ID,Last Name,First Name,grade,Submission date\n");
+      String head =
+          all.get(0).work().isTeam() ? "Group,ID,Members" : "Display ID,ID,Last Name,First Name";
+      StringBuilder text = new StringBuilder("Lab,Points\n\n" + head + ",grade,Submission date\n");
       for (Delivered one : all) {
         Line line = one.members().get(0);
-        Instant time = one.work().time().atZone(ZONE).toInstant();
-        text.append(
-            "login%d,login%1$d,%s,%s,,%s\n".formatted(line.who(), last(line), first(line), time));
+        if (one.work().isTeam()) {
+          String names = one.members().stream().map(Line::name).collect(Collectors.joining("; "));
+          text.append(String.join(",", one.work().group(), groupId(one), names));
+          Files.writeString(
+              download.resolve(folder(one)).resolve("members.txt"),
+              one.members().stream()
+                  .map(this::member)
+                  .collect(Collectors.joining("; "))
+                  .replace("\u00f6", "&#246;"));
+        } else {
+          text.append("login%d,login%1$d,%s,%s".formatted(line.who(), last(line), first(line)));
+        }
+        text.append(",,%s\n".formatted(written(one, "yyyy-MM-dd'T'HH:mm:ssxxx")));
       }
       Files.writeString(download.resolve("grades.csv"), text);
     }
@@ -220,7 +261,35 @@ enum TermPlatform {
     String row(Sheet sheet, Line line) {
       return "%s,login%d,%s".formatted(line.name(), line.who(), line.mail());
     }
+  },
+
+  /** Two sections that are graded one after the other, with ids such as u100 and g100. */
+  SECTIONS(Form.ALONE) {
+    @Override
+    String folder(Delivered one) {
+      return FOLDERS.folder(one);
+    }
+
+    @Override
+    String file(Delivered one, String name) {
+      return FOLDERS.file(one, name);
+    }
+
+    @Override
+    String head(Sheet sheet) {
+      return "submission,name,email,id";
+    }
+
+    @Override
+    String row(Sheet sheet, Line line) {
+      return "paxos-login%d,%s,%s,%s".formatted(line.who(), line.name(), line.mail(), line.id());
+    }
   };
+
+  /** A date in a calendar that the grader doesn't know. */
+  static final String GARBLED = "16 Nivose 2024 10:30";
+
+  private static final String MOODLES_TIME = "EEEE, d MMMM yyyy, h:mm a";
 
   /** The course's zone, in which hardly a machine runs. */
   static final ZoneId ZONE = ZoneId.of("Pacific/Auckland");
@@ -256,8 +325,17 @@ enum TermPlatform {
     return this != GRADESCOPE && this != SAKAI;
   }
 
-  boolean hasTimes() {
-    return this != CANVAS && this != FOLDERS;
+  boolean deducts(Work work) {
+    boolean hasTimes = this == BLACKBOARD || writesDatesAsText();
+    return hasTimes && work.isLate() && (this != MOODLE || work.excuse() == Excuse.NONE);
+  }
+
+  boolean writesDatesAsText() {
+    return Set.of(MOODLE, BRIGHTSPACE, GRADESCOPE, SAKAI).contains(this);
+  }
+
+  private static String written(Delivered one, String pattern) {
+    return one.members().get(0).isGarbled() ? GARBLED : time(one.work().time(), pattern);
   }
 
   static String time(LocalDateTime time, String pattern) {

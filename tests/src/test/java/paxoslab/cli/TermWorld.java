@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.RandomTerm.Again;
@@ -42,7 +43,14 @@ final class TermWorld {
   record Work(
       int lab, int points, Set<Integer> members, String group, boolean isTeam, List<Work> earlier) {
     boolean isLate() {
-      return points % 5 == 0;
+      return points % 5 == 0 || points % 3 == 0;
+    }
+
+    /** Why being late costs nothing, on a platform that has extensions. */
+    Excuse excuse() {
+      return !isLate() || points % 5 == 0
+          ? Excuse.NONE
+          : lab % 2 == 0 ? Excuse.EXTENSION : Excuse.OVERRIDE;
     }
 
     /** Half an hour before or after the due date, by the course's clocks. */
@@ -51,11 +59,34 @@ final class TermWorld {
     }
   }
 
+  enum Excuse {
+    NONE,
+    EXTENSION,
+    OVERRIDE
+  }
+
   /** A row for a lab's changes by hand. */
   record Change(int lab, String student) {}
 
-  /** A student as a table or a download names them at that time. */
-  record Line(int who, String name, String mail, String group, @Nullable LocalDateTime time) {}
+  /**
+   * A student as a table or a download names them at that time.
+   *
+   * @param id the number within the student's section, which somebody in the other one has too
+   * @param isGarbled true if the extension, or else the time, is written so that nobody can read it
+   */
+  record Line(
+      int who,
+      String name,
+      String mail,
+      String id,
+      String group,
+      @Nullable LocalDateTime time,
+      Excuse excuse,
+      boolean isGarbled) {
+    Line garbled(Set<Integer> people) {
+      return new Line(who, name, mail, id, group, time, excuse, people.contains(who));
+    }
+  }
 
   /** A work in a download, and its members as the platform names them then. */
   record Delivered(Work work, List<Line> members) {}
@@ -68,7 +99,39 @@ final class TermWorld {
       @Nullable Sheet sheet,
       List<Change> changes,
       int stopAfter,
-      String inWords) {}
+      String inWords) {
+    /** The members of the works that came late. */
+    Set<Integer> late() {
+      Set<Integer> late = new TreeSet<>();
+      works.stream()
+          .filter(one -> one.work().isLate())
+          .forEach(one -> late.addAll(one.work().members()));
+      return late;
+    }
+
+    /** The same command with dates of these people that can't be read. */
+    Command garbled(Set<Integer> people) {
+      return with(lines -> lines.stream().map(line -> line.garbled(people)).toList());
+    }
+
+    /** The same command for the people of one of two sections. */
+    Command ofSection(int section) {
+      return with(lines -> lines.stream().filter(line -> line.who() % 2 == section).toList());
+    }
+
+    private Command with(UnaryOperator<List<Line>> change) {
+      List<Delivered> its =
+          works.stream()
+              .map(one -> new Delivered(one.work(), change.apply(one.members())))
+              .filter(one -> !one.members().isEmpty())
+              .toList();
+      Sheet table =
+          sheet == null
+              ? null
+              : new Sheet(sheet.lab(), sheet.hasGroups(), change.apply(sheet.lines()));
+      return new Command(its, table, changes, stopAfter, inWords);
+    }
+  }
 
   final List<Set<String>> names = new ArrayList<>();
   final List<Set<String>> mails = new ArrayList<>();
@@ -77,6 +140,9 @@ final class TermWorld {
 
   /** Names and addresses that some table has told. */
   private final Set<Line> told = new HashSet<>();
+
+  /** The pairs of students, one of each section, who begin with the same name. */
+  private final Set<Integer> firstNamesakes = new HashSet<>();
 
   private final Set<Integer> here = new TreeSet<>();
   private final Map<Integer, Due> due = new TreeMap<>();
@@ -99,6 +165,9 @@ final class TermWorld {
     platform = term.platform();
     for (String one : term.people()) {
       int who = name.size();
+      if (who % 2 == 1 && one.equals(name.get(who - 1))) {
+        firstNamesakes.add(who / 2);
+      }
       name.add(one);
       mail.add("u" + who + "@uni.example");
       names.add(new HashSet<>(Set.of(one)));
@@ -236,8 +305,11 @@ final class TermWorld {
         who,
         name.get(who),
         mail.get(who),
+        (hasSameId(who) ? "" : who % 2 == 0 ? "u" : "g") + (100 + who / 2),
         work.map(Work::group).orElse(""),
-        work.map(Work::time).orElse(null));
+        work.map(Work::time).orElse(null),
+        work.map(Work::excuse).orElse(Excuse.NONE),
+        false);
   }
 
   /** A platform leaves out students who have left the course, and teams that all have left. */
@@ -263,15 +335,22 @@ final class TermWorld {
     for (int lab : works.keySet()) {
       int bonus = bonuses.getOrDefault(List.of(lab, who), 0);
       work(lab, who)
-          .map(work -> work.points() / (work.isLate() && platform.hasTimes() ? 2 : 1))
+          .map(work -> work.points() / (platform.deducts(work) ? 2 : 1))
           .ifPresent(points -> expected.put(LABS.get(lab), points + bonus));
     }
     return expected;
   }
 
-  /** True if the lab may ask about somebody: of a namesake, or of one with a new address. */
+  /** True if the lab may ask about somebody: who has a namesake, a new address or another's id. */
   boolean mayBeAsked(int who) {
-    return hasNamesake(who) || mails.get(who).size() > 1;
+    return hasNamesake(who)
+        || mails.get(who).size() > 1
+        || (platform == TermPlatform.SECTIONS && hasSameId(who));
+  }
+
+  /** Namesakes with the same id would be one person with a new address. */
+  private boolean hasSameId(int who) {
+    return who / 2 % 2 == 1 && !firstNamesakes.contains(who / 2);
   }
 
   private boolean hasNamesake(int who) {

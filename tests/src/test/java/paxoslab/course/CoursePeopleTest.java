@@ -2,11 +2,13 @@ package paxoslab.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One place decides who somebody is. */
 class CoursePeopleTest {
@@ -46,6 +48,72 @@ class CoursePeopleTest {
 
     assertThat(people.open())
         .containsExactly("Jane Doe (jd@u): the same person as Jane Doe (new@u)?");
+  }
+
+  /** A table of the staff's; | separates its rows. */
+  private List<Integer> staffs(String rows) {
+    String text = "submission,name,email,id,sis_id,login\n" + rows.replace('|', '\n');
+    RosterTable table =
+        RosterTable.read("r.csv", text.getBytes(StandardCharsets.UTF_8), Roster::isColumn);
+    RosterFile file = RosterFile.own(table, CourseZone.HERE);
+    List<Student> handedIn =
+        file.rows().stream().map(row -> Student.of(row.student().submission())).toList();
+    people.works().handedIn("A", handedIn, file);
+    return people.people(file);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          a,Ann Lee,a@u,s77,,    ; b,Bob Roe,b@u,t77,,    ; two
+          a,Ann Lee,,s77,,       ; b,Bob Lee,,t77,,       ; two
+          a,Ann Lee,a@u,77,,     ; b,Bob Roe,b@u,77,,     ; asked
+          a,Ann Lee,,77,,        ; b,Bob Lee,,77,,        ; asked
+          a,Ann Lee,a@u,s77,,    ; b,Bob Roe,b@u,77,,     ; asked
+          a,Ann Lee,team@u,,,    ; b,Bob Roe,team@u,,,    ; asked
+          a,Ann Lee,home@u,1,,   ; b,Bob Lee,home@u,2,,   ; asked
+          a,Ann Lee,a@u,,,lee    ; b,Bob Lee,b@u,,,lee    ; asked
+          a,Ann Lee,a@u,,1,      ; b,Ann Lee,a@u,,2,      ; asked
+          a,Ann Lee,,1,,         ; b,Ann Lee,,2,,         ; asked
+          a,Ann Lee,,s77,,       ; b,Ann Lee,,t77,,       ; asked
+          a,,a@u,,,              ; a,,b@u,,,              ; asked
+          a,Ann Lee,a@u,s77,,    ; b,Ann Lee,a@u,S77,,    ; one
+          a,Ann Lee,,Participant 7,, ; b,Ann Lee,,Participant 9,, ; one
+          a,Ann Lee,a@u,,,       ; b,Ann Roe,a@u,,,       ; one
+          a,Ann Lee,a@u,77,,     ; b,Ann Lee,new@u,77,,   ; one
+          a,Ann Lee,a@u,,1,ann   ; b,Ann Roe,new@u,,1,ann ; one
+          """)
+  void recordsAreOnePersonOnlyIfNothingContradictsIt(String first, String second, String outcome) {
+    staffs(first);
+    boolean isOne = staffs(second).equals(staffs(first));
+
+    assertThat(isOne ? "one" : people.open().isEmpty() ? "two" : "asked").isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"team,,a@u,,,|team,,b@u,,,", "a,Kim Lee,none@u,1,,|b,Kim Lee,none@u,2,,"})
+  void rowsThatDifferOnlyInAKeyAreTwoPeople(String rows) {
+    assertThat(staffs(rows)).doesNotHaveDuplicates();
+    assertThat(people.open()).isEmpty();
+  }
+
+  @Test
+  void tablesMayNumberTheirRowsDifferently() {
+    List<Integer> first = staffs("a,Kim Lee,a@u,1,,|b,Kim Lee,b@u,2,,");
+
+    assertThat(staffs("a,Kim Lee,a@u,2,,|b,Kim Lee,b@u,1,,"))
+        .isEqualTo(first)
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void addressInAFilesNameIsWhole() {
+    table(row("Ann Lee", "ann@u.example", ""));
+    people.works().handedIn("A", List.of(Student.of("from joann@u.example")), null);
+
+    assertThat(people.works().by("A", "from joann@u.example")).doesNotContain(0);
   }
 
   @Test

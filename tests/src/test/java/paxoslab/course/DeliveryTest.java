@@ -442,7 +442,8 @@ class DeliveryTest {
 
   private static Student submitter(
       String submission, String name, String email, String sisId, Instant submitted) {
-    return new Student(submission, name, email, "", sisId, "", "", submitted, null, null, "");
+    return new Student(submission, name, email, "", sisId, "", "", submitted, null, null, "")
+        .deliveredAt(submitted, "");
   }
 
   @ParameterizedTest

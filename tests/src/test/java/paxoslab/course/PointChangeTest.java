@@ -36,7 +36,8 @@ class PointChangeTest {
     CoursePeople people = new CoursePeople();
     people.people(List.of(Student.of("", "Ann Archer", "ann@x")));
     Roster roster =
-        people.lookUp(
+        RosterTest.lookUp(
+            people,
             RosterFile.read(table, List.of(), CourseZone.HERE),
             Stream.of("Team 7_701", "doe-1", "doe_1").map(Student::of).toList());
     return PointChange.in(new ResultFolder(root), roster, people, "");

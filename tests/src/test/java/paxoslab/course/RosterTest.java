@@ -26,7 +26,15 @@ class RosterTest {
 
   private static Roster read(Path file, List<Student> handedIn) throws IOException {
     List<String> names = handedIn.stream().map(Student::submission).toList();
-    return new CoursePeople().lookUp(RosterFile.read(file, names, CourseZone.HERE), handedIn);
+    return lookUp(new CoursePeople(), RosterFile.read(file, names, CourseZone.HERE), handedIn);
+  }
+
+  /** The students of a single table and a single download. */
+  static Roster lookUp(CoursePeople people, RosterFile file, List<Student> handedIn) {
+    people.list(file);
+    people.works().handedIn("", handedIn, file);
+    handedIn.forEach(one -> people.works().place("", one.submission(), one.submission()));
+    return new LabStudents(people, "", file, handedIn, Roster.EMPTY).now();
   }
 
   @Test
@@ -75,7 +83,8 @@ class RosterTest {
                 4,
                 "",
                 0,
-                ""));
+                "",
+                DateNotes.NONE));
   }
 
   @Test
@@ -83,7 +92,7 @@ class RosterTest {
     List<Student> team = List.of(Student.of("team"));
     CoursePeople people = new CoursePeople();
     Roster earlier =
-        people.lookUp(table("submission,name,late_days\nteam,Ada,2\nteam,Max,\n"), team);
+        lookUp(people, table("submission,name,late_days\nteam,Ada,2\nteam,Max,\n"), team);
 
     RosterFile names = table("name,section\nAda,B\nMax,B\n");
     people.works().handedIn("", team, names);

@@ -8,6 +8,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,7 +52,8 @@ class WrittenTimesTest {
   void isReadInTheLanguageOfWhoeverExportedIt(String cell) {
     assertThat(WrittenTimes.of(List.of(cell, "-", ""), BERLIN))
         .isEqualTo(
-            new WrittenTimes(Arrays.asList(Instant.parse("2026-10-10T13:07:00Z"), null, null), ""));
+            new WrittenTimes(
+                Arrays.asList(Instant.parse("2026-10-10T13:07:00Z"), null, null), Set.of()));
   }
 
   @Test
@@ -78,15 +80,22 @@ class WrittenTimesTest {
   @Test
   void whatCanBeTwoTimesIsNamedAndNotGuessed() {
     assertThat(WrittenTimes.of(List.of("", "10/09/2026 08:00"), BERLIN))
+        .isEqualTo(new WrittenTimes(Arrays.asList(null, null), Set.of(1)));
+    assertThat(
+            WrittenTimes.of(List.of("s\u00E1bado, 10 de outubro de 2026, 3:07"), BERLIN).unread())
+        .as("before or after noon")
+        .containsExactly(0);
+    assertThat(WrittenTimes.of(List.of("10 Vendemiaire 235, 15:07", "2026-10-10 15:07"), BERLIN))
+        .as("the other cells still count")
         .isEqualTo(
             new WrittenTimes(
-                Arrays.asList(null, null), "\"10/09/2026 08:00\" can be one of two days"));
+                Arrays.asList(null, Instant.parse("2026-10-10T13:07:00Z")), Set.of(0)));
     assertThat(
-            WrittenTimes.of(List.of("s\u00E1bado, 10 de outubro de 2026, 3:07"), BERLIN).problem())
-        .as("before or after noon")
-        .endsWith("isn't a time that the lab can read");
-    assertThat(WrittenTimes.of(List.of("10 Vendemiaire 235, 15:07"), BERLIN).problem())
-        .isEqualTo("\"10 Vendemiaire 235, 15:07\" isn't a time that the lab can read");
+            WrittenTimes.of(
+                    List.of("13/09/2026 08:00", "09/13/2026 08:00", "10/09/2026 08:00"), BERLIN)
+                .unread())
+        .as("a column in both orders")
+        .containsExactly(2);
   }
 
   @Test

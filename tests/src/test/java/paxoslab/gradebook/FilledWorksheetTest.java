@@ -77,7 +77,8 @@ class FilledWorksheetTest {
             GRADE.due(),
             GRADE.daysLate(),
             GRADE.inTime(),
-            List.of(bonus));
+            List.of(bonus),
+            List.of());
     String head = "Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,";
     Worksheet sheet =
         sheet(
