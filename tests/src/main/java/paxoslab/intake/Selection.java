@@ -78,12 +78,13 @@ final class Selection {
     if (candidate.library().isPresent()) {
       JavaOutline.Import missing = candidate.library().get();
       throw new RefusedException(
-          "%s:%d imports %s, which the lab doesn't have; %sremove the import and what uses it"
+          "%s:%d imports %s, which the lab doesn't have; %sremove the import and what uses it; if the class is yours, move it to package %s"
               .formatted(
                   Printable.of(candidate.path()),
                   missing.line(),
                   Printable.of(missing.name()),
-                  wanted.files().contains(candidate.fileName()) ? "" : "leave the file out, or "));
+                  wanted.files().contains(candidate.fileName()) ? "" : "leave the file out, or ",
+                  wanted.packageName()));
     }
   }
 

@@ -84,6 +84,8 @@ final class LibraryRules {
             java/util/logging/
           use env.random()
             java/ util/random/ security/
+          move the class into the peer's own package: no other package is graded
+            paxoslab/student/
           a peer uses paxoslab.api alone
             paxoslab/
           """);
@@ -154,6 +156,10 @@ final class LibraryRules {
             java/nio/charset/Charset.defaultCharset
           """);
 
+  private static final String ONLY = "use only paxoslab.api, java.util and java.time";
+  private static final String OR_MOVE =
+      ", or move the class into the peer's package if it is yours";
+
   private static final Set<String> SYSTEM = Set.of("arraycopy", "lineSeparator", "out", "err");
 
   /** The methods of Class that a student may call. */
@@ -183,7 +189,7 @@ final class LibraryRules {
       return refused;
     }
     return firstMatch(OTHER_PACKAGES, type)
-        .or(() -> Optional.of("use only paxoslab.api, java.util and java.time"));
+        .or(() -> Optional.of(type.startsWith("java/") ? ONLY : ONLY + OR_MOVE));
   }
 
   private static Optional<String> firstMatch(Map<String, String> advice, String type) {

@@ -54,7 +54,8 @@ final class StaticState {
     for (FieldNode field : node.fields) {
       boolean isStatic = (field.access & Opcodes.ACC_STATIC) != 0;
       if ((field.access & Opcodes.ACC_SYNTHETIC) == 0 && (isStatic || isEnum)) {
-        String changes = changes(node, field, isStatic);
+        boolean isFinal = (field.access & Opcodes.ACC_FINAL) != 0;
+        String changes = isFinal ? valueChanges(node, field, isStatic) : " that isn't final";
         if (changes != null) {
           shared.add(shared(node, field, isStatic, changes));
         }
@@ -63,11 +64,8 @@ final class StaticState {
     return shared;
   }
 
-  /** How a field or its value can change; null if it can't. */
-  private @Nullable String changes(ClassNode node, FieldNode field, boolean isStatic) {
-    if ((field.access & Opcodes.ACC_FINAL) == 0) {
-      return " that isn't final";
-    }
+  /** How a field's value can change; null if it can't. */
+  private @Nullable String valueChanges(ClassNode node, FieldNode field, boolean isStatic) {
     Type type = Type.getType(field.desc);
     boolean frozen =
         types.isValue(type)
@@ -124,13 +122,38 @@ final class StaticState {
         || (!student.contains(call.owner) && ValueTypes.isFunction(returned));
   }
 
-  private static Shared shared(ClassNode owner, FieldNode field, boolean isStatic, String changes) {
+  /** True for a static field that is assigned once, an immutable value, when its class loads. */
+  private boolean lacksOnlyFinal(ClassNode owner, FieldNode field) {
+    List<String> assignedIn = new ArrayList<>();
+    for (ClassNode node : student.all()) {
+      for (MethodNode method : node.methods) {
+        for (AbstractInsnNode insn : method.instructions) {
+          if (insn.getOpcode() == Opcodes.PUTSTATIC
+              && insn instanceof FieldInsnNode put
+              && put.name.equals(field.name)
+              && student.isSubtype(put.owner, owner.name)) {
+            assignedIn.add(node.name + "." + method.name);
+          }
+        }
+      }
+    }
+    return assignedIn.equals(List.of(owner.name + ".<clinit>"))
+        && valueChanges(owner, field, true) == null;
+  }
+
+  private String advice(ClassNode owner, FieldNode field) {
+    return lacksOnlyFinal(owner, field)
+        ? "make it final"
+        : "make it an instance field: each peer has its own";
+  }
+
+  private Shared shared(ClassNode owner, FieldNode field, boolean isStatic, String changes) {
     boolean isConstant = (field.access & Opcodes.ACC_ENUM) != 0;
     String kind =
         isConstant ? "enum constant " : isStatic ? "static field " : "field of an enum constant, ";
     String advice =
         isStatic && !isConstant
-            ? "make it an instance field: each peer has its own"
+            ? advice(owner, field)
             : "keep it in the peer: enum constants are shared";
     int set = 0;
     int used = Lines.ofClass(owner);

@@ -287,13 +287,15 @@ class EveryFormTest {
     assertThat(refusal(Form.ZIP.pack(dir, files)))
         .isEqualTo(
             "PaxosPeer.java:2 imports org.apache.Lists, which the lab doesn't have;"
-                + " remove the import and what uses it");
+                + " remove the import and what uses it; if the class is yours, move it to package"
+                + " paxoslab.student");
     put("PaxosPeer.java", HEAD + "public class PaxosPeer { Json json; }");
     put("Json.java", HEAD + "import com.google.gson.Gson; class Json {}");
     assertThat(refusal(Form.ZIP.pack(dir, files)))
         .isEqualTo(
             "Json.java:1 imports com.google.gson.Gson, which the lab doesn't have;"
-                + " leave the file out, or remove the import and what uses it");
+                + " leave the file out, or remove the import and what uses it; if the class is yours,"
+                + " move it to package paxoslab.student");
   }
 
   @ParameterizedTest

@@ -71,7 +71,7 @@ class SolutionCompilerTest {
                         "B.java",
                         "package paxoslab.student;\nclass B {\n  Missing m;\n}")))
         .isInstanceOf(SolutionException.class)
-        .hasMessage(
+        .hasMessageStartingWith(
             "ada: does not compile\n  B.java:3: cannot find symbol; symbol:   class Missing;"
                 + " location: class paxoslab.student.B");
   }
@@ -84,7 +84,40 @@ class SolutionCompilerTest {
                 SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
         .hasMessageContaining("B.java:7:")
         .hasMessageNotContaining("B.java:8:")
-        .hasMessageEndingWith("and 4 more");
+        .hasMessageContaining("and 4 more");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "java.util.List.of(o).getLast();",
+        "switch (o) { case String s -> {} default -> {} }",
+        "record P(int x) {} if (o instanceof P(int x)) {}"
+      })
+  void laterJavaIsRejectedWithTheVersionToUse(String statement) {
+    String code = "package paxoslab.student; class B { void f(Object o) { " + statement + " } }";
+    assertThatThrownBy(
+            () ->
+                SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
+        .hasMessageContaining("must be Java 17")
+        .hasMessageNotContainingAny("-source 21", "--enable-preview");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"util.Votes", "util.*"})
+  void aHelperInASubpackageIsToldToMove(String imported) {
+    String code = "package paxoslab.student; import paxoslab.student." + imported + "; class B {}";
+    assertThatThrownBy(
+            () ->
+                SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
+        .hasMessageContaining("move their classes to paxoslab.student");
+  }
+
+  /** Maven compiles subpackages, so there the scan is the first to notice. */
+  @Test
+  void aCompiledHelperInASubpackageIsToldToMove() {
+    assertThat(LibraryRules.adviceOnType("paxoslab/student/util/Votes").orElseThrow())
+        .startsWith("move the class");
   }
 
   @ParameterizedTest

@@ -20,6 +20,10 @@ class StudentHabitsTest {
   /** Declaration, what becomes of it. */
   private static final String DECLARATIONS =
       """
+      class Code { static boolean DEBUG = true; } | static field DEBUG that isn't final is refused; make it final
+      class Code { static List<String> L = List.of("a"); } | static field L that isn't final is refused; make it final
+      class Code { static List<String> L = new ArrayList<>(); } | static field L that isn't final is refused; make it an instance field: each peer has its own
+      class Code { static int n = 1; static class In extends Code { void f() { In.n++; } } } | static field n that isn't final is refused; make it an instance field: each peer has its own
       class Code { static class In { static int counter; } } | static field counter that isn't final is refused; make it an instance field: each peer has its own
       class Code { static Code one; static Code get() { if (one == null) one = new Code(); return one; } } | static field one that isn't final is refused; make it an instance field: each peer has its own
       class Code { int n; static class Holder { static final Code ONE = new Code(); } } | static field ONE of mutable type Code is refused; make it an instance field: each peer has its own
