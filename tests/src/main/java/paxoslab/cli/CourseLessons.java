@@ -1,8 +1,5 @@
 package paxoslab.cli;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -10,8 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import paxoslab.grade.TestFailures;
+import paxoslab.junit.LessonFilter;
+import paxoslab.junit.LessonMethod;
+import paxoslab.junit.LessonResult;
 
 /**
  * The lessons of "mvn test" in a course with labs other than Paxos: JUnit alone doesn't know their
@@ -23,8 +25,13 @@ final class CourseLessons {
 
   @TestFactory
   List<DynamicTest> lessons() throws IOException {
-    StringWriter report = new StringWriter();
     Surroundings process = Surroundings.ofProcess();
+    List<String> only = LessonFilter.wanted();
+    if (!only.isEmpty()
+        && LessonChoice.of(process.root(), only).stream().allMatch(CourseLessons::runsByItself)) {
+      return List.of();
+    }
+    StringWriter report = new StringWriter();
     // Maven's own output must not be mixed with the report.
     PrintWriter out = new PrintWriter(report, true);
     Surroundings quiet =
@@ -37,7 +44,17 @@ final class CourseLessons {
         command.addAll(List.of("--" + option, value));
       }
     }
-    int status = new Main(quiet).run(command.toArray(String[]::new));
+    if (!only.isEmpty()) {
+      command.addAll(List.of("--only", String.join(",", only)));
+    }
+    List<DynamicTest> tests = new ArrayList<>();
+    TestFailures failures = new TestFailures(Boolean.getBoolean("lab.brief"));
+    Main lab = new Main(quiet);
+    lab.onResult(
+        (result, solution, explained) ->
+            tests.add(
+                test(result, result.passed() ? null : failures.of(result, solution, explained))));
+    int status = lab.run(command.toArray(String[]::new));
     Path last = LastWord.file(process.root());
     if (status == Main.CANNOT_RUN) {
       throw new AssertionError(report.toString().strip());
@@ -46,23 +63,20 @@ final class CourseLessons {
     } else {
       System.out.println(report);
     }
-    String results = Files.readString(process.output().resolve("results.json"));
-    List<DynamicTest> tests = new ArrayList<>();
-    for (JsonElement one :
-        JsonParser.parseString(results).getAsJsonObject().getAsJsonArray("lessons")) {
-      tests.add(test(one.getAsJsonObject()));
-    }
     return tests;
   }
 
-  private static DynamicTest test(JsonObject lesson) {
-    String name = lesson.get("id").getAsString() + " " + lesson.get("title").getAsString();
+  /** JUnit finds the student's own tests of Paxos, and would run them a second time. */
+  private static boolean runsByItself(LessonMethod lesson) {
+    return lesson.isOwn() && lesson.lab() == null;
+  }
+
+  private static DynamicTest test(LessonResult result, @Nullable Throwable failure) {
     return DynamicTest.dynamicTest(
-        name,
+        result.lesson().displayName(),
         () -> {
-          if (!lesson.get("passed").getAsBoolean()) {
-            throw new AssertionError(
-                name + ": " + lesson.getAsJsonObject("failure").get("text").getAsString());
+          if (failure != null) {
+            throw failure;
           }
         });
   }

@@ -26,7 +26,7 @@ final class LessonChoice {
     }
     Set<LessonMethod> chosen = new LinkedHashSet<>();
     for (String word : wanted) {
-      List<LessonMethod> named = matching(all, word);
+      List<LessonMethod> named = LessonMethod.named(word, all);
       if (named.isEmpty()) {
         throw none(all, word.strip().toUpperCase(Locale.ROOT));
       }
@@ -106,20 +106,11 @@ final class LessonChoice {
   }
 
   private static boolean isMissing(List<LessonMethod> all, List<String> wanted) {
-    return wanted.stream().anyMatch(word -> matching(all, word).isEmpty());
+    return wanted.stream().anyMatch(word -> LessonMethod.named(word, all).isEmpty());
   }
 
   static LessonMethod exactly(Path root, String id) {
     return Part.find(id, root).orElseThrow(() -> none(Part.all(), id));
-  }
-
-  private static List<LessonMethod> matching(List<LessonMethod> all, String word) {
-    String id = word.strip().toUpperCase(Locale.ROOT);
-    List<LessonMethod> exact =
-        all.stream().filter(l -> l.id().toUpperCase(Locale.ROOT).equals(id)).toList();
-    return exact.isEmpty() && !id.isEmpty()
-        ? all.stream().filter(l -> l.id().toUpperCase(Locale.ROOT).startsWith(id)).toList()
-        : exact;
   }
 
   private static UserError none(List<LessonMethod> all, String id) {

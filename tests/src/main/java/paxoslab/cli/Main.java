@@ -20,7 +20,10 @@ import paxoslab.child.ChildStartException;
 import paxoslab.course.CourseException;
 import paxoslab.diagnose.Hints;
 import paxoslab.faults.FaultFileException;
+import paxoslab.grade.Report;
+import paxoslab.junit.LessonResult;
 import paxoslab.junit.Nearest;
+import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -77,7 +80,14 @@ public final class Main implements Runnable {
   private final Surroundings surroundings;
   private final WorkerCommands.Maker workers;
 
+  private ResultListener results = (result, solution, report) -> {};
+
   @Spec private CommandSpec spec;
+
+  /** Receives each result of the command {@code test} as soon as its trace is written. */
+  interface ResultListener {
+    void ended(LessonResult result, Solution solution, Report report);
+  }
 
   Main(Surroundings surroundings) {
     this(surroundings, WorkerCommands::new);
@@ -87,6 +97,14 @@ public final class Main implements Runnable {
   Main(Surroundings surroundings, WorkerCommands.Maker workers) {
     this.surroundings = surroundings;
     this.workers = workers;
+  }
+
+  void onResult(ResultListener listener) {
+    results = listener;
+  }
+
+  ResultListener results() {
+    return results;
   }
 
   Surroundings surroundings() {

@@ -24,12 +24,14 @@ import paxoslab.grade.Palette;
 import paxoslab.grade.Report;
 import paxoslab.grade.ResultsFile;
 import paxoslab.grade.RunAgain;
+import paxoslab.grade.TestFailures;
 import paxoslab.grade.TraceFolder;
 import paxoslab.grade.WhyFile;
 import paxoslab.junit.LessonListener;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.LessonResult;
 import paxoslab.junit.ProjectRoot;
+import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -47,6 +49,11 @@ public final class MavenReport implements LessonListener {
   private final TraceFolder traces = new TraceFolder(TraceFolder.of(root));
   private final List<LessonResult> results = new ArrayList<>();
   private final Set<List<String>> mistakes = new HashSet<>();
+
+  /** The student's own tests have a separate report, so each report keeps a run of each bug. */
+  private final Set<List<String>> ownMistakes = new HashSet<>();
+
+  private final TestFailures failures = new TestFailures(Boolean.getBoolean("lab.brief"));
 
   /** By lesson that failed: its explanation, which needs the events of its runs. */
   private final Map<String, List<String>> why = new LinkedHashMap<>();
@@ -102,14 +109,13 @@ public final class MavenReport implements LessonListener {
     if (!result.passed()) {
       why.put(result.lesson().id(), report(header).steps(result));
     }
-    results.add(Grader.withNewMistake(result, mistakes));
+    results.add(
+        Grader.withNewMistake(result, course.grades(result.lesson()) ? mistakes : ownMistakes));
   }
 
-  /** In full for an IDE; Maven prints each message twice, so there only the report is long. */
   @Override
-  public String explain(LessonResult result) {
-    Report report = report(result.runs().get(0).trace().header());
-    return Boolean.getBoolean("lab.brief") ? report.reason(result) : report.failure(result);
+  public Throwable failure(LessonResult result, Solution solution) {
+    return failures.of(result, solution, report(result.runs().get(0).trace().header()));
   }
 
   @Override

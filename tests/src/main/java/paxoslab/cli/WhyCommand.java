@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  ./lab why 1      the first mistake: the rule, your line, the shortest run",
-      "  ./lab why B05    the mistake that lesson B05 ran into",
+      "  ./lab why B05    the mistake that test B05 ran into; its method name works too",
       "  ./lab why        all mistakes, lessons and remarks",
       "",
       "Exit status: 0 success, 2 there is no such mistake, or no report yet."
@@ -27,7 +27,7 @@ final class WhyCommand extends LabCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "MISTAKE",
-      description = "Its number in the report, or the id of a lesson that it fails.")
+      description = "Its number in the report, or the id or method name of a test that it fails.")
   private String mistake = "";
 
   @Override

@@ -61,13 +61,18 @@ record Mistake(
   private static Mistake of(List<LessonResult> some, List<LessonResult> all) {
     List<LessonResult> lessons =
         all.stream().filter(r -> some.stream().anyMatch(s -> s == r)).toList();
+    // Only some results keep their events: those that ran first, which need not come first here.
+    List<LessonResult> traced = lessons.stream().filter(r -> events(r) > 0).toList();
+    List<LessonResult> candidates = traced.isEmpty() ? lessons : traced;
     List<LessonResult> named =
-        lessons.stream()
+        candidates.stream()
             .filter(r -> r.told().flatMap(Trace::failure).map(Finding::where).isPresent())
             .toList();
     // Code that isn't written yet is begun with the first lesson, though it may name no line.
-    boolean begins = named.isEmpty() || isUnwritten(lessons.get(0));
-    LessonResult earliest = begins ? lessons.get(0) : named.get(0);
+    LessonResult earliest =
+        isUnwritten(lessons.get(0))
+            ? lessons.get(0)
+            : (named.isEmpty() ? candidates : named).get(0);
     LessonResult first =
         named.stream()
             .filter(r -> r.shortest() != null && 2 * events(r) < events(earliest))

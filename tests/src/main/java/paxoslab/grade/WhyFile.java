@@ -8,10 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import paxoslab.junit.LessonResult;
 import paxoslab.trace.WholeFile;
 
 /**
@@ -27,10 +30,19 @@ public record WhyFile(Path file) {
    * @param mistakes in the order of the report
    * @param lessons the failed lessons, each with its own run
    * @param notice why that is not all; null if it is
+   * @param ids of the failed lessons, by each of their names; null in a file of an earlier version
    */
   private record Content(
-      String everything, List<Told> mistakes, List<Told> lessons, @Nullable String notice) {
-    static final Content NOTHING = new Content("", List.of(), List.of(), null);
+      String everything,
+      List<Told> mistakes,
+      List<Told> lessons,
+      @Nullable String notice,
+      @Nullable Map<String, String> ids) {
+    static final Content NOTHING = new Content("", List.of(), List.of(), null, null);
+
+    String id(String name) {
+      return ids == null ? name : ids.getOrDefault(name.toLowerCase(Locale.ROOT), name);
+    }
 
     Told lesson(String id) {
       return lessons.stream().filter(told -> told.lessons.equals(id)).findFirst().orElseThrow();
@@ -64,9 +76,15 @@ public record WhyFile(Path file) {
   public void write(
       Report report, Grading grading, Map<String, List<String>> lessons, @Nullable String notice)
       throws IOException {
+    Map<String, String> ids = new LinkedHashMap<>();
+    for (LessonResult result : grading.results()) {
+      if (!result.passed()) {
+        result.lesson().names().forEach(name -> ids.putIfAbsent(name, result.lesson().id()));
+      }
+    }
     write(
         new Content(
-            report.everything(grading), told(report.steps(grading)), told(lessons), notice));
+            report.everything(grading), told(report.steps(grading)), told(lessons), notice, ids));
   }
 
   private static List<Told> told(Map<String, List<String>> steps) {
@@ -91,18 +109,19 @@ public record WhyFile(Path file) {
   /**
    * The explanation of a mistake so far: the steps that were shown, and one more.
    *
-   * @param which its number, or a lesson, whose own run is told then
+   * @param which its number, or the id or method of a lesson, whose own run is told then
    * @return empty if there is no such mistake
    */
   public Optional<String> next(String which) throws IOException {
     Content content = read().orElse(Content.NOTHING);
+    String id = content.id(which);
     for (int i = 0; i < content.mistakes.size(); i++) {
       Told mistake = content.mistakes.get(i);
       List<String> lessons = List.of(mistake.lessons.split(" "));
       boolean numbered = which.equals(String.valueOf(i + 1));
-      if (numbered || lessons.contains(which)) {
+      if (numbered || lessons.contains(id)) {
         String head = "Mistake %d fails %s\n\n".formatted(i + 1, PricedMistake.named(lessons));
-        Told told = numbered ? mistake : content.lesson(which);
+        Told told = numbered ? mistake : content.lesson(id);
         return Optional.of(head + next(content, told));
       }
     }

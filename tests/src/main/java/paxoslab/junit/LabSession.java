@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
 import paxoslab.solution.Solution;
@@ -18,6 +17,7 @@ import paxoslab.trace.TraceReader;
 /** The parts that all lessons of a JUnit run share: solution, threads, and listener. */
 final class LabSession {
   private final LabProperties properties = LabProperties.fromSystem();
+  private final Solution solution;
   private final LessonRunner runner;
   private final @Nullable Trace replayed;
   private final CarrierPool pool = new CarrierPool();
@@ -28,7 +28,8 @@ final class LabSession {
   LabSession() {
     // A report has the same digits everywhere.
     Locale.setDefault(Locale.ROOT);
-    runner = new LessonRunner(solution(properties), pool);
+    solution = solution(properties);
+    runner = new LessonRunner(solution, pool);
     Path recorded = properties.traceFile();
     replayed = recorded == null ? null : read(recorded);
   }
@@ -74,8 +75,8 @@ final class LabSession {
     return result;
   }
 
-  String explain(LessonResult result) {
-    return listeners.stream().map(l -> l.explain(result)).collect(Collectors.joining("\n"));
+  Throwable failure(LessonResult result) {
+    return listeners.get(0).failure(result, solution);
   }
 
   /** Ends the session: no lesson follows. */

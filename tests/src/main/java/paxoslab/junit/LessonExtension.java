@@ -32,13 +32,14 @@ final class LessonExtension implements InvocationInterceptor, ParameterResolver 
   public void interceptTestMethod(
       Invocation<Void> invocation,
       ReflectiveInvocationContext<Method> method,
-      ExtensionContext context) {
+      ExtensionContext context)
+      throws Throwable {
     invocation.skip();
     Class<?> type = method.getExecutable().getDeclaringClass();
     if (method.getExecutable().getParameterTypes()[0] == Service.class) {
       Assumptions.assumeFalse(
           type.getPackageName().isEmpty(), "./lab test --only ID plays your own lesson");
-      throw new LessonNotPassed(
+      throw new AssertionError(
           "%s needs its lab, which JUnit doesn't know: play it with ./lab test --lab %s"
               .formatted(type.getSimpleName(), type.getPackageName()));
     }
@@ -54,7 +55,7 @@ final class LessonExtension implements InvocationInterceptor, ParameterResolver 
     Assumptions.assumeTrue(taught.isPresent(), "the course leaves this lesson out");
     LessonResult result = session.play(taught.orElseThrow());
     if (!result.passed()) {
-      throw new LessonNotPassed(session.explain(result));
+      throw session.failure(result);
     }
   }
 }

@@ -1,6 +1,7 @@
 package paxoslab.junit;
 
 import java.util.Optional;
+import paxoslab.solution.Solution;
 
 /** Receives the results of the lessons of a JUnit run; {@link java.util.ServiceLoader} finds it. */
 public interface LessonListener {
@@ -12,12 +13,8 @@ public interface LessonListener {
   /** Receives the result of a lesson. */
   void finished(LessonResult result);
 
-  /**
-   * The message of the failing JUnit test.
-   *
-   * @return why the lesson failed, in full
-   */
-  String explain(LessonResult result);
+  /** The exception that JUnit reports for a failed test of this solution. */
+  Throwable failure(LessonResult result, Solution solution);
 
   /** Called at the end: no lesson follows. */
   void allFinished();

@@ -13,8 +13,14 @@ import paxoslab.trace.Trace;
  * @param trace its events and findings
  * @param events the number of events, kept or not
  * @param remoteCalls requests sent to other peers
+ * @param stack where it failed
  */
-public record SeedRun(Trace trace, int events, long remoteCalls) {
+public record SeedRun(Trace trace, int events, long remoteCalls, FailureStack stack) {
+  /** A run that passed, or whose stack is unknown. */
+  public SeedRun(Trace trace, int events, long remoteCalls) {
+    this(trace, events, remoteCalls, FailureStack.NONE);
+  }
+
   /** The seed of the run. */
   public long seed() {
     return trace.header().seed();
@@ -43,7 +49,7 @@ public record SeedRun(Trace trace, int events, long remoteCalls) {
 
   /** The same run with more, or less, of what is known about it. */
   SeedRun with(Trace told) {
-    return new SeedRun(told, events, remoteCalls);
+    return new SeedRun(told, events, remoteCalls, stack);
   }
 
   /** The same run without its events, which take memory and are in no report. */

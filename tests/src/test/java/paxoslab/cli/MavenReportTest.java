@@ -3,6 +3,7 @@ package paxoslab.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,17 +19,27 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 import paxoslab.grade.QuietPeer;
 import paxoslab.grade.Tiny;
+import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.LessonResult;
+import paxoslab.junit.Peers;
 import paxoslab.junit.SeedRun;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
+import paxoslab.junit.Topic;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 
@@ -75,6 +86,7 @@ class MavenReportTest {
   private Events play(Class<?> lessons, Map<String, String> sources) throws IOException {
     set("lab.solution", new Lab(root).solution("peer", sources).toString());
     return EngineTestKit.engine("junit-jupiter")
+        .enableImplicitConfigurationParameters(true)
         .selectors(selectClass(lessons))
         .execute()
         .testEvents();
@@ -157,7 +169,9 @@ class MavenReportTest {
                 "{ return max; }",
                 "{ throw new UnsupportedOperationException(\"not implemented yet: max\"); }"));
 
-    assertThat(message(events)).isEqualTo("not implemented yet: max (PaxosPeer.java:14)");
+    assertThat(message(events))
+        .endsWith("]: not implemented yet: max (PaxosPeer.java:14)")
+        .hasLineCount(1);
   }
 
   @Test
@@ -168,7 +182,9 @@ class MavenReportTest {
                 "{ return max; }",
                 "{ throw new UnsupportedOperationException(\"not implemented yet: max\"); }"));
 
-    assertThat(message(events)).isEqualTo("not implemented yet: max (PaxosPeer.java:14)");
+    assertThat(message(events))
+        .endsWith("]: not implemented yet: max (PaxosPeer.java:14)")
+        .hasLineCount(1);
   }
 
   @Test
@@ -217,12 +233,138 @@ class MavenReportTest {
         .doesNotContain("Total");
   }
 
+  @Test
+  void aFailureHasTheStudentsFramesAndThenTheTests() throws IOException {
+    Events events =
+        play(
+            QuietPeer.with(
+                "{ max = Math.max(max, seq); }",
+                "{\n max = size(null); }\n int size(List<?> none) { return none.size(); }"));
+
+    assertThat(message(events))
+        .startsWith("T02 Something is started")
+        .contains("seed 1", "target/lab/T02-1.jsonl", "NullPointerException");
+    assertThat(failure(events).getStackTrace())
+        .extracting(StackTraceElement::toString)
+        .containsExactly(
+            "paxoslab.student.PaxosPeer.size(PaxosPeer.java:13)",
+            "paxoslab.student.PaxosPeer.start(PaxosPeer.java:12)",
+            "paxoslab.grade.Tiny.unfinished(Tiny.java:20)");
+  }
+
+  @Test
+  void aFailureBeforeTheTestStartsPointsAtItsFirstLine() throws IOException {
+    set("lab.brief", "false");
+
+    Events events = play(QuietPeer.with("Env env) {}", "Env env) { peers.get(9); }"));
+
+    assertThat(message(events)).contains("T01 Nothing", "seed 1");
+    assertThat(failure(events).getStackTrace())
+        .extracting(StackTraceElement::toString)
+        .containsExactly(
+            "paxoslab.student.PaxosPeer.<init>(PaxosPeer.java:9)",
+            "paxoslab.grade.Tiny.nothing(Tiny.java:14)");
+  }
+
+  @Test
+  void framesRevealNoLineThatTheHintsWithhold() throws IOException {
+    set("lab.hints", "none");
+
+    Events events = play(QuietPeer.with("Math.max(max, seq)", "1 / seq"));
+
+    assertThat(failure(events).getStackTrace())
+        .extracting(StackTraceElement::getFileName)
+        .containsExactly("Tiny.java");
+  }
+
+  @Test
+  void forbiddenCodeFailsOneTestAndIsPrintedOnce() throws IOException {
+    Events events = play(QuietPeer.with("Math.max(max, seq)", "(int) System.nanoTime()"));
+
+    events.assertStatistics(s -> s.failed(1).aborted(1));
+    assertThat(message(events) + printed()).containsOnlyOnce("System.nanoTime");
+    assertThat(failure(events).getSuppressed()[0].getStackTrace())
+        .extracting(StackTraceElement::getLineNumber)
+        .containsExactly(11);
+  }
+
+  /** Its later topic runs first, so only that test keeps the events of the bug. */
+  @Topic(value = "Later", stage = 2)
+  static class Later {
+    @Lesson(id = "S01", points = 1, seeds = 1)
+    void starts(@Peers(2) Cluster cluster) {
+      cluster.peer(0).start(0, "x");
+    }
+  }
+
+  @Test
+  void aBugIsExplainedWithEventsInWhateverOrderItsTestsRan() throws IOException {
+    set(
+        "lab.solution",
+        new Lab(root).solution("peer", QuietPeer.with("Math.max(max, seq)", "seq + 1")).toString());
+    EngineTestKit.engine("junit-jupiter")
+        .selectors(selectClass(Later.class), selectClass(Tiny.class))
+        .execute();
+    Lab lab = new Lab(root);
+
+    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out()).contains("T02", "S01", "start(0, \"x\")");
+  }
+
+  /** Through JUnit's launcher, as Maven and IDEs find tests. */
+  private static List<String> discovered() {
+    TestPlan plan =
+        LauncherFactory.create()
+            .discover(
+                LauncherDiscoveryRequestBuilder.request()
+                    .selectors(
+                        selectClass(Tiny.class),
+                        selectMethod(MavenReportTest.class, "digitsAreTheSameInEveryLocale"),
+                        selectClass(LastWord.class))
+                    .build());
+    return plan.getRoots().stream()
+        .flatMap(engine -> plan.getDescendants(engine).stream())
+        .filter(TestIdentifier::isTest)
+        .map(TestIdentifier::getDisplayName)
+        .toList();
+  }
+
+  @Test
+  void gradedTestsAreShownByIdAndTitle() {
+    assertThat(discovered()).contains("T01 Nothing happens", "digitsAreTheSameInEveryLocale()");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"T01|T01", "t|T01 T02", "t02, T01|T01 T02", "unfinished|T02", "Tiny#nothing|T01"})
+  void testsAreSelectedByIdPrefixOrMethod(String only, String ids) {
+    set("lab.only", only);
+
+    assertThat(discovered())
+        .map(name -> name.split(" ")[0])
+        .containsExactlyInAnyOrder((ids + " waitForMaven()").split(" "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"t02", "unfinished", "Tiny.unfinished", "paxoslab.grade.Tiny#unfinished"})
+  void whyAcceptsEachNameOfAFailedTest(String name) throws IOException {
+    play(QuietPeer.with("Math.max(max, seq)", "seq + 1"));
+    Lab lab = new Lab(root);
+
+    assertThat(lab.run("why", name)).isZero();
+    assertThat(lab.out()).contains("T02  Something is started");
+  }
+
   private static String message(Events events) {
+    return failure(events).getMessage();
+  }
+
+  private static Throwable failure(Events events) {
     return events.failed().stream()
         .findFirst()
         .flatMap(e -> e.getPayload(TestExecutionResult.class))
         .flatMap(TestExecutionResult::getThrowable)
-        .map(Throwable::getMessage)
-        .orElse("");
+        .orElseThrow();
   }
 }

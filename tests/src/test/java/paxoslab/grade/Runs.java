@@ -1,5 +1,6 @@
 package paxoslab.grade;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ import paxoslab.trace.TraceEvent;
 
 /** Results of lessons that nobody played. */
 final class Runs {
+  private static final Method METHOD = LessonMethod.in(List.of(Tiny.class)).get(0).method();
+
   private Runs() {}
 
   static LessonMethod lesson(String id, String topic, int stage) {
@@ -25,7 +28,7 @@ final class Runs {
 
   static LessonMethod lesson(String id, String title, String topic, int stage, int points) {
     return new LessonMethod(
-        id, title, topic, stage, points, 2, false, 3, 0, Bounds.USUAL, Set.of(), null, null);
+        id, title, topic, stage, points, 2, false, 3, 0, Bounds.USUAL, Set.of(), METHOD, null);
   }
 
   static LessonResult passed(LessonMethod lesson) {
