@@ -33,7 +33,16 @@ final class PeopleReport {
             + System.lineSeparator()
             + "with --regrade and the name of the one that counts:",
         twice);
-    return open.isEmpty() && twice.isEmpty() ? status : Math.max(status, Main.FAILED);
+    List<String> mixedUp = people.mixedUp();
+    print(
+        surroundings.out(),
+        "Some students were taken for one person, so a result may have been another's."
+            + System.lineSeparator()
+            + "They have no grade until you grade their submissions again:",
+        mixedUp);
+    return open.isEmpty() && twice.isEmpty() && mixedUp.isEmpty()
+        ? status
+        : Math.max(status, Main.FAILED);
   }
 
   /** Prints the first few lines below a heading; nothing if there are none. */

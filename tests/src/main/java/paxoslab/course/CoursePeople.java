@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -40,6 +41,7 @@ public final class CoursePeople {
    * The content of the file.
    *
    * @param listed the lines of the table that was given last
+   * @param mixedUp null in a list that an earlier lab wrote
    */
   private record Kept(
       String format,
@@ -48,10 +50,12 @@ public final class CoursePeople {
       Map<String, List<Integer>> tables,
       @Nullable List<Integer> listed,
       List<Work> works,
-      List<Question> answers) {}
+      List<Question> answers,
+      @Nullable List<MixedUpResults.Entry> mixedUp) {}
 
   private final KnownPeople known = new KnownPeople();
   private final CourseWorks works = new CourseWorks(known);
+  private final MixedUpResults mixedUp = new MixedUpResults(known, works);
 
   /** The lines of the table that was given last. */
   private List<Integer> last = List.of();
@@ -91,6 +95,11 @@ public final class CoursePeople {
     people.known.answers.addAll(kept.answers);
     people.last = Objects.requireNonNullElse(kept.listed, List.of());
     kept.works.forEach(people.works::put);
+    if (kept.mixedUp == null) {
+      people.mixedUp.findIgnored();
+    } else {
+      people.mixedUp.entries.addAll(kept.mixedUp);
+    }
     return people;
   }
 
@@ -102,7 +111,16 @@ public final class CoursePeople {
     Path file = results.root().resolve(FILE);
     List<Work> all = new ArrayList<>(works.all());
     all.sort(Comparator.comparing(Work::lab).thenComparing(Work::folder));
-    Kept kept = new Kept(FORMAT, VERSION, known.lines, known.tables, last, all, known.answers);
+    Kept kept =
+        new Kept(
+            FORMAT,
+            VERSION,
+            known.lines,
+            known.tables,
+            last,
+            all,
+            known.answers,
+            List.copyOf(mixedUp.entries));
     WholeFile.writeSafely(file, (new Gson().toJson(kept) + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
@@ -156,7 +174,9 @@ public final class CoursePeople {
       @Nullable RosterFile given,
       Collection<String> chosen)
       throws IOException {
+    mixedUp.separate(lab, results);
     works.found(lab, results.names());
+    mixedUp.forgetGraded(lab);
     works.handedIn(lab, handedIn, given);
     chosen.forEach(folder -> works.choose(lab, folder));
   }
@@ -255,6 +275,26 @@ public final class CoursePeople {
     return List.copyOf(lines);
   }
 
+  /** The submissions to grade again because their students were taken for one person. */
+  public List<String> mixedUp() {
+    List<String> lines = new ArrayList<>();
+    for (MixedUpResults.Entry entry : mixedUp.entries) {
+      String where = entry.folder() + (entry.lab().isEmpty() ? "" : ", lab " + entry.lab());
+      mixedUp.waiting(entry).forEach(who -> lines.add(student(who).inFull() + ": " + where));
+    }
+    return lines;
+  }
+
+  /** True if a name means one of these submissions, or its student. */
+  boolean isMixedUp(String lab, String name) {
+    return mixedUp.entries.stream()
+        .filter(entry -> entry.lab().equals(lab))
+        .anyMatch(
+            entry ->
+                entry.folder().equals(name)
+                    || !Collections.disjoint(mixedUp.waiting(entry), named(name)));
+  }
+
   /** The file with the questions. */
   public Path file(ResultFolder results) {
     return results.root().resolve(PeopleFile.NAME);
@@ -281,6 +321,12 @@ public final class CoursePeople {
     Set<Integer> all = new LinkedHashSet<>(listed());
     all.addAll(others);
     Map<Integer, String> doubts = doubts();
+    for (MixedUpResults.Entry entry : mixedUp.entries) {
+      for (int who : mixedUp.waiting(entry)) {
+        all.add(who);
+        doubts.putIfAbsent(who, entry.folder() + " must be graded again");
+      }
+    }
     return all.stream().map(who -> student(who).in(who, doubts.getOrDefault(who, ""))).toList();
   }
 }

@@ -23,10 +23,14 @@ import paxoslab.trace.Folders;
  * a student who handed in nothing must not disappear.
  */
 record Download(Closeable source, SortedMap<String, Download.Content> files) implements Closeable {
-  /** The end of a path, from the first hidden name on. */
+  /**
+   * The end of a path, from the first hidden name on. Platforms write "." for a missing first or
+   * last name.
+   */
   private static final Pattern HIDDEN =
       Pattern.compile(
-          "(?:^|(?<=/))(?:\\.|(?:__MACOSX|Thumbs\\.db|desktop\\.ini)(?:/|$)).*", Pattern.DOTALL);
+          "(?:^|(?<=/))(?:\\.(?![ ,])|(?:__MACOSX|Thumbs\\.db|desktop\\.ini)(?:/|$)).*",
+          Pattern.DOTALL);
 
   interface Content {
     InputStream open() throws IOException;
@@ -80,7 +84,7 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
   }
 
   private void add(String path, boolean isFile, Content content) {
-    String name = path.replace('\\', '/');
+    String name = path.replace('\\', '/').replaceFirst("^\\./", "");
     String whole = isFile ? name : name.replaceFirst("/*$", "/");
     // Of a hidden file the folder remains.
     String seen = HIDDEN.matcher(whole).replaceFirst("");

@@ -125,6 +125,16 @@ final class KnownPeople {
     return people;
   }
 
+  /** The people who have a number, login or address of one of these lines. */
+  Set<Integer> sharingAKey(Collection<Integer> some) {
+    same();
+    Set<Integer> found = new TreeSet<>();
+    for (int line : some) {
+      lines.get(line).keys().forEach(key -> found.addAll(known.getOrDefault(key, Set.of())));
+    }
+    return found;
+  }
+
   /** The person of a row in any table, or {@link CoursePeople#NOBODY}. */
   int person(Student row) {
     PersonLine line = PersonLine.row(new Listed(row, List.of()), false);

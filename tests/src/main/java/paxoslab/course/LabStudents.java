@@ -3,9 +3,12 @@ package paxoslab.course;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
@@ -24,8 +27,11 @@ public final class LabStudents {
   private final boolean isMoodles;
 
   // What each of them says of a person.
-  private final Map<Integer, Student> rows = new HashMap<>();
-  private final Map<Integer, Student> download = new HashMap<>();
+  private final Map<Integer, List<Student>> rows = new HashMap<>();
+  private final Map<Integer, List<Student>> download = new HashMap<>();
+
+  /** The names of this run's submissions. */
+  private final Set<String> folders = new HashSet<>();
 
   /** By person and result. */
   private final Map<Integer, Map<String, Student>> before = new HashMap<>();
@@ -51,11 +57,14 @@ public final class LabStudents {
     if (given != null && people.works().isOf(lab, handedIn, given)) {
       List<Integer> who = people.people(given);
       for (int i = 0; i < who.size(); i++) {
-        rows.putIfAbsent(who.get(i), given.rows().get(i).student());
+        rows.computeIfAbsent(who.get(i), w -> new ArrayList<>()).add(given.rows().get(i).student());
       }
     }
     for (Student one : handedIn) {
-      people.works().by(lab, one.submission()).forEach(who -> download.put(who, one));
+      folders.add(one.submission());
+      for (int who : people.works().by(lab, one.submission())) {
+        download.computeIfAbsent(who, w -> new ArrayList<>()).add(one);
+      }
     }
     Map<String, Set<Integer>> owners = new HashMap<>();
     people
@@ -91,29 +100,40 @@ public final class LabStudents {
     if (isListed && isMoodles) {
       old = old.withDates(old.submitted(), old.due(), old.dateNotes().withoutUnread());
     }
-    Student delivered = download.getOrDefault(person, is);
+    Student delivered = about(result, download.get(person)).orElse(is);
     if (delivered.dateNotes().delivered().equals(old.dateNotes().delivered())
         && old.submitted() != null
         && !meant.contains(RosterColumn.SUBMITTED)) {
       // The download has nothing new, and the staff may have corrected its time.
       delivered = delivered.withDates(null, null, DateNotes.NONE);
     }
-    return is.dated(rows.getOrDefault(person, is), Set.of())
+    return is.dated(about(result, rows.get(person)).orElse(is), Set.of())
         .dated(delivered, Set.of())
         .dated(old, meant);
+  }
+
+  /** Of a person's entries for several submissions, the one that belongs to a result. */
+  private Optional<Student> about(String result, @Nullable List<Student> entries) {
+    Comparator<Student> fit =
+        Comparator.comparing((Student one) -> folders.contains(one.submission()))
+            .thenComparing(one -> people.place(lab, one.submission()).equals(result))
+            .thenComparing(one -> one.submission().equals(result));
+    return Stream.ofNullable(entries).flatMap(List::stream).max(fit);
   }
 
   /** True if this run's table or download says when a person handed in. */
   boolean hasTime(int person) {
     return Stream.of(rows.get(person), download.get(person))
-        .anyMatch(one -> one != null && one.submitted() != null);
+        .filter(Objects::nonNull)
+        .flatMap(List::stream)
+        .anyMatch(one -> one.submitted() != null);
   }
 
   /**
    * True if a person's submission is from Moodle, whose worksheet has the time of its last version.
    */
   boolean isFromMoodle(int person) {
-    return download.containsKey(person) && download.get(person).isFromMoodle();
+    return download.getOrDefault(person, List.of()).stream().anyMatch(Student::isFromMoodle);
   }
 
   /** The students with the dates that this run tells. */

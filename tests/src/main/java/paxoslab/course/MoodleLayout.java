@@ -38,14 +38,17 @@ final class MoodleLayout {
   /** The columns whose right neighbour the lab finds by its place. */
   private static final List<String> ANCHORS = List.of("identifier", "grade", "lastmodifiedgrade");
 
+  /** A number after a word for "participant"; u1234 is an id in a table of the staff's. */
+  private static final String IDENTIFIER = "(?![A-Za-z]{1,3}\\d)\\D*\\d+";
+
   private MoodleLayout() {}
 
   /** The column for grades; empty if the table is no worksheet. */
   static OptionalInt grade(RosterTable table) {
     boolean numbered =
         !table.rows().isEmpty()
-            && !table.header().contains("submission")
-            && table.rows().stream().allMatch(row -> row.cells().get(0).matches("\\D*\\d+"));
+            && RosterColumn.SUBMISSION.in(table.header()) < 0
+            && table.rows().stream().allMatch(row -> row.cells().get(0).matches(IDENTIFIER));
     return numbered
         ? IntStream.range(2, table.header().size() - 2)
             .filter(grade -> isGradeBesideMaximum(table, grade))
@@ -56,7 +59,9 @@ final class MoodleLayout {
 
   private static boolean isGradeBesideMaximum(RosterTable table, int grade) {
     String most = table.rows().get(0).cells().get(grade + 1).strip();
-    return Worksheet.NUMBER.matcher(most).matches()
+    // A roster may have numbers in such columns as late_days and section.
+    return table.header().subList(grade, grade + 3).stream().noneMatch(Roster::isColumn)
+        && Worksheet.NUMBER.matcher(most).matches()
         && table.rows().stream()
             .map(Row::cells)
             .allMatch(

@@ -58,7 +58,7 @@ record MoodleTimes(RosterTable table, int grade) {
    * @param students one for each row
    */
   List<Student> dated(List<Student> students, CourseZone zone) {
-    List<Read> ownTimes = read(named(RosterColumn.SUBMITTED), zone);
+    List<Read> ownTimes = read(RosterColumn.SUBMITTED.in(table.header()), zone);
     List<Read> times = read(submitted(), zone);
     List<Read> ownDue = read(called("due"), zone);
     List<Read> overrides = overrides(zone);
@@ -132,11 +132,6 @@ record MoodleTimes(RosterTable table, int grade) {
 
   private int next(int from, IntPredicate wanted) {
     return IntStream.range(from, table.header().size()).filter(wanted).findFirst().orElse(-1);
-  }
-
-  private int named(RosterColumn column) {
-    return next(
-        1, i -> RosterColumn.named(table.header().get(i)).filter(column::equals).isPresent());
   }
 
   private int called(String name) {

@@ -113,7 +113,9 @@ public record PointChange(BigDecimal points, String reason, String by) {
             .filter(some -> !some.isEmpty())
             .findFirst()
             .orElse(List.of());
-    if (found.isEmpty()) {
+    if (found.isEmpty() && people.isMixedUp(lab, named)) {
+      return found;
+    } else if (found.isEmpty()) {
       throw new CourseException(
           place
               + (called.isEmpty()

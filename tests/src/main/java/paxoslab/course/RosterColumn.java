@@ -42,6 +42,11 @@ enum RosterColumn {
     return Stream.of(values()).filter(column -> column.names.contains(plain)).findFirst();
   }
 
+  /** The index of this column in a header; -1 if it isn't there. */
+  int in(List<String> header) {
+    return header.stream().map(RosterColumn::named).toList().indexOf(Optional.of(this));
+  }
+
   /** The letters and digits of a text, the same for all ways of writing them. */
   static String plain(String text) {
     return Normalizer.normalize(text, Normalizer.Form.NFKC)

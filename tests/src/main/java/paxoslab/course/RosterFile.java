@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -171,10 +172,6 @@ public record RosterFile(
                 () ->
                     new CourseException(
                         place + "no submission and no name; write the submission's name"));
-    String days = cells.apply(RosterColumn.LATE_DAYS).replaceFirst("^(\\d+)[.,]0+$", "$1");
-    if (!days.matches("\\d{0,4}")) {
-      throw new CourseException(place + "late_days is '" + days + "', not a whole number");
-    }
     return new Student(
         submission,
         known,
@@ -185,11 +182,19 @@ public record RosterFile(
         cells.apply(RosterColumn.SECTION),
         instant(cells.apply(RosterColumn.SUBMITTED), place + "submitted", zone),
         instant(cells.apply(RosterColumn.DUE), place + "due", zone),
-        days.isEmpty() ? null : Integer.valueOf(days),
+        lateDays(cells.apply(RosterColumn.LATE_DAYS), place),
         cells.apply(RosterColumn.REPLY_TO));
   }
 
-  private static @Nullable Instant instant(String text, String place, CourseZone zone) {
+  static @Nullable Integer lateDays(String cell, String place) {
+    String days = cell.replaceFirst("^(\\d+)[.,]0+$", "$1");
+    if (!days.matches("\\d{0,4}")) {
+      throw new CourseException(place + "late_days is '" + days + "', not a whole number");
+    }
+    return days.isEmpty() ? null : Integer.valueOf(days);
+  }
+
+  static @Nullable Instant instant(String text, String place, CourseZone zone) {
     return text.isEmpty()
         ? null
         : WrittenTimes.in(text, zone)
@@ -208,11 +213,16 @@ public record RosterFile(
     }
     try {
       JsonObject all = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
-      JsonObject assignment =
-          all.has("assignment") ? all.getAsJsonObject("assignment") : new JsonObject();
       String submission = submissions.iterator().next();
       Instant submitted = instant(text(all, "created_at"), file + ": created_at", CourseZone.HERE);
-      Instant due = instant(text(assignment, "due_date"), file + ": due_date", CourseZone.HERE);
+      // A student's own dates have their extension. A group gets one score, so its latest counts.
+      Instant due =
+          users(all).stream()
+              .map(user -> dueDate(user).isEmpty() ? dueDate(all) : dueDate(user))
+              .flatMap(
+                  date -> Stream.ofNullable(instant(date, file + ": due_date", CourseZone.HERE)))
+              .max(Comparator.naturalOrder())
+              .orElse(null);
       List<Listed> students = new ArrayList<>();
       for (JsonObject user : users(all)) {
         String name = text(user, "name").isEmpty() ? submission : text(user, "name");
@@ -227,6 +237,10 @@ public record RosterFile(
     } catch (JsonParseException | IllegalStateException | ClassCastException e) {
       throw new CourseException(file + ": not metadata from Gradescope: " + e.getMessage());
     }
+  }
+
+  private static String dueDate(JsonObject json) {
+    return json.get("assignment") instanceof JsonObject dates ? text(dates, "due_date") : "";
   }
 
   private static List<JsonObject> users(JsonObject all) {

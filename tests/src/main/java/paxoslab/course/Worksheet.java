@@ -3,6 +3,7 @@ package paxoslab.course;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterTable.Row;
 
 /**
@@ -264,17 +266,17 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
    * @param zone the zone of times that are written without one
    */
   List<Listed> students(CourseZone zone) {
-    return isMoodles() ? moodleStudents(zone) : canvasStudents();
+    return isMoodles() ? moodleStudents(zone) : canvasStudents(zone);
   }
 
-  private List<Listed> canvasStudents() {
+  private List<Listed> canvasStudents(CourseZone zone) {
     List<Listed> students = new ArrayList<>();
     for (Row row : table.rows()) {
-      String place = table.file() + ":" + row.line() + ": ";
+      String place = place(row);
       if (!Roster.number(table.cell(row, "ID"), place).isEmpty()
           && !id(row).isEmpty()
           && !table.cell(row, "Student").equals(CANVAS_TEST)) {
-        students.add(canvasStudent(row, place));
+        students.add(canvasStudent(row, place, zone));
       }
     }
     return students;
@@ -298,10 +300,10 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
     boolean hasNames = before.size() > 1 && !table.header().get(1).equalsIgnoreCase("Status");
     String name = hasNames ? before.get(0).strip() : "";
     String email = before.stream().filter(cell -> cell.contains("@")).findFirst().orElse("");
-    return new Student("", name, email.strip(), id(row), "", "", "", null, null, null, "");
+    return new Student("", name, email.strip(), id(row), "", "", "", null, null, lateDays(row), "");
   }
 
-  private Listed canvasStudent(Row row, String place) {
+  private Listed canvasStudent(Row row, String place, CourseZone zone) {
     String name =
         table.header().contains("LastName")
             ? table.cell(row, "FirstName") + " " + table.cell(row, "LastName")
@@ -309,7 +311,26 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
     String sisId = Roster.number(table.cell(row, "SIS User ID"), place);
     String login = table.cell(row, "SIS Login ID");
     String section = table.cell(row, "Section");
+    Instant submitted =
+        RosterFile.instant(added(row, RosterColumn.SUBMITTED), place + "submitted", zone);
+    Instant due = RosterFile.instant(added(row, RosterColumn.DUE), place + "due", zone);
     return new Listed(
-        new Student("", name, "", id(row), sisId, login, section, null, null, null, ""), List.of());
+        new Student(
+            "", name, "", id(row), sisId, login, section, submitted, due, lateDays(row), ""),
+        List.of());
+  }
+
+  private @Nullable Integer lateDays(Row row) {
+    return RosterFile.lateDays(added(row, RosterColumn.LATE_DAYS), place(row));
+  }
+
+  /** The cell in a roster's column that the staff may have added to the platform's table. */
+  private String added(Row row, RosterColumn column) {
+    int index = column.in(table.header());
+    return index < 0 ? "" : row.cells().get(index).strip();
+  }
+
+  private String place(Row row) {
+    return table.file() + ":" + row.line() + ": ";
   }
 }

@@ -39,7 +39,9 @@ public record DecodedText(String text, String note) {
       String note =
           "not UTF-8 in line %d, so read as Windows-1252; save it as UTF-8"
               .formatted(1 + lines(in));
-      return new DecodedText(new String(bytes, WINDOWS), note);
+      // An editor may have kept the byte-order mark of UTF-8, which reads as these three letters.
+      return new DecodedText(
+          new String(bytes, WINDOWS).replaceFirst("^\u00EF\u00BB\u00BF", ""), note);
     }
     String text = out.flip().toString();
     return text.startsWith(MARK)

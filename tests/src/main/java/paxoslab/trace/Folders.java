@@ -35,8 +35,10 @@ public final class Folders {
         new SimpleFileVisitor<>() {
           @Override
           public FileVisitResult preVisitDirectory(Path inside, BasicFileAttributes attributes) {
+            // Platforms write "." for a student's missing name, as in ". Kumar_17".
             boolean hidden =
-                !inside.equals(folder) && inside.getFileName().toString().startsWith(".");
+                !inside.equals(folder)
+                    && inside.getFileName().toString().matches("(?s)\\.(?![ ,]).*");
             if (withFolders && !hidden && !inside.equals(folder)) {
               files.add(inside);
             }

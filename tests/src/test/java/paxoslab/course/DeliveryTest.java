@@ -129,6 +129,38 @@ class DeliveryTest {
     assertThat(sources(sakai)).containsEntry("Doe, Jane(jdoe)", List.of("PaxosPeer.java"));
   }
 
+  @Test
+  void sakaisGroupsHaveMembersAndTimesInAnyLanguage() throws IOException {
+    String id = "7c9e6679-7425-40de-944b-e07fc1f90ae";
+    String one = "Red, Green (" + id + "1)";
+    String two = "Blue (" + id + "2)";
+    put("Paxos/" + one + "/Anhang/PaxosPeer.java", PEER);
+    put("Paxos/" + one + "/members.txt", "M&#252;ller, Jo(jm); Doe (Roe), Jane(jd)");
+    put("Paxos/" + one + "/timestamp.txt", "2026-10-01T10:00:00Z");
+    put("Paxos/" + two + "/Anhang/PaxosPeer.java", PEER);
+    put(
+        "Paxos/grades.csv",
+        "Paxos;Punkte\n\nGruppe;Kennung;Mitglieder;Note;Abgabe;Versp.\nBlue;"
+            + id
+            + "2;\"Kim Lee; Ray Roe\";;2026-10-02T10:00:00Z;Ja\n");
+
+    assertThat(delivery().students())
+        .extracting(Student::submission, Student::name, Student::login, is -> "" + is.submitted())
+        .containsExactly(
+            tuple(two, "Kim Lee", "", "2026-10-02T10:00:00Z"),
+            tuple(two, "Ray Roe", "", "2026-10-02T10:00:00Z"),
+            tuple(one, "Jo M\u00fcller", "jm", "2026-10-01T10:00:00Z"),
+            tuple(one, "Jane Doe (Roe)", "jd", "2026-10-01T10:00:00Z"));
+  }
+
+  @Test
+  void studentWhoseFirstNameIsADotIsNoHiddenFile() throws IOException {
+    put(". Kumar_102_assignsubmission_file/PaxosPeer.java", PEER);
+    put("./Kim Lee_103_assignsubmission_file/PaxosPeer.java", PEER);
+
+    assertThat(sources(delivery())).containsOnlyKeys("_ Kumar_102", "Kim Lee_103");
+  }
+
   /** The staff put the code there, where the student has handed in its address. */
   @Test
   void linkOnCanvasNeedsALookUntilItsCodeIsThere() throws IOException {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RosterTest {
   @TempDir private Path folder;
@@ -278,6 +279,58 @@ class RosterTest {
     assertThat(student.email()).isEqualTo("student@example.com");
     assertThat(student.submitted()).isEqualTo(Instant.parse("2026-10-02T21:22:32.365935Z"));
     assertThat(student.due()).isEqualTo(Instant.parse("2026-10-02T06:00:00Z"));
+  }
+
+  @Test
+  void extensionOnGradescopeCountsForTheWholeGroup() throws IOException {
+    String metadata =
+        """
+        {"created_at": "2026-10-02T14:00:00Z", "assignment": {"due_date": "2026-10-01T23:00:00Z"},
+         "users": [{"id": 1, "name": "Ann"},
+                   {"id": 2, "name": "Bob", "assignment": {"due_date": "2026-10-05T23:00:00Z"}}]}
+        """;
+
+    assertThat(read("m.json", metadata, "team").students())
+        .extracting(one -> String.valueOf(one.due()))
+        .containsExactly("2026-10-05T23:00:00Z", "2026-10-05T23:00:00Z");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "id,name,late_days,section,due\n17,Ann,2,1,2026-10-05T23:00:00Z",
+        "Student,ID,Section,Paxos (7),due,late_days\nAnn,17,B,,2026-10-05T23:00:00Z,2",
+        "Nr,Name,Status,Note,Max,Offen,Abgabe,Benotet,due,late_days\nNr 17,Ann,ok,,5,ja,-,-,2026-10-05T23:00:00Z,2"
+      })
+  void datesOfTheStaffCountInEveryKindOfTable(String text) throws IOException {
+    assertThat(table(text).rows())
+        .extracting(row -> row.student().lateDays(), row -> row.student().due())
+        .containsExactly(tuple(2, Instant.parse("2026-10-05T23:00:00Z")));
+  }
+
+  @Test
+  void rosterWithColumnsOfNumbersIsNoWorksheet() throws IOException {
+    assertThat(table("id,name,term,year,notes\nu7,Ann,3,2026,\ng7,Bob,1,2026,\n").rows())
+        .extracting(row -> row.student().id())
+        .containsExactly("u7", "g7");
+  }
+
+  @Test
+  void eachSubmissionOfAStudentHasTheTimeInItsOwnRow() throws IOException {
+    String rows =
+        "submission,name,id,submitted\nv2,Ann,7,2026-10-09T10:00:00Z\nv1,Ann,7,2026-10-01T10:00:00Z\n";
+
+    assertThat(read("r.csv", rows, "v1").students("v1").get(0).submitted())
+        .isEqualTo("2026-10-01T10:00:00Z");
+  }
+
+  @Test
+  void byteOrderMarkBeforeAnotherEncodingHidesNoColumn() throws IOException {
+    Path file = folder.resolve("r.csv");
+    Files.writeString(
+        file, "\u00ef\u00bb\u00bflate_days,name\n2,Zo\u00eb\n", StandardCharsets.ISO_8859_1);
+
+    assertThat(read(file, List.of()).students().get(0).lateDays()).isEqualTo(2);
   }
 
   @Test
