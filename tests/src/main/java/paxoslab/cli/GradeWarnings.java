@@ -165,8 +165,8 @@ record GradeWarnings(
               : "These dates can't be read:",
           cells);
       out.println(
-          "Write them as in 2026-10-12 23:59 into a column \"submitted\" or \"due\" of the roster,");
-      out.println("or export the table in English. Then run this command again with --roster.");
+          "Export the table in English, or add a column \"submitted\" or \"due\" with dates");
+      out.println("such as 2026-10-12 23:59. Then run this command again with it as --roster.");
     }
     return !open.isEmpty();
   }

@@ -34,7 +34,7 @@ record MoodleTimes(RosterTable table, int grade) {
   private static final Pattern NUMBER = Pattern.compile("\\p{Nd}+");
 
   /** Between the parts of a submission's status, and in Moodle 4.5 and later also at its end. */
-  private static final String BESIDE = " - ";
+  private static final Pattern BESIDE = Pattern.compile("\\h\\p{Pd}\\h");
 
   /** The dates that students have: when submissions open, are due, and close. */
   private static final int DATES = 3;
@@ -156,27 +156,32 @@ record MoodleTimes(RosterTable table, int grade) {
   private int status() {
     int named = called("Status");
     int column =
-        named >= 0 ? named : next(1, i -> cells(i).stream().anyMatch(MoodleTimes::hasExtension));
+        named >= 0
+            ? named
+            : next(
+                1,
+                i ->
+                    cells(i).stream()
+                        .map(cell -> BESIDE.split(cell, 2))
+                        .anyMatch(parts -> parts.length > 1 && hasExtension(parts[1])));
     return column < grade ? column : -1;
   }
 
   /** The other parts of a status have durations at most, such as "2 days 3 hours late". */
   private static boolean hasExtension(String status) {
-    int first = status.indexOf(BESIDE);
-    String rest = first < 0 ? "" : status.substring(first);
-    List<String> numbers = numbers(rest);
-    return isDate(rest)
+    List<String> numbers = numbers(status);
+    return isDate(status)
         || (numbers.size() > 1 && numbers.stream().anyMatch(number -> number.length() == 4))
-        || rest.toLowerCase(Locale.ROOT).contains("extension");
+        || status.toLowerCase(Locale.ROOT).contains("extension");
   }
 
   private Read extension(Row row, int column, CourseZone zone) {
-    String status = row.cells().get(column).replaceFirst("[-\\s]+$", "");
+    String status = row.cells().get(column).replaceFirst("[\\p{Pd}\\h]+$", "");
     if (!hasExtension(status)) {
       return Read.NONE;
     }
     // It is the last part, or the last two if the site writes a dash before the time of day.
-    List<String> parts = List.of(status.split(BESIDE));
+    List<String> parts = List.of(BESIDE.split(status));
     for (int from = parts.size() - 1; from >= Math.max(0, parts.size() - 2); from--) {
       Optional<Instant> date =
           WrittenTimes.in(String.join(", ", parts.subList(from, parts.size())), zone);

@@ -2,10 +2,15 @@ package paxoslab.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -106,6 +111,25 @@ class CoursePeopleTest {
     assertThat(staffs("a,Kim Lee,a@u,2,,|b,Kim Lee,b@u,1,,"))
         .isEqualTo(first)
         .doesNotHaveDuplicates();
+  }
+
+  /** An earlier list took Bob's submission for a late second one of Ann's, and didn't grade it. */
+  @Test
+  void submissionThatWasIgnoredForASimilarIdIsNamed(@TempDir Path root) throws IOException {
+    staffs("a,Ann Lee,a@u,s77,,");
+    people.works().place("A", "a", "a");
+    staffs("b,Bob Roe,b@u,t77,,|c,Cy Young,c@u,t78,,");
+    ResultFolder results = new ResultFolder(root);
+    people.keep(results);
+    Path file = root.resolve(".people.json");
+    assertThat(CoursePeople.in(results, Map.of(), List.of()).mixedUp()).isEmpty();
+
+    Files.writeString(file, Files.readString(file).replace(",\"mixedUp\":[]", ""));
+
+    assertThat(CoursePeople.in(results, Map.of(), List.of()).mixedUp())
+        .singleElement()
+        .asString()
+        .startsWith("Bob Roe");
   }
 
   @Test

@@ -109,6 +109,7 @@ class MoodleTimesTest {
       strings = {
         "Submitted - Extension granted until: Saturday, 10 October 2026, 12:00 PM -  - ",
         "Submitted - 1 day 2 hours late - Graded - Extension granted until: 10 Oct 2026, 12:00 -",
+        "Submitted \u2013 Extension granted until: 10 October 2026, 12:00 \u2013\u00a0 \u2013 ",
         "Consegnato - Proroga fino a: sabato, 10 ottobre 2026 - 12:00 -  - "
       })
   void extensionIsReadWhateverSurroundsIt(String status) {
