@@ -53,7 +53,7 @@ final class AutograderCommand extends ZipCommand {
   public Integer call() throws IOException {
     Path file = zip(out);
     String secret = secretFile == null ? null : secret(file(secretFile));
-    options.takeCourseFile();
+    options.takeCourseFile(List.of());
     // An error that would occur there occurs here.
     options.memory();
     List<LessonMethod> lessons = options.job(options.rubric(), secret).lessons();

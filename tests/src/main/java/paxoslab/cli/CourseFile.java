@@ -19,6 +19,7 @@ import paxoslab.diagnose.Hints;
 import paxoslab.graded.GradedSuite;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.OwnLessons;
+import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
@@ -49,7 +50,7 @@ record CourseFile(
       new CourseFile(Optional.empty(), List.of(), PAXOS, Map.of(), Map.of());
 
   static CourseFile in(Path root) throws IOException {
-    Path file = root.resolve(NAME);
+    Path file = Labs.courseFile(root);
     return Files.isRegularFile(file) ? read(file, root, null) : SUITE;
   }
 

@@ -11,19 +11,22 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Comparison;
 import paxoslab.course.CourseException;
+import paxoslab.course.CourseLabs;
 import paxoslab.course.CoursePeople;
 import paxoslab.course.CourseRubric;
 import paxoslab.course.CourseTables;
 import paxoslab.course.CourseTables.Use;
 import paxoslab.course.Grade;
+import paxoslab.course.HandIns;
 import paxoslab.course.HeldLab;
-import paxoslab.course.HeldLab.Content;
 import paxoslab.course.LabPlan;
 import paxoslab.course.PointChange;
 import paxoslab.course.ResultFolder;
@@ -133,40 +136,65 @@ final class CourseGrading implements Closeable {
               .formatted(changes, LABS, PointChange.FILE));
     }
     CoursePeople people = people(results);
-    Map<Assignment, LabPlan> plans = plans(submissions, people, handedIn, given, again);
-    for (Map.Entry<Assignment, LabPlan> plan : plans.entrySet()) {
-      lab(plan.getKey()).check(plan.getValue().students(), people);
+    CourseSubmissions held = new CourseSubmissions(chosen, submissions);
+    Map<Assignment, LabPlan> plans = plans(held, people, handedIn, given, again);
+    for (Assignment lab : plans.keySet()) {
+      lab(lab).open();
+    }
+    for (Map.Entry<Assignment, LabPlan> each : plans.entrySet()) {
+      LabGrading grading = lab(each.getKey());
+      LabPlan plan = each.getValue();
+      if (!plan.trials().isEmpty()) {
+        settings.print(
+            "\n" + title(each.getKey()) + ": versions that count only if they earn more");
+        if (!grading.gradeTrials(plan.trials(), again)) {
+          return Main.INTERRUPTED;
+        }
+      }
+      plan.settle();
+      grading.check(plan.students(), people);
     }
     people.keep(results);
-    memory.keepRubric(options.rubricFile());
+    keepRubric();
     List<Use> uses = uses(people);
     Map<Assignment, GradeReport.Written> grades = new LinkedHashMap<>();
     for (Map.Entry<Assignment, LabPlan> each : plans.entrySet()) {
       Assignment lab = each.getKey();
       LabPlan plan = each.getValue();
       settings.print("\n" + title(lab));
-      if (!plan.renewed().isEmpty()) {
-        settings.print(
-            "%s changed since the last grading. The new version counts, because this lab has no due"
-                    .formatted(Numbers.counted(plan.renewed().size(), "submission"))
-                + " date in course.json");
-      }
-      if (!lab(lab).grade(plan.submissions(), again)) {
+      Set<String> places = new HashSet<>();
+      again.forEach(name -> places.add(people.place(lab.name(), name)));
+      if (!lab(lab).grade(plan.submissions, places)) {
         return Main.INTERRUPTED;
       }
-      if (!plan.late().isEmpty()) {
-        settings.print(
-            ("%s came again after the due date, so earlier grades stay: %s%n"
-                    + "  --regrade NAME takes a new version, and --lab %s all; one without a time counts as late")
-                .formatted(
-                    Numbers.counted(plan.late().size(), "submission"),
-                    GradeProgress.some(plan.late()),
-                    lab.name()));
-      }
-      grades.put(
-          lab, write(lab, LabGrading.names(plan.submissions()), plan.students(), people, uses));
+      lab(lab).adopt(plan.raising);
+      VersionReport.print(settings.surroundings(), plan, lab(lab).results.trials());
+      grades.put(lab, write(lab, plan.names(), plan.students(), people, uses));
     }
-    return writeTotal(people, grades, uses);
+    Set<Path> counted = new HashSet<>();
+    plans.values().forEach(plan -> counted.addAll(plan.counted()));
+    boolean needsLook = held.report(settings.surroundings(), counted);
+    return Math.max(writeTotal(people, grades, uses), needsLook ? Main.FAILED : Main.PASSED);
+  }
+
+  /** Keeps this run's rubric, and notes the labs that count less by it. */
+  private void keepRubric() throws IOException {
+    Optional<Path> last = memory.rubric();
+    if (last.isPresent()) {
+      Map<String, Optional<Integer>> before = new LinkedHashMap<>();
+      for (Map.Entry<String, Optional<Integer>> lab :
+          CourseLabs.in(last.get()).weights().entrySet()) {
+        String name =
+            lab.getKey().length() == 1 ? lab.getKey().toUpperCase(Locale.ROOT) : lab.getKey();
+        if (!new ResultFolder(results.root().resolve(LABS).resolve(name)).names().isEmpty()) {
+          before.put(name, lab.getValue());
+        }
+      }
+      Map<String, Optional<Integer>> now = new HashMap<>();
+      labs.keySet().forEach(lab -> now.put(lab.name(), Optional.of(weight(lab).intValue())));
+      settings.lowered().add(before, now);
+    }
+    memory.keepRubric(options.rubricFile());
   }
 
   /** Combines folders that other machines graded the same course into. */
@@ -191,7 +219,7 @@ final class CourseGrading implements Closeable {
       }
     }
     memory.adopt(parts);
-    memory.keepRubric(options.rubricFile());
+    keepRubric();
     people.keep(results);
     List<Use> uses = uses(people);
     Map<Assignment, GradeReport.Written> grades = new LinkedHashMap<>();
@@ -247,69 +275,43 @@ final class CourseGrading implements Closeable {
 
   /** The plan for each lab that somebody hands in now, or has a result of. */
   private Map<Assignment, LabPlan> plans(
-      List<Submission> submissions,
+      CourseSubmissions held,
       CoursePeople people,
       List<Student> handedIn,
       @Nullable RosterFile given,
       Set<String> again)
       throws IOException {
-    Map<Assignment, List<Submission>> held = held(submissions);
-    chosen.forEach(lab -> people.hold(lab.name(), held.getOrDefault(lab, List.of())));
+    chosen.forEach(lab -> people.hold(lab.name(), held.of(lab)));
     if (given != null) {
       people.list(given);
     }
-    Map<Assignment, LabPlan> plans = new LinkedHashMap<>();
+    Map<Assignment, HandIns.Lab> all = new LinkedHashMap<>();
+    Map<Assignment, List<Student>> students = new LinkedHashMap<>();
     for (Assignment lab : labs.keySet()) {
       LabGrading grading = lab(lab);
-      List<Submission> its = held.getOrDefault(lab, List.of());
-      if (!its.isEmpty() || grading.results.exists()) {
-        Set<String> names = new HashSet<>(LabGrading.names(its));
-        List<Student> students =
+      HeldLab sources = new HeldLab(lab.name(), lab.lab());
+      all.put(lab, new HandIns.Lab(sources, grading.rubric, grading.results, held.of(lab)));
+      if (!held.of(lab).isEmpty() || grading.results.exists()) {
+        Set<String> names = new HashSet<>(LabGrading.names(held.of(lab)));
+        List<Student> its =
             handedIn.stream().filter(one -> names.contains(one.submission())).toList();
-        plans.put(
-            lab,
-            LabPlan.of(
-                new HeldLab(lab.name(), lab.lab()),
-                grading.rubric,
-                grading.results,
-                its,
-                grading.students(people, given, students, again),
-                options.isNamed() ? null : again));
+        people.handedIn(lab.name(), grading.results, its, given, again);
+        students.put(lab, its);
       }
+    }
+    HandIns handIns = new HandIns(List.copyOf(all.values()), people);
+    Map<Assignment, LabPlan> plans = new LinkedHashMap<>();
+    for (Map.Entry<Assignment, List<Student>> each : students.entrySet()) {
+      Assignment lab = each.getKey();
+      plans.put(
+          lab,
+          new LabPlan(
+              Objects.requireNonNull(all.get(lab)),
+              handIns,
+              lab(lab).known(people, given, each.getValue()),
+              options.isNamed() ? null : again));
     }
     return plans;
-  }
-
-  /**
-   * The submissions that hold each lab. One that can't be read may be meant for any lab that others
-   * hold.
-   */
-  private Map<Assignment, List<Submission>> held(List<Submission> submissions) {
-    Map<Assignment, List<Submission>> held = new LinkedHashMap<>();
-    Map<Submission, Map<Assignment, Content>> contents = new LinkedHashMap<>();
-    for (Submission submission : submissions) {
-      Map<Assignment, Content> its = new LinkedHashMap<>();
-      for (Assignment lab : chosen) {
-        Content content = new HeldLab(lab.name(), lab.lab()).in(submission);
-        its.put(lab, content);
-        if (content == Content.SOLUTION) {
-          held.computeIfAbsent(lab, l -> new ArrayList<>()).add(submission);
-        }
-      }
-      contents.put(submission, its);
-    }
-    List<Assignment> others = held.isEmpty() ? chosen.subList(0, 1) : List.copyOf(held.keySet());
-    contents.forEach(
-        (submission, its) -> {
-          boolean isRead = its.containsValue(Content.SOLUTION) || its.containsValue(Content.STUBS);
-          for (Assignment lab : others) {
-            Content content = its.get(lab);
-            if (content == Content.UNCLEAR || (!isRead && content == Content.NOTHING)) {
-              held.computeIfAbsent(lab, l -> new ArrayList<>()).add(submission);
-            }
-          }
-        });
-    return held;
   }
 
   /** Writes the course's own forms; returns the exit status. */

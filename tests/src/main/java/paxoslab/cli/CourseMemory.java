@@ -9,8 +9,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CoursePeople;
+import paxoslab.course.GradedPart;
 import paxoslab.course.KeptWorksheets;
 import paxoslab.course.PointChange;
 import paxoslab.course.ResultFolder;
@@ -26,6 +28,9 @@ import paxoslab.trace.WholeFile;
  */
 final class CourseMemory {
   private static final String STAGE = ".stage";
+
+  /** Two lines: the base that the results are graded on, and the one that the course asked for. */
+  private static final String BASE = ".base";
 
   /** Holds the name of the kept rubric if the user named it, and not the project's course.json. */
   private static final String NAMED = ".rubric-named";
@@ -96,6 +101,31 @@ final class CourseMemory {
     if (name != null) {
       WholeFile.writeSafely(results.root().resolve(STAGE), name.getBytes(StandardCharsets.UTF_8));
     }
+  }
+
+  /**
+   * The base that the user chose for this folder. It holds until the course's file says something
+   * new.
+   *
+   * @param courses the base that the course's file asks for now
+   */
+  Optional<String> base(String courses) throws IOException {
+    Path file = results.root().resolve(BASE);
+    if (Files.isRegularFile(file)) {
+      List<String> lines = Files.readAllLines(file);
+      return lines.stream().findFirst().filter(chosen -> lines.equals(List.of(chosen, courses)));
+    }
+    // Earlier labs kept the choice in the results alone.
+    return results.all().stream()
+        .flatMap(result -> Stream.ofNullable(result.graded()))
+        .filter(GradedPart::isOnOtherPeers)
+        .map(GradedPart::paxos)
+        .findFirst();
+  }
+
+  void keepBase(@Nullable String chosen, String courses) throws IOException {
+    String lines = (chosen == null ? courses : chosen) + "\n" + courses + "\n";
+    WholeFile.writeSafely(results.root().resolve(BASE), lines.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Keeps the text of a rubric; null leaves the old one. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.Base;
 import paxoslab.course.CourseRubric;
 import paxoslab.course.Digests;
 import paxoslab.course.GradingJob;
@@ -14,7 +15,6 @@ import paxoslab.course.Memory;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.OwnLessons;
 import paxoslab.lab.InstalledLab;
-import paxoslab.lab.Labs;
 import paxoslab.solution.Solution;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
@@ -51,8 +51,9 @@ final class CourseOptions {
       names = {"--paxos", "--raft"},
       paramLabel = "WHICH",
       description =
-          "For part B and labs on Paxos or Raft: run each submission's servers on those of this"
-              + " solution, such as reference. Default: on its own.")
+          "For part B and labs on Paxos or Raft: grade on the submission's own (own), on the"
+              + " reference (reference), on whichever earns more (better), or on another solution."
+              + " The results folder remembers the choice. Default: \"base\" in course.json.")
   private @Nullable String paxos;
 
   @Option(
@@ -101,13 +102,9 @@ final class CourseOptions {
     its.rubric = rubric;
     its.stage = stage;
     its.lab = one.name();
-    its.paxos = isOnPaxos(one) ? paxos : null;
+    its.paxos = GradedBase.isNeeded(one) ? paxos : null;
     its.only = only;
     return its;
-  }
-
-  private static boolean isOnPaxos(Assignment one) {
-    return one.lab() == null ? one.part() == Part.B : one.lab().kit().needsPeers();
   }
 
   /** True if the user named a lab. */
@@ -115,9 +112,9 @@ final class CourseOptions {
     return lab != null;
   }
 
-  /** True if the user chose some lessons of one lab, or how to play them. */
+  /** True if the user chose some lessons of one lab. */
   boolean isNarrow() {
-    return stage != null || paxos != null || !only.isEmpty();
+    return stage != null || !only.isEmpty();
   }
 
   /** What is graded. */
@@ -138,11 +135,27 @@ final class CourseOptions {
     return rubric != null;
   }
 
-  /** Uses the course's own file if there is one, and the user named no other. */
-  void takeCourseFile() {
-    Path file = surroundings().root().resolve(CourseFile.NAME);
+  /**
+   * Uses the project's course file, or else the one in the user's directory, if the user named no
+   * other.
+   *
+   * @param submissions what is graded; a file that a student has handed in is never the course's
+   */
+  void takeCourseFile(List<Path> submissions) throws IOException {
+    Path own = surroundings().root().resolve(CourseFile.NAME);
+    Path here = surroundings().directory().resolve(CourseFile.NAME);
+    boolean isHere = Files.isRegularFile(here);
+    for (Path submission : submissions) {
+      isHere =
+          isHere
+              && !(Files.exists(submission)
+                  && here.toRealPath().startsWith(submission.toRealPath()));
+    }
+    Path file = Files.isRegularFile(own) || !isHere ? own : here;
     if (Files.isRegularFile(file) && takeRubric(file)) {
-      surroundings().err().println("using " + CourseFile.NAME + "; --rubric chooses another file");
+      surroundings()
+          .err()
+          .println("using " + surroundings().named(file) + "; --rubric chooses another file");
     }
   }
 
@@ -164,8 +177,8 @@ final class CourseOptions {
   }
 
   /** Grades this lab if the user named none. */
-  void takeLab(Assignment one) {
-    lab = lab == null ? one.name() : lab;
+  void takeLab(String name) {
+    lab = lab == null ? name : lab;
   }
 
   /** The rules of another rubric for the lab that is graded. */
@@ -222,22 +235,38 @@ final class CourseOptions {
         build += " with " + Digests.ofLessons(folder);
       }
     }
-    String below = paxos == null && runsOnStaffs() ? InstalledLab.REFERENCE : paxos;
-    if (below == null) {
-      return new GradingJob(build, course, lessons, secret, timeLimit, null);
-    } else if (!isOnPaxos(assignment())) {
+    String below = paxos == null ? coursesBase(course) : paxos;
+    if (paxos != null && !GradedBase.isNeeded(assignment())) {
       throw new UserError(
-          "--paxos and --raft are for labs that stand on these; name such a lab with --lab, or add --part B");
+          "--paxos and --raft are for labs that build on these; name such a lab with --lab, or add --part B");
     }
-    Solution peers = Assignment.peers(below, assignment().lab(), root);
+    Base base = Base.named(below).orElse(null);
+    if (base == Base.OWN) {
+      return new GradingJob(build, course, lessons, secret, timeLimit, null);
+    }
+    Solution peers =
+        Assignment.peers(base == null ? below : InstalledLab.REFERENCE, assignment().lab(), root);
     String basis = build + " on peers " + peers.sha256();
-    return new GradingJob(basis, course, lessons, secret, timeLimit, peers);
+    return new GradingJob(basis, course, lessons, secret, timeLimit, peers, base == Base.BETTER);
   }
 
-  private boolean runsOnStaffs() {
-    return rubric != null
-        && isOnPaxos(assignment())
-        && Labs.runsOnStaffs(assignment().lab(), surroundings().file(rubric));
+  /** The base that the rubric asks for. */
+  String coursesBase(CourseRubric course) {
+    Path file = rubric == null ? null : surroundings().file(rubric);
+    return GradedBase.of(assignment(), course, file)
+        .map(GradedBase::base)
+        .orElse(Base.OWN)
+        .toString();
+  }
+
+  /** The base that the user named, or null. */
+  @Nullable String base() {
+    return paxos;
+  }
+
+  /** Grades on this base if the user named none. */
+  void takeBase(String name) {
+    paxos = paxos == null && GradedBase.isNeeded(assignment()) ? name : paxos;
   }
 
   Memory memory() {

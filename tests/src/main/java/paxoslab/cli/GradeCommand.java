@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Comparison;
 import paxoslab.course.CourseException;
@@ -156,15 +157,25 @@ final class GradeCommand extends LabCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    LabGrading.Settings settings =
-        new LabGrading.Settings(surroundings(), lab().workers(), jobs, secret(), forms(), publish);
+    LoweredGrades lowered = new LoweredGrades(surroundings());
+    try {
+      return grade(
+          new LabGrading.Settings(
+              surroundings(), lab().workers(), jobs, secret(), forms(), publish, lowered));
+    } finally {
+      // Also if a later lab fails or is stopped: the next command would see no change.
+      lowered.print();
+    }
+  }
+
+  private int grade(LabGrading.Settings settings) throws IOException, InterruptedException {
     if (merge && (paths.isEmpty() || !in.isEmpty() || shard != null || !regrade.isEmpty())) {
       throw new CourseException("--merge takes folders of results, and grades nothing");
     }
     ResultFolder results = new ResultFolder(file(out));
     boolean isNamed = options.hasRubric();
     if (!CourseMemory.takeNamedRubric(results, options, out())) {
-      options.takeCourseFile();
+      options.takeCourseFile(merge ? List.of() : paths.stream().map(this::file).toList());
     }
     boolean isCourse = isCourse(results);
     int status = isCourse ? gradeCourse(settings, results) : gradeLab(settings, results);
@@ -179,12 +190,20 @@ final class GradeCommand extends LabCommand {
   private boolean isCourse(ResultFolder results) throws IOException {
     if (CourseGrading.isCourse(results) || parts().stream().anyMatch(CourseGrading::isCourse)) {
       return true;
-    } else if (merge || options.isNamed() || options.isNarrow() || !after.isEmpty()) {
+    } else if (merge) {
+      for (ResultFolder part : parts()) {
+        part.all().stream()
+            .flatMap(result -> Stream.ofNullable(result.graded()))
+            .findFirst()
+            .ifPresent(graded -> options.takeLab(graded.part()));
+      }
+      return false;
+    } else if (options.isNamed() || options.isNarrow() || !after.isEmpty()) {
       return false;
     }
     List<Assignment> named = options.course().named();
     if (named.size() == 1) {
-      options.takeLab(named.get(0));
+      options.takeLab(named.get(0).name());
     }
     if (named.size() > 1 && !results.names().isEmpty()) {
       tell(

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.child.ChildCompiler;
 import paxoslab.child.ChildLimits;
 import paxoslab.child.ChildStartException;
+import paxoslab.course.BetterBase;
+import paxoslab.course.GradeResult;
 import paxoslab.course.GradingJob;
 import paxoslab.course.ResultFolder;
 import paxoslab.course.Submission;
@@ -69,22 +71,41 @@ final class GradeOneCommand extends LabCommand {
     Path folder = Objects.requireNonNullElse(file.getParent(), file);
     Files.createDirectories(folder);
     ChildLimits limits = ChildLimits.DEFAULT.withHeap(options.memory().childMegabytes());
+    try {
+      ResultFolder.write(
+          file,
+          BetterBase.grade(
+              job, folder, (its, files) -> grade(its, submission, limits, folder, files)));
+    } catch (CannotPlay e) {
+      err().println(e.getMessage());
+      return WorkerLauncher.CANNOT_PLAY;
+    }
+    return Main.PASSED;
+  }
+
+  /** The peers' process can't start, before anything of the submission has run in it. */
+  private static final class CannotPlay extends RuntimeException {
+    CannotPlay(ChildStartException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
+  private GradeResult grade(
+      GradingJob job, Submission submission, ChildLimits limits, Path folder, Path files)
+      throws IOException {
     ChildCompiler first;
     try {
       first = ChildCompiler.inBestJail(limits);
     } catch (ChildStartException e) {
-      // Nothing of the submission has run yet, so it can't be the reason.
-      err().println(e.getMessage());
-      return WorkerLauncher.CANNOT_PLAY;
+      throw new CannotPlay(e);
     }
     try (ChildCompiler compiler = first) {
       if (compiler.jail().isOtherUser()) {
         Folders.closeToOthers(folder);
       }
-      SubmissionGrader grader = new SubmissionGrader(job, compiler, limits, System::nanoTime);
-      ResultFolder.write(file, grader.grade(submission, folder, this::progress));
+      return new SubmissionGrader(job, compiler, limits, System::nanoTime)
+          .grade(submission, files, this::progress);
     }
-    return Main.PASSED;
   }
 
   /** What to grade by; {@code seed} is the course's secret, or null. */

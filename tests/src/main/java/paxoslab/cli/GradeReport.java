@@ -27,6 +27,7 @@ import paxoslab.course.GradingJob;
 import paxoslab.course.PointChange;
 import paxoslab.course.ResultFolder;
 import paxoslab.course.Roster;
+import paxoslab.course.ScoreChange;
 import paxoslab.course.ScoreHistory;
 import paxoslab.course.Student;
 import paxoslab.course.Submission;
@@ -50,10 +51,10 @@ record GradeReport(
     boolean inCourse) {
 
   /** Explains for submissions that already have a result why it doesn't count. */
-  void tellWhyAgain(List<Submission> open, GradingJob job) throws IOException {
+  void tellWhyAgain(ResultFolder folder, List<Submission> open, GradingJob job) throws IOException {
     Map<String, Integer> reasons = new TreeMap<>();
     for (Submission submission : open) {
-      GradeResult old = results.read(submission.name()).orElse(null);
+      GradeResult old = folder.read(submission.name()).orElse(null);
       if (old != null && old.status() != Status.CRASHED) {
         Basis now = job.basis(submission);
         List<String> why = old.basis().differencesTo(now);
@@ -74,8 +75,9 @@ record GradeReport(
    * @param status the exit status
    * @param grades one for each student with a result in the folder
    * @param later those of which students may not see all parts yet
+   * @param changed the scores that differ from those that were written before
    */
-  record Written(int status, List<Grade> grades, List<Grade> later) {}
+  record Written(int status, List<Grade> grades, List<Grade> later, List<ScoreChange> changed) {}
 
   /** Writes all forms, of all results in the folder. */
   Written write(
@@ -106,9 +108,10 @@ record GradeReport(
     ScoreHistory history = ScoreHistory.of(results, replaced.orElse(null));
     Gradebook book = new Gradebook(results, rubric, now, publish, closes, worksheets);
     List<Path> written = book.write(forms, students);
-    history.add(students, rubric.zone().at(now), System.getProperty("user.name"));
+    List<ScoreChange> changed =
+        history.add(students, rubric.zone().at(now), System.getProperty("user.name"));
     if (old == null) {
-      tellOtherDates(Comparison.between(new Comparison.Before(all, history.last()), students));
+      tellOtherDates(changed);
     } else {
       compare(Comparison.between(old, students));
     }
@@ -168,7 +171,8 @@ record GradeReport(
     return new Written(
         look.isEmpty() && damaged.isEmpty() && !hasOpenDates ? Main.PASSED : Main.FAILED,
         students,
-        students.stream().filter(grade -> !book.isWhole(grade)).toList());
+        students.stream().filter(grade -> !book.isWhole(grade)).toList(),
+        changed);
   }
 
   /** What kept the peers of some submissions from doing harm, or why nothing did. */
@@ -283,10 +287,14 @@ record GradeReport(
     list(changes);
   }
 
-  /** Lists grades that students may know already, and that differ by lateness now. */
-  private void tellOtherDates(List<Comparison> changes) {
+  /** Lists grades that rise by other dates; those that fall are listed at the command's end. */
+  private void tellOtherDates(List<ScoreChange> changes) {
     List<Comparison> late =
-        changes.stream().filter(one -> one.why().toString().contains(" late, before: ")).toList();
+        changes.stream()
+            .filter(one -> one.cause() == ScoreChange.Cause.DATES && !one.isLoss())
+            .map(
+                one -> new Comparison(one.student(), one.before(), one.after(), List.of(one.why())))
+            .toList();
     if (!late.isEmpty()) {
       surroundings
           .out()

@@ -4,9 +4,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -14,10 +16,12 @@ import paxoslab.course.Comparison;
 import paxoslab.course.CourseException;
 import paxoslab.course.CoursePeople;
 import paxoslab.course.CourseRubric;
+import paxoslab.course.GradeResult;
 import paxoslab.course.GradingJob;
 import paxoslab.course.GradingRound;
 import paxoslab.course.LabStudents;
 import paxoslab.course.PointChange;
+import paxoslab.course.Replacement;
 import paxoslab.course.Repricing;
 import paxoslab.course.ResultFolder;
 import paxoslab.course.Roster;
@@ -39,6 +43,7 @@ final class LabGrading implements Closeable {
    *
    * @param forms the forms that the user asked for
    * @param secret null if there are only visible parts
+   * @param lowered collects the grades that the command lowers
    */
   record Settings(
       Surroundings surroundings,
@@ -46,7 +51,8 @@ final class LabGrading implements Closeable {
       int jobs,
       @Nullable String secret,
       Set<Form> forms,
-      boolean publish) {
+      boolean publish,
+      LoweredGrades lowered) {
     void print(String line) {
       surroundings.out().println(line);
     }
@@ -88,8 +94,17 @@ final class LabGrading implements Closeable {
     Gradebook.requireNoOthers(results, settings.forms());
     memory = new CourseMemory(results, options.assignment().name());
     memory.chooseRubric(options, parts, settings.surroundings().out());
-    memory.stage().ifPresent(options::takeStage);
+    List<CourseMemory> memories = new ArrayList<>(List.of(memory));
+    parts.forEach(part -> memories.add(new CourseMemory(part, options.assignment().name())));
+    for (CourseMemory one : memories) {
+      one.stage().ifPresent(options::takeStage);
+    }
     rubric = options.rubric();
+    if (GradedBase.isNeeded(options.assignment())) {
+      for (CourseMemory one : memories) {
+        one.base(options.coursesBase(rubric)).ifPresent(options::takeBase);
+      }
+    }
   }
 
   GradingJob job() throws IOException {
@@ -112,13 +127,21 @@ final class LabGrading implements Closeable {
    * being graded and written.
    */
   void check(Roster students, CoursePeople people) throws IOException {
+    open();
+    var unused = PointChange.in(results, students, people, name());
+  }
+
+  /** Takes the folder, and makes sure that its results are of the same kind of grading. */
+  void open() throws IOException {
+    if (lock != null) {
+      return;
+    }
     lock = results.lock();
     results.requireOnly(job().graded());
     results.requireNoFewer(ids(job().lessons()), ids(options.known()));
     if (job().secret() == null) {
       results.requireNoSecret();
     }
-    var unused = PointChange.in(results, students, people, name());
   }
 
   /** The lab's name in the list of people; none in a folder that has no other. */
@@ -140,6 +163,12 @@ final class LabGrading implements Closeable {
       Collection<String> chosen)
       throws IOException {
     people.handedIn(name(), results, handedIn, given, chosen);
+    return known(people, given, handedIn);
+  }
+
+  /** The same once the list of people has this run's submissions. */
+  LabStudents known(CoursePeople people, @Nullable RosterFile given, List<Student> handedIn)
+      throws IOException {
     return new LabStudents(people, name(), given, handedIn, memory.roster());
   }
 
@@ -154,23 +183,57 @@ final class LabGrading implements Closeable {
     replaced = new Repricing(job(), rubric(memory.rubric()), false).in(results);
     replaced.ifPresent(
         folder -> settings.print("the rubric changes points alone, so the verdicts stay"));
+    keepChoices();
+    return round(results, submissions, again);
+  }
+
+  private void keepChoices() throws IOException {
     memory.keepRubric(options.rubricFile());
     memory.keepStage(options.stage());
+    if (GradedBase.isNeeded(options.assignment())) {
+      memory.keepBase(options.base(), options.coursesBase(rubric));
+    }
+  }
+
+  /**
+   * Grades versions that count only if they raise a grade; returns false if the grading was
+   * stopped.
+   */
+  boolean gradeTrials(List<Submission> submissions, Set<String> again)
+      throws IOException, InterruptedException {
+    return round(results.trials(), submissions, again);
+  }
+
+  /** Lets the results of some trials count, under the names that are the keys. */
+  void adopt(Map<String, GradeResult> tried) throws IOException {
+    try (Replacement place = new Replacement(results, tried.keySet())) {
+      for (Map.Entry<String, GradeResult> one : tried.entrySet()) {
+        place.begin(one.getKey(), results.trials().of(one.getValue().submission()));
+        place.put(one.getKey());
+      }
+      replaced = replaced.or(place::kept);
+    }
+  }
+
+  private boolean round(ResultFolder into, List<Submission> submissions, Set<String> again)
+      throws IOException, InterruptedException {
     WorkerLauncher workers =
         settings.workers().make(settings.surroundings(), options.memory(), options.arguments());
     try (Progress line = new Progress(settings.surroundings())) {
       GradeProgress progress = new GradeProgress(settings.surroundings(), line, settings.jobs());
-      GradingRound round = new GradingRound(job(), results, workers, progress);
+      GradingRound round = new GradingRound(job(), into, workers, progress);
       List<Submission> open = round.open(submissions, again);
       progress.expect(open.size());
       int done = submissions.size() - open.size();
       if (done > 0) {
         settings.print(done + " of " + submissions.size() + " are already graded");
       }
-      report(settings.forms(), List.of()).tellWhyAgain(open, job());
+      report(settings.forms(), List.of()).tellWhyAgain(into, open, job());
       try (Interruption ctrlC = new Interruption(round::stop, PATIENCE_SECONDS)) {
         boolean all = round.grade(open, Math.min(settings.jobs(), Math.max(1, open.size())));
-        replaced = round.replaced().or(() -> replaced);
+        if (into.equals(results)) {
+          replaced = round.replaced().or(() -> replaced);
+        }
         if (!all) {
           line.clear();
           settings
@@ -239,7 +302,10 @@ final class LabGrading implements Closeable {
           sheet.isMoodles() || worksheets.size() == 1 ? students.numbered(sheet, people) : numbered;
     }
     var changes = PointChange.in(results, numbered, people, name());
-    return report(forms, worksheets).write(submissions, numbered, changes, compared, replaced);
+    GradeReport.Written written =
+        report(forms, worksheets).write(submissions, numbered, changes, compared, replaced);
+    settings.lowered().add(name(), results, replaced.orElse(null), written.changed());
+    return written;
   }
 
   /** Combines results of several folders in this one; returns their names. */
@@ -250,7 +316,7 @@ final class LabGrading implements Closeable {
     Repricing points = new Repricing(job(), before, true);
     replaced = points.in(results).or(all::replaced);
     tellOtherPoints(points.behind(results));
-    memory.keepRubric(options.rubricFile());
+    keepChoices();
     memory.adopt(parts);
     return all.names();
   }

@@ -138,9 +138,23 @@ record StudentsCourse(CourseFile course, JsonObject json, List<String> bases) {
         files.put(page, fitted.getBytes(StandardCharsets.UTF_8));
       }
     }
+    for (Assignment lab : course.labs()) {
+      String page =
+          lab.lab() == null ? PAGES.get(0) : Labs.FOLDER + "/" + lab.name() + "/" + HANDOUT;
+      GradedBase.of(lab, course, root)
+          .ifPresent(
+              base ->
+                  files.computeIfPresent(page, (path, old) -> belowTitle(old, base.sentence(lab))));
+    }
     files.put(HANDOUT, handout.getBytes(StandardCharsets.UTF_8));
     files.put(CourseFile.NAME, students.withoutSecrets().getBytes(StandardCharsets.UTF_8));
     return files;
+  }
+
+  private static byte[] belowTitle(byte[] page, String sentence) {
+    return new String(page, StandardCharsets.UTF_8)
+        .replaceFirst("\\R", Matcher.quoteReplacement("\n\n**" + sentence + "**\n"))
+        .getBytes(StandardCharsets.UTF_8);
   }
 
   /** The course's name for its labs; a course without Paxos isn't called so because it has none. */

@@ -7,11 +7,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.SubmissionArchive;
 import paxoslab.bundle.ZipFile;
+import paxoslab.course.Base;
 import paxoslab.grade.Grader;
 import paxoslab.grade.Grading;
 import paxoslab.grade.Report;
+import paxoslab.junit.LessonMethod;
 import paxoslab.junit.RunOptions;
+import paxoslab.lab.InstalledLab;
 import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionException;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import picocli.CommandLine.Command;
@@ -66,6 +70,8 @@ final class SubmitCommand extends ZipCommand {
               + " one. In a course with several labs the default is the one that you have begun.")
   private @Nullable String lab;
 
+  private boolean hasOwnBase = true;
+
   private enum Parts {
     A,
     B,
@@ -91,7 +97,7 @@ final class SubmitCommand extends ZipCommand {
     boolean replace = force || out == null;
     Path file = out == null ? output().resolve(fileName(asked, course)) : zip(out);
     SubmissionArchive submission =
-        SubmissionArchive.of(other == null ? "" : other.name(), solution, root());
+        other == null ? SubmissionArchive.of("", solution, root()) : archive(other, course);
     boolean ownPeer =
         other != null || TaughtLabs.shows(Part.A, root()) || TaughtLabs.shows(Part.D, root());
     if (submission.untouched() && ownPeer) {
@@ -106,13 +112,13 @@ final class SubmitCommand extends ZipCommand {
                     "warning: %s is missing or still the stub, so part B earns nothing"
                         .formatted(lacking)));
     if (test && other != null) {
-      out().println(points(submission.solution(), other).strip());
+      printPoints(submission.solution(), other, course);
     } else if (test) {
       Parts graded =
           part != null ? part : ownPeer && submission.storeUntouched() ? Parts.A : Parts.AB;
       for (Part each : Part.values()) {
         if (graded.name().contains(each.name()) && TaughtLabs.shows(each, root())) {
-          out().println(points(submission.solution(), Assignment.of(each)).strip());
+          printPoints(submission.solution(), Assignment.of(each), course);
         }
       }
     }
@@ -123,7 +129,29 @@ final class SubmitCommand extends ZipCommand {
         .leftOut()
         .forEach(left -> out().println((left.counts() ? "  note " : "  out  ") + left));
     out().println("sha256 " + ZipFile.sha256(submission.zip()));
+    Assignment onBase = other != null ? other : Assignment.of(Part.B);
+    if (other != null || (!submission.storeUntouched() && TaughtLabs.shows(Part.B, root()))) {
+      GradedBase.of(onBase, course, root()).ifPresent(base -> out().println(base.sentence(onBase)));
+    }
     return Main.PASSED;
+  }
+
+  /** The grader needs no usable Paxos or Raft of the student's where the reference counts. */
+  private SubmissionArchive archive(Assignment lab, CourseFile course) {
+    try {
+      return SubmissionArchive.of(lab.name(), solution, root());
+    } catch (SolutionException e) {
+      GradedBase base = GradedBase.of(lab, course, root()).orElse(null);
+      if (base == null || base.base() == Base.OWN || lab.lab() == null) {
+        throw e;
+      }
+      SubmissionArchive alone = SubmissionArchive.withoutBase(lab.lab(), solution, root());
+      tell(
+          "warning: your %s is left out, because it can't be used: %s"
+              .formatted(base.protocol(), e.getMessage()));
+      hasOwnBase = false;
+      return alone;
+    }
   }
 
   /**
@@ -161,12 +189,39 @@ final class SubmitCommand extends ZipCommand {
     return null;
   }
 
-  private String points(Solution submission, Assignment graded) {
-    try (Progress progress = progress()) {
-      Grading grading =
-          new Grader(submission, RunOptions.defaults()).grade(graded.lessons(), progress);
-      return new Report(palette(), again(solution), lesson -> Optional.empty())
-          .total((graded.part() == null ? "Lab " : "Part ") + graded.name(), grading);
+  /** Grades as the course does: its tests and points, on each base that may count. */
+  private void printPoints(Solution submission, Assignment graded, CourseFile course) {
+    String name = (graded.part() == null ? "Lab " : "Part ") + graded.name();
+    List<LessonMethod> lessons = course.taught(graded);
+    GradedBase base =
+        GradedBase.of(graded, course, root())
+            .filter(one -> one.base() != Base.OWN && one.isTaught())
+            .orElse(null);
+    if (base == null) {
+      printPoints(submission, lessons, name);
+      return;
     }
+    if (base.isHandedOut()) {
+      Solution reference = Assignment.peers(InstalledLab.REFERENCE, graded.lab(), root());
+      Solution alone =
+          graded.lab() == null
+              ? submission
+              : SubmissionArchive.withoutBase(graded.lab(), solution, root()).solution();
+      printPoints(
+          alone.onPeersOf(reference), lessons, name + " on the reference " + base.protocol());
+    }
+    if (hasOwnBase && (base.base() == Base.BETTER || !base.isHandedOut())) {
+      printPoints(submission, lessons, name + " on your " + base.protocol());
+    }
+  }
+
+  private void printPoints(Solution submission, List<LessonMethod> lessons, String name) {
+    String total;
+    try (Progress progress = progress()) {
+      Grading grading = new Grader(submission, RunOptions.defaults()).grade(lessons, progress);
+      total =
+          new Report(palette(), again(solution), lesson -> Optional.empty()).total(name, grading);
+    }
+    out().println(total.strip());
   }
 }

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Set;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseLabs;
+import paxoslab.lab.Labs;
 import paxoslab.store.Part;
 
 /** Tells which labs the course teaches whose lab this is, without compiling any of them. */
@@ -30,7 +31,7 @@ public final class TaughtLabs {
   /** The same, but none if the course names none. */
   static List<LabContents> named(Path root) throws IOException {
     List<LabContents> all = LabContents.all(root);
-    Path file = root.resolve(CourseFile.NAME);
+    Path file = Labs.courseFile(root);
     Set<String> named =
         Files.isRegularFile(file) ? CourseLabs.in(file).weights().keySet() : Set.of();
     List<LabContents> taught = new ArrayList<>();

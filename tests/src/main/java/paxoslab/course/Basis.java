@@ -2,6 +2,8 @@ package paxoslab.course;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The inputs on which a result depends. A result with another basis doesn't count.
@@ -11,9 +13,25 @@ import java.util.List;
  * @param secret tells secrets apart; empty if there is none
  * @param lessons the ids of the lessons played, with spaces between
  * @param submission a digest of the submission
+ * @param base a {@link Base}, or the solution on whose Paxos or Raft the servers ran; null for the
+ *     submission's own, and in results of earlier labs
  */
-public record Basis(String lab, String rubric, String secret, String lessons, String submission) {
+public record Basis(
+    String lab,
+    String rubric,
+    String secret,
+    String lessons,
+    String submission,
+    @Nullable String base) {
   public static final String OTHER_RUBRIC = "another rubric";
+
+  public Basis(String lab, String rubric, String secret, String lessons, String submission) {
+    this(lab, rubric, secret, lessons, submission, null);
+  }
+
+  Basis withRubric(String digest) {
+    return new Basis(lab, digest, secret, lessons, submission, base);
+  }
 
   public List<String> lessonIds() {
     return List.of(lessons.split(" "));
@@ -21,7 +39,9 @@ public record Basis(String lab, String rubric, String secret, String lessons, St
 
   public List<String> differencesTo(Basis other) {
     List<String> differences = new ArrayList<>();
-    if (!lab.equals(other.lab)) {
+    if (!Objects.equals(base, other.base)) {
+      differences.add("another base");
+    } else if (!lab.equals(other.lab)) {
       differences.add("another version of the lab");
     }
     // A rubric's digest is of the lessons played, as the lab has them, so it tells nothing where

@@ -32,6 +32,7 @@ import paxoslab.junit.LessonMethod;
  * @param leftOut the lessons that the course does without: ids, or what ids begin with
  * @param stages hand-ins with dates of their own, which together have all lessons; may be empty
  * @param lessons the terms of single lessons, by id
+ * @param base for a lab that builds on Paxos or Raft; null if the file doesn't say it
  */
 public record CourseRubric(
     String assignment,
@@ -47,7 +48,8 @@ public record CourseRubric(
     @Nullable Map<String, Set<String>> laws,
     Set<String> leftOut,
     List<Stage> stages,
-    Map<String, LessonTerms> lessons) {
+    Map<String, LessonTerms> lessons,
+    @Nullable Base base) {
   /** The suite as it is; with a secret, the secret part has half of the points. */
   public static final CourseRubric SUITE =
       new RubricReader("the suite", List.of(), List.of()).read("{}", "");
@@ -71,7 +73,8 @@ public record CourseRubric(
         laws,
         leftOut,
         itsStages,
-        lessons);
+        lessons,
+        base);
   }
 
   /**

@@ -9,13 +9,18 @@ import org.jspecify.annotations.Nullable;
  *     name of another lab
  * @param paxos in part B and labs on Paxos, the peers on which the servers ran: {@value #OWN},
  *     {@code reference}, or the path of another solution; null in others
+ * @param on what another lab builds on, such as {@code Raft}; else null
  */
-public record GradedPart(String part, @Nullable String paxos) {
+public record GradedPart(String part, @Nullable String paxos, @Nullable String on) {
   public static final String OWN = "own";
 
   public static final GradedPart A = new GradedPart("A", null);
 
   public static final GradedPart D = new GradedPart("D", null);
+
+  public GradedPart(String part, @Nullable String paxos) {
+    this(part, paxos, null);
+  }
 
   /** True if servers ran on peers that were not submitted with them. */
   public boolean isOnOtherPeers() {
@@ -28,8 +33,6 @@ public record GradedPart(String part, @Nullable String paxos) {
   }
 
   public String inWords() {
-    String peers =
-        isOnOtherPeers() ? " on the peers of " + paxos : " on the submissions' own peers";
-    return (isOther() ? "lab " : "part ") + part + (paxos == null ? "" : peers);
+    return (isOther() ? "lab " : "part ") + part;
   }
 }

@@ -18,6 +18,7 @@ import paxoslab.solution.Solution;
  * @param secret the secret seed; null if there are only visible parts
  * @param limitSeconds real time for one submission
  * @param peers in part B, the peers on which the submissions' servers run; null for their own
+ * @param orOwn true if their own peers count instead where they earn more
  */
 public record GradingJob(
     String lab,
@@ -25,11 +26,27 @@ public record GradingJob(
     List<LessonMethod> lessons,
     @Nullable String secret,
     int limitSeconds,
-    @Nullable Solution peers) {
+    @Nullable Solution peers,
+    boolean orOwn) {
+  public GradingJob(
+      String lab,
+      CourseRubric rubric,
+      List<LessonMethod> lessons,
+      @Nullable String secret,
+      int limitSeconds,
+      @Nullable Solution peers) {
+    this(lab, rubric, lessons, secret, limitSeconds, peers, false);
+  }
+
   public GradingJob {
     if (secret != null && secret.isEmpty()) {
       throw new CourseException("the secret seed is empty; give a long random text");
     }
+  }
+
+  /** The same job on the submissions' own peers, within so many seconds. */
+  GradingJob onOwnPeers(int seconds) {
+    return new GradingJob(lab, rubric, lessons, secret, seconds, null);
   }
 
   List<PartPlan> parts() {
@@ -44,7 +61,10 @@ public record GradingJob(
   public GradedPart graded() {
     InstalledLab other = other();
     if (other != null) {
-      return new GradedPart(other.name(), other.kit().needsPeers() ? paxos() : null);
+      return other.kit().needsPeers()
+          ? new GradedPart(
+              other.name(), paxos(), other.below() == null ? "Paxos" : other.below().title())
+          : new GradedPart(other.name(), null);
     } else if (lessons.stream().anyMatch(RestartSuite::has)) {
       return GradedPart.D;
     }
@@ -68,7 +88,8 @@ public record GradingJob(
         rubric.digest(lessons),
         secret == null ? "" : new SecretSeeds(secret).fingerprint(),
         lessons.stream().map(LessonMethod::id).collect(Collectors.joining(" ")),
-        submission);
+        submission,
+        orOwn ? Base.BETTER.toString() : peers == null ? null : peers.name());
   }
 
   /** A result for a submission none of whose lessons was played. */

@@ -13,6 +13,7 @@ import paxoslab.intake.Wanted;
 import paxoslab.lab.Continuation;
 import paxoslab.lab.InstalledLab;
 import paxoslab.solution.SolutionCompiler;
+import paxoslab.solution.SolutionException;
 
 /**
  * Tells whether a submission holds a solution of a lab: many students hand in the whole project,
@@ -23,7 +24,7 @@ import paxoslab.solution.SolutionCompiler;
  */
 public record HeldLab(String name, @Nullable InstalledLab lab) {
   private static final List<String> STORE = List.of("KvServer.java", "KvStoreClient.java");
-  private static final Pattern DISK = Pattern.compile("\\bdisk\\s*\\(\\s*\\)");
+  private static final Pattern DISK = Pattern.compile(" disk \\( \\) | : : disk ");
 
   /** The part of a submission that belongs to a lab. */
   public enum Content {
@@ -54,9 +55,29 @@ public record HeldLab(String name, @Nullable InstalledLab lab) {
             new Wanted(lab.studentPackage(), lab.kit().files(), lab.kit().apiPackage()));
   }
 
-  /** The digest that a result has of the sources it was made from. */
-  String digest(Submission submission) {
-    return Digest.ofTexts(sources(intake(submission)));
+  /** True if a result was made from the same sources, so that grading them would change nothing. */
+  boolean wasGraded(Submission submission, GradeResult result) {
+    String digest = result.solutionSha256();
+    if (lab == null || !lab.kit().needsPeers()) {
+      return Digest.ofTexts(sources(intake(submission))).equals(digest);
+    }
+    try {
+      // Where the better base counts, the student's own may have improved.
+      boolean mayImprove =
+          Base.BETTER.toString().equals(result.basis().base()) && result.earned() < result.points();
+      Path path = submission.path();
+      return digest != null && !mayImprove && lab.sources(path.toString(), path).wereIn(digest);
+    } catch (SolutionException e) {
+      // The submission lacks the lab below, so only its own classes can have counted.
+      return Digest.ofTexts(sources(intake(submission))).equals(digest);
+    }
+  }
+
+  /** Why a submission's part of this lab can't be read; empty if it can, or there is none. */
+  public String whyUnclear(Submission submission) {
+    return intake(submission) instanceof Intake.Refused refused && !refused.isMissing()
+        ? refused.reason()
+        : "";
   }
 
   /** True for a directory or archive with more than the lab's stubs. */
@@ -75,16 +96,19 @@ public record HeldLab(String name, @Nullable InstalledLab lab) {
             ? isBegun(lab, sources)
             : switch (name) {
               case "B" -> STORE.stream().anyMatch(file -> isWritten(file, sources));
-              case "D" -> sources.values().stream().anyMatch(text -> DISK.matcher(text).find());
+              case "D" ->
+                  sources.values().stream()
+                      .anyMatch(text -> DISK.matcher(Intake.tokens(text)).find());
               default -> isWritten("PaxosPeer.java", sources);
             };
     return begun ? Content.SOLUTION : Content.STUBS;
   }
 
   private static boolean isBegun(InstalledLab lab, Map<String, String> sources) {
-    String mark = Continuation.of(lab.folder()).map(Continuation::begunWith).orElse("");
     return lab.kit().files().stream().anyMatch(file -> isWritten(file, sources))
-        && sources.values().stream().anyMatch(text -> text.contains(mark));
+        && Continuation.of(lab.folder())
+            .map(later -> sources.values().stream().anyMatch(later::isBegunIn))
+            .orElse(true);
   }
 
   private static boolean isWritten(String file, Map<String, String> sources) {

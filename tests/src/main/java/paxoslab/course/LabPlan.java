@@ -1,129 +1,150 @@
 package paxoslab.course;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.time.Instant;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.GradeResult.Status;
+import paxoslab.course.SubmittedVersion.Decision;
 
 /**
- * The part of a grading that is about one lab of a course. A student who was graded before keeps
- * the place of that result, whatever the new submission is called. The grade stays if the new
- * version came after the due date, since many students hand in the whole project each time.
- *
- * @param submissions those to grade, by the names that their results have
- * @param students all students, each with the place of the result in this lab, if there is one
- * @param late names of submissions that came too late to replace a result
- * @param renewed names of results that a new version replaces because no date says otherwise
+ * The part of a grading that is about one lab of a course: which versions count, and where their
+ * results go. A student who was graded before keeps the place of that result, whatever the new
+ * submission is called.
  */
-public record LabPlan(
-    List<Submission> submissions, Roster students, List<String> late, List<String> renewed) {
+public final class LabPlan {
+  /** The submissions to grade, by the names that their results have. */
+  public final List<Submission> submissions = new ArrayList<>();
+
+  /** The results of trials that raise a grade, by the names that they get. */
+  public final Map<String, GradeResult> raising = new LinkedHashMap<>();
+
+  /** The names of trials that raise no grade. */
+  public final List<String> notBetter = new ArrayList<>();
+
+  /** The names of submissions for this lab that came too late to replace a result. */
+  public final List<String> late = new ArrayList<>();
+
+  /** The same for submissions that are meant for a later lab. */
+  public final List<String> forLaterLab = new ArrayList<>();
+
+  /** The names of results that a new version replaces because no date says otherwise. */
+  public final List<String> renewed = new ArrayList<>();
+
+  private final HandIns.Lab lab;
+  private final HandIns handIns;
+  private final LabStudents students;
+  private final List<SubmittedVersion> versions = new ArrayList<>();
+
+  /** The students whose new version counts, with its dates. */
+  private final Map<Integer, Student> dated = new HashMap<>();
+
+  /** The students whose new version doesn't count, with the dates that they keep. */
+  private final Map<Integer, Student> kept = new HashMap<>();
+
   /**
-   * Plans a run, and keeps the places of its results in the list of works.
+   * Compares each submission with the results of its students.
    *
-   * @param held the submissions that hold the lab
    * @param again the names of submissions to grade whatever the date; null for all
    */
-  public static LabPlan of(
-      HeldLab lab,
-      CourseRubric rubric,
-      ResultFolder results,
-      List<Submission> held,
-      LabStudents students,
-      @Nullable Set<String> again)
+  public LabPlan(
+      HandIns.Lab lab, HandIns handIns, LabStudents students, @Nullable Set<String> again)
       throws IOException {
-    CourseWorks works = students.people.works();
-    Map<Integer, Set<String>> earlier = works.before(lab.name());
-    Set<String> taken = new HashSet<>();
-    held.forEach(submission -> taken.add(works.place(lab.name(), submission.name())));
-    List<Submission> submissions = new ArrayList<>();
-    List<String> late = new ArrayList<>();
-    List<String> renewed = new ArrayList<>();
-    Set<Integer> dated = new HashSet<>();
-    for (Submission submission : held) {
-      Set<Integer> who = works.by(lab.name(), submission.name());
-      String own = works.place(lab.name(), submission.name());
-      Set<String> its = new TreeSet<>();
-      who.forEach(one -> its.addAll(earlier.getOrDefault(one, Set.of())));
-      if (its.isEmpty() && !own.isEmpty()) {
-        its.add(own);
-      }
-      String place = its.isEmpty() ? submission.name() : its.iterator().next();
-      List<Student> members = who.stream().map(one -> students.dated(one, place, true)).toList();
-      GradeResult old = results.read(place).orElse(null);
-      boolean isAsked = again == null || again.contains(submission.name()) || again.contains(place);
-      String digest =
-          old == null || old.status() != Status.GRADED || isAsked ? null : old.solutionSha256();
-      boolean isOpen = digest == null;
-      boolean isSame = lab.digest(submission).equals(digest);
-      boolean isMoodles = who.stream().anyMatch(students::isFromMoodle);
-      // What the staff have fixed in a folder keeps its time; a new upload has another one.
-      boolean keepsTime = !own.isEmpty() && (!isMoodles || Files.isDirectory(submission.path()));
-      boolean isLate =
-          who.stream()
-              .allMatch(
-                  one ->
-                      isLate(
-                          students.dated(one, place, true),
-                          keepsTime || students.hasTime(one),
-                          rubric));
-      if (!isOpen && !isSame && (isLate || its.size() > 1)) {
-        // Members of a new group may have worked alone before.
-        late.add(submission.name());
-      } else if (!isSame || isSameFile(submission, old)) {
-        boolean isTaken = !place.equals(own) && !its.isEmpty() && !taken.add(place);
-        String result = isTaken || its.size() > 1 ? submission.name() : place;
-        works.place(lab.name(), submission.name(), result);
-        submissions.add(new Submission(result, submission.path()));
-        who.stream()
-            .filter(
-                one ->
-                    !isSame
-                        || (isMoodles && place.equals(submission.name()))
-                        || !isLater(
-                            students.dated(one, place, true), students.dated(one, place, false)))
-            .forEach(dated::add);
-        if (!isSame && !isOpen && members.stream().allMatch(one -> due(one, rubric) == null)) {
-          renewed.add(place);
-        }
-        continue;
-      }
-      if (!its.contains(own)) {
-        works.place(lab.name(), submission.name(), "");
-      }
+    this.lab = lab;
+    this.handIns = handIns;
+    this.students = students;
+    Map<Integer, Set<String>> earlier = students.people.works().before(lab.name());
+    for (Submission submission : lab.held()) {
+      versions.add(new SubmittedVersion(lab, submission, handIns, students, earlier, again));
     }
-    return new LabPlan(submissions, students.now(dated::contains), late, renewed);
   }
 
-  /** Another rubric, or another lab, may ask for another result of the very same files. */
-  private static boolean isSameFile(Submission submission, @Nullable GradeResult old) {
-    return old != null && old.basis().submission().equals(Digests.ofSubmission(submission.path()));
-  }
-
-  private static boolean isLater(Student now, Student old) {
-    return now.submitted() != null
-        && old.submitted() != null
-        && now.submitted().isAfter(old.submitted());
+  /** The submissions that count only if they raise a grade, so they are graded aside first. */
+  public List<Submission> trials() {
+    return versions.stream()
+        .filter(version -> version.decision == Decision.IF_BETTER)
+        .map(version -> version.submission)
+        .toList();
   }
 
   /**
-   * True if a new version is late; one without a time counts as handed in now.
-   *
-   * @param isItsTime false if the student's time is that of an earlier submission
+   * Decides which versions count, once the trials are graded, and keeps the places of their results
+   * in the list of works.
    */
-  private static boolean isLate(Student student, boolean isItsTime, CourseRubric rubric) {
-    Instant submitted =
-        isItsTime && student.submitted() != null ? student.submitted() : Instant.now();
-    return rubric.late().daysLate(submitted, due(student, rubric)) > 0;
+  public void settle() throws IOException {
+    ResultFolder tried = lab.results().trials();
+    CourseWorks works = students.people.works();
+    Set<String> taken = new HashSet<>();
+    versions.forEach(version -> taken.add(version.own));
+    for (SubmittedVersion version : versions) {
+      String name = version.submission.name();
+      Optional<GradeResult> trial =
+          version.decision == Decision.IF_BETTER ? tried.read(name) : Optional.empty();
+      boolean raises = trial.isPresent() && version.isBetter(trial.get());
+      if (version.decision == Decision.COUNTS || raises) {
+        String place = place(version, taken);
+        works.place(lab.name(), name, place);
+        dated.putAll(version.newDates());
+        if (raises) {
+          raising.put(place, trial.orElseThrow());
+        } else {
+          submissions.add(new Submission(place, version.submission.path()));
+          if (version.old != null && !version.isSameFile && version.isUndated()) {
+            renewed.add(place);
+          }
+        }
+        continue;
+      } else if (version.decision == Decision.IF_BETTER) {
+        notBetter.add(name);
+      } else if (version.decision == Decision.TOO_LATE) {
+        (version.mayBeForThisLab() ? late : forLaterLab).add(name);
+      }
+      version.keptDates().forEach(kept::putIfAbsent);
+      if (!version.places.contains(version.own)) {
+        works.place(lab.name(), name, "");
+      }
+    }
   }
 
-  private static @Nullable Instant due(Student student, CourseRubric rubric) {
-    return student.dueOr(rubric.due());
+  /** The place of the students' result, unless somebody else's grade depends on that. */
+  private String place(SubmittedVersion version, Set<String> taken) {
+    String place = version.place;
+    boolean isFree =
+        place.equals(version.own)
+            || (version.places.size() == 1
+                && (version.isSameFile || !handIns.isShared(lab, place, version.who))
+                && taken.add(place));
+    return isFree ? place : version.submission.name();
+  }
+
+  /** The names of the results that this run is about. */
+  public List<String> names() {
+    List<String> names = new ArrayList<>(raising.keySet());
+    submissions.forEach(submission -> names.add(submission.name()));
+    return names;
+  }
+
+  /** The files that a grade of this lab rests on, or that were compared with one. */
+  public List<Path> counted() {
+    return versions.stream()
+        .filter(one -> one.decision != Decision.TOO_LATE && one.decision != Decision.UNCHANGED)
+        .map(one -> one.submission.path())
+        .toList();
+  }
+
+  /** All students, each with the place of the result in this lab, if there is one. */
+  public Roster students() {
+    List<Student> all = new ArrayList<>();
+    for (Student one : students.now(dated::containsKey).students()) {
+      Student its = dated.getOrDefault(one.person(), kept.getOrDefault(one.person(), one));
+      all.add(one.withDates(its.submitted(), its.due(), its.dateNotes()));
+    }
+    return new Roster(all, true);
   }
 }

@@ -52,9 +52,7 @@ public record Repricing(GradingJob job, CourseRubric before, boolean isForAll) {
   private Optional<GradeResult> of(GradeResult old) {
     Basis basis = old.basis();
     Basis now = job.basis(basis.submission());
-    Basis then =
-        new Basis(
-            now.lab(), before.digest(job.lessons()), now.secret(), now.lessons(), now.submission());
+    Basis then = now.withRubric(before.digest(job.lessons()));
     if (!basis.equals(then) && !isForAll) {
       return Optional.empty();
     }
@@ -71,11 +69,7 @@ public record Repricing(GradingJob job, CourseRubric before, boolean isForAll) {
       }
       parts.add(part.with(lesson.points(), earned.get(), part.failure()));
     }
-    return Optional.of(
-        old.with(
-            new Basis(
-                basis.lab(), now.rubric(), basis.secret(), basis.lessons(), basis.submission()),
-            parts));
+    return Optional.of(old.with(basis.withRubric(now.rubric()), parts));
   }
 
   /** The number of results in a folder that were graded by another rubric than the job's. */

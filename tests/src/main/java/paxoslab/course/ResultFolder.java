@@ -76,6 +76,11 @@ public record ResultFolder(Path root) {
         root + ": another run writes results there; wait for it, or give another --out");
   }
 
+  /** The results of versions that count only if they raise a grade. */
+  public ResultFolder trials() {
+    return new ResultFolder(root.resolve("other-versions"));
+  }
+
   public Path of(String submission) {
     return root.resolve("submissions").resolve(submission);
   }
@@ -160,13 +165,13 @@ public record ResultFolder(Path root) {
   }
 
   /**
-   * Makes sure that the folder has no result of another part of the lab, or on other peers: this
-   * grading would replace such results one by one, or mistake them for its own.
+   * Makes sure that the folder has no result of another part of the lab: this grading would replace
+   * such results one by one, or mistake them for its own.
    */
   public void requireOnly(GradedPart graded) throws IOException {
     for (GradeResult result : all()) {
       GradedPart other = result.graded();
-      if (other != null && !other.equals(graded)) {
+      if (other != null && !other.part().equals(graded.part())) {
         String part = "part-" + graded.part().toLowerCase(Locale.ROOT);
         throw new CourseException(
             "%s holds results of %s, but this grading is for %s; give another --out, such as %s"

@@ -10,8 +10,11 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterTable.Row;
 import paxoslab.trace.WholeFile;
@@ -70,8 +73,13 @@ public record ScoreHistory(
     return scores;
   }
 
-  /** Adds a row for each score that has changed, and one for each first score. */
-  public void add(List<Grade> grades, OffsetDateTime now, String by) throws IOException {
+  /**
+   * Adds a row for each score that has changed, and one for each first score.
+   *
+   * @return the changes to scores that were written before
+   */
+  public List<ScoreChange> add(List<Grade> grades, OffsetDateTime now, String by)
+      throws IOException {
     Path file = results.root().resolve(FILE);
     CsvTable table = new CsvTable();
     boolean begun = Files.isRegularFile(file);
@@ -81,15 +89,40 @@ public record ScoreHistory(
     String time =
         now.truncatedTo(ChronoUnit.SECONDS).format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
     List<WrittenScore> written = new ArrayList<>();
+    List<ScoreChange> changes = new ArrayList<>();
+    Set<WrittenScore> followed = new HashSet<>();
     for (Grade grade : grades) {
       WrittenScore score = WrittenScore.of(grade);
       written.add(score);
       WrittenScore old = before(grade, grades).orElse(null);
       String before = old == null ? "" : old.score();
-      if (!score.score().equals(before)) {
+      followed.add(old);
+      if (old != null && old.isGone() && score.score().equals(before) && !before.isEmpty()) {
+        String name = grade.student().name();
+        table.row(List.of(time, by, grade.name(), name, "", before, "the result is back"));
+      } else if (!score.score().equals(before)) {
         String why = old == null || before.isEmpty() ? "first grade" : why(score, old);
-        table.row(
-            List.of(time, by, grade.name(), grade.student().name(), before, score.score(), why));
+        String name = grade.student().name();
+        table.row(List.of(time, by, grade.name(), name, before, score.score(), why));
+        if (old != null && !before.isEmpty()) {
+          changes.add(new ScoreChange(name, before, score.score(), score.cause(old), why));
+        }
+      }
+    }
+    for (WrittenScore old : last) {
+      if (followed.contains(old)) {
+        continue;
+      }
+      // Somebody may take results out of the folder for a while.
+      written.add(old.gone());
+      if (!old.isGone() && !old.score().isEmpty()) {
+        String name = old.person().get(0);
+        String why =
+            Files.exists(results.file(old.submission()))
+                ? "the result is no longer this student's"
+                : "the result is missing";
+        table.row(List.of(time, by, old.submission(), name, old.score(), "", why));
+        changes.add(new ScoreChange(name, old.score(), "", ScoreChange.Cause.REMOVED, why));
       }
     }
     Files.write(
@@ -97,11 +130,8 @@ public record ScoreHistory(
         begun ? table.bytes() : table.forExcel(),
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
-    // Somebody may take results out of the folder for a while.
-    last.stream()
-        .filter(old -> grades.stream().noneMatch(g -> g.name().equals(old.submission())))
-        .forEach(written::add);
     WholeFile.writeSafely(results.root().resolve(LAST), WrittenScore.json(written));
+    return changes;
   }
 
   private String why(WrittenScore score, WrittenScore before) throws IOException {
@@ -121,14 +151,31 @@ public record ScoreHistory(
         all.stream().filter(g -> g.name().equals(grade.name())).map(Grade::student).toList();
     List<WrittenScore> scores =
         last.stream().filter(old -> old.submission().equals(grade.name())).toList();
-    Optional<WrittenScore> own = scores.stream().filter(s -> s.isOf(grade.student())).findFirst();
+    Comparator<WrittenScore> fit =
+        Comparator.comparing((WrittenScore one) -> !one.isOfAnother(grade.student()))
+            .thenComparing(one -> !one.isGone());
+    Optional<WrittenScore> own = scores.stream().filter(s -> s.isOf(grade.student())).max(fit);
+    // The student may have joined or left a group, or a submission of another name may count now.
+    Optional<WrittenScore> moved =
+        last.stream()
+            .filter(old -> !old.isGone() && Objects.equals(old.who(), grade.student().person()))
+            .filter(old -> all.stream().noneMatch(one -> isOf(old, one)))
+            .findFirst();
     List<WrittenScore> free =
         scores.stream().filter(score -> members.stream().noneMatch(score::isOf)).toList();
-    return own.or(
-        () ->
-            free.size() == 1 && (scores.size() == 1 || !free.get(0).isOfAnother(grade.student()))
-                ? Optional.of(free.get(0))
-                : Optional.empty());
+    return own.filter(score -> !score.isGone())
+        .or(() -> moved)
+        .or(() -> own)
+        .or(
+            () ->
+                free.size() == 1
+                        && (scores.size() == 1 || !free.get(0).isOfAnother(grade.student()))
+                    ? Optional.of(free.get(0))
+                    : Optional.empty());
+  }
+
+  private static boolean isOf(WrittenScore score, Grade grade) {
+    return score.submission().equals(grade.name()) && score.isOf(grade.student());
   }
 
   /** Begins the history of merged results with those of the parts, if there is none yet. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.ScoreChange.Cause;
 import paxoslab.grade.PricedMistake;
 import paxoslab.grade.ResultsFile;
 
@@ -20,6 +21,7 @@ import paxoslab.grade.ResultsFile;
  * @param byHand the changes by hand: points, a space, and the reason
  * @param who the number of the person in {@link CoursePeople}; null in a file of an earlier lab
  * @param basis null if only the score is known, from a table of an earlier lab
+ * @param isGone true once a command has reported that its result is missing
  */
 record WrittenScore(
     String submission,
@@ -29,7 +31,8 @@ record WrittenScore(
     int daysLate,
     List<String> byHand,
     @Nullable Integer who,
-    @Nullable Basis basis) {
+    @Nullable Basis basis,
+    boolean isGone) {
   static WrittenScore of(Grade grade) {
     Student is = grade.student();
     return new WrittenScore(
@@ -40,13 +43,33 @@ record WrittenScore(
         grade.daysLate(),
         grade.changes().stream().map(c -> c.signed() + " " + c.reason()).toList(),
         is.person(),
-        grade.result().basis());
+        grade.result().basis(),
+        false);
   }
 
   /** A score of which a table tells no more. */
   static WrittenScore of(String submission, String name, String score) {
     return new WrittenScore(
-        submission, List.of(name, "", "", "", ""), score, 0, 0, List.of(), null, null);
+        submission, List.of(name, "", "", "", ""), score, 0, 0, List.of(), null, null, false);
+  }
+
+  WrittenScore gone() {
+    return new WrittenScore(submission, person, score, earned, daysLate, byHand, who, basis, true);
+  }
+
+  /** The main reason why this score follows another one. */
+  Cause cause(WrittenScore before) {
+    Basis old = before.basis;
+    if (score.isEmpty()) {
+      return Cause.OPEN;
+    } else if (basis == null || old == null) {
+      return Cause.REGRADED;
+    } else if (earned == before.earned && daysLate == before.daysLate) {
+      return byHand.equals(before.byHand) ? Cause.DATES : Cause.BY_HAND;
+    } else if (!basis.submission().equals(old.submission())) {
+      return Cause.VERSION;
+    }
+    return earned == before.earned ? Cause.DATES : Cause.REGRADED;
   }
 
   /** The scores in a file that {@link #json} wrote; none if it is damaged. */
@@ -95,8 +118,8 @@ record WrittenScore(
     if (score.isEmpty()) {
       reasons.add("open until the staff have looked at it");
     }
-    // Another result that has earned the same is no reason.
-    if (earned != before.earned) {
+    // Another result that has earned the same, and is no later, is no reason.
+    if (earned != before.earned || cause(before) == Cause.VERSION) {
       reasons.add(whyAgain(old));
     }
     if (daysLate != before.daysLate) {

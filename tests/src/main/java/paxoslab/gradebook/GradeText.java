@@ -2,7 +2,7 @@ package paxoslab.gradebook;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import paxoslab.course.Base;
 import paxoslab.course.Grade;
 import paxoslab.course.GradeResult;
 import paxoslab.course.GradeResult.Failing;
@@ -22,20 +22,30 @@ final class GradeText {
   private GradeText() {}
 
   /** The part of the lab that was graded, and the peers: a sentence; empty if it isn't known. */
-  static String graded(@Nullable GradedPart graded) {
+  static String graded(GradeResult result) {
+    GradedPart graded = result.graded();
     if (graded == null) {
       return "";
-    } else if (graded.isOther()) {
-      return "Lab %s was graded.".formatted(graded.part());
     } else if (graded.paxos() == null) {
       String about = graded.equals(GradedPart.D) ? "peers that come back" : "Paxos";
-      return "Part %s (%s) was graded.".formatted(graded.part(), about);
+      return graded.isOther()
+          ? "Lab %s was graded.".formatted(graded.part())
+          : "Part %s (%s) was graded.".formatted(graded.part(), about);
     }
-    String peers =
+    String lab =
+        graded.isOther() ? "Lab " + graded.part() : "Part %s (the store)".formatted(graded.part());
+    // Results of earlier labs don't say on what a lab other than B was built.
+    String protocol =
+        graded.on() != null ? graded.on() : graded.isOther() ? "Paxos or Raft" : "Paxos";
+    String base =
         graded.isOnOtherPeers()
-            ? "the staff's Paxos peers, so mistakes in part A cost nothing here"
-            : "the submission's own Paxos peers";
-    return "Part %s (the store) was graded on %s.".formatted(graded.part(), peers);
+            ? "the staff's %s, so bugs in the submission's own cost nothing here"
+            : "the submission's own %s";
+    String better =
+        Base.BETTER.toString().equals(result.basis().base())
+            ? " The better result of the two counts."
+            : "";
+    return "%s was graded on %s.%s".formatted(lab, base.formatted(protocol), better);
   }
 
   /** The score of students who share a submission: {@code 10 or 8} if one of them was later. */

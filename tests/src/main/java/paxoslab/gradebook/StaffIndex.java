@@ -57,7 +57,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
 
   private String graded() {
     return grades.stream()
-        .map(grade -> GradeText.graded(grade.result().graded()))
+        .map(grade -> GradeText.graded(grade.result()))
         .distinct()
         .map(Html::note)
         .collect(Collectors.joining());

@@ -46,6 +46,8 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
     header.add(
         "sum of " + stages.stream().map(StageSum::most).reduce(BigDecimal.ZERO, BigDecimal::add));
     CsvTable sums = new CsvTable().row(header);
+    // Later stages may tell that two people of an earlier one are one.
+    stages.forEach(stage -> people.people(List.copyOf(stage.scores.keySet())));
     List<Map<Integer, Optional<BigDecimal>>> scores = new ArrayList<>();
     for (StageSum stage : stages) {
       Map<Integer, Optional<BigDecimal>> its = new LinkedHashMap<>();
@@ -56,9 +58,8 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
       }
       scores.add(its);
     }
-    // Later stages may tell that two people of an earlier one are one.
     Set<Integer> all = new LinkedHashSet<>();
-    stages.forEach(stage -> all.addAll(people.people(List.copyOf(stage.scores.keySet()))));
+    scores.forEach(stage -> all.addAll(stage.keySet()));
     for (Student student : people.students(all)) {
       List<String> row = new ArrayList<>(List.of(student.name(), student.email()));
       BigDecimal sum = BigDecimal.ZERO;

@@ -47,7 +47,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
             + later(members.get(0))
             + reason
             + "<h2>How the points add up</h2>\n"
-            + Html.note(GradeText.graded(result.graded()) + once)
+            + Html.note(GradeText.graded(result) + once)
             + new PointsTable(rubric, audience.hints(rubric)).of(each, last)
             + (played ? topics(result) : "")
             + details(seen)

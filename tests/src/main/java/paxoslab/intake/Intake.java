@@ -64,6 +64,11 @@ public sealed interface Intake {
     return Candidate.isJava(path);
   }
 
+  /** The tokens of a Java source, each between blanks, without comments, literals and imports. */
+  static String tokens(String source) {
+    return JavaOutline.tokens(source);
+  }
+
   /** True for the name of an archive, even of a form that the lab can't open. */
   static boolean isArchive(String path) {
     return NoSource.isArchive(path);

@@ -62,6 +62,21 @@ final class JavaOutline {
     return new JavaOutline(text);
   }
 
+  /** The tokens of a source, each between blanks, without comments, literals and imports. */
+  static String tokens(String text) {
+    JavaOutline source = new JavaOutline(text);
+    source.at = 0;
+    StringBuilder tokens = new StringBuilder(" ");
+    for (String token = source.next(); !token.isEmpty(); token = source.next()) {
+      if (token.equals("import")) {
+        var unused = source.name();
+      } else {
+        tokens.append(token).append(' ');
+      }
+    }
+    return tokens.toString();
+  }
+
   /** True if it mentions a type that the other source declares. */
   boolean mentions(JavaOutline other) {
     return other.types.keySet().stream().anyMatch(words::contains);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 import paxoslab.intake.DecodedText;
+import paxoslab.intake.Intake;
 import paxoslab.solution.SolutionException;
 
 /**
@@ -17,7 +18,7 @@ import paxoslab.solution.SolutionException;
  * solution of its own; messages, laws and stubs are the earlier lab's.
  *
  * @param base the folder of the earlier lab
- * @param begunWith a text that students' sources have once they have begun this lab
+ * @param begunWith a text that students' code has once they have begun this lab
  * @param brings the classes of the earlier lab that only this one teaches, such as {@code
  *     api.Snapshot}
  */
@@ -46,6 +47,18 @@ public record Continuation(Path base, String begunWith, List<String> brings) {
     }
     List<String> brings = List.of(line(folder, "brings").split("\\s+"));
     return Optional.of(new Continuation(folder.resolveSibling(lab), begunWith, brings));
+  }
+
+  /** True if the code of a source has the mark; a comment about the lab doesn't begin it. */
+  public boolean isBegunIn(String source) {
+    String mark = Intake.tokens(begunWith).strip();
+    if (!mark.replace(" ", "").equals(begunWith.replaceAll("\\s", ""))) {
+      // The mark itself is a comment, a literal or an import.
+      return source.contains(begunWith);
+    }
+    // The name of a class must not be found in that of a variable, such as logSnapshot.
+    boolean isClass = brings.contains(InstalledLab.API + "." + mark);
+    return Intake.tokens(source).contains(isClass ? " " + mark : mark);
   }
 
   /** The folder of a lab that continues this one and has a solution; else this folder itself. */

@@ -35,7 +35,7 @@ final class CourseLog {
 
   /** The name of a lab, or {@link Role#PAXOS}; "" if the course leaves it to this lab. */
   static String of(String lab, Path root) {
-    return in(root.resolve(FILE), lab);
+    return in(Labs.courseFile(root), lab);
   }
 
   /** The same for the course in any file. */
@@ -65,6 +65,10 @@ final class CourseLog {
     return course.has(log)
         && !labs.isEmpty()
         && labs.stream().noneMatch(one -> own.contains(text(one, "lab")));
+  }
+
+  static boolean handsOut(Path file, String log) {
+    return course(file).has(log);
   }
 
   /** An empty one if there is none. Whoever reads all of the file says what is wrong there. */

@@ -280,7 +280,7 @@ class CourseFileTest {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"A B\"}");
 
     Map<String, byte[]> files = StudentsCourse.files(root);
-    assertThat(text(files, "docs/handout/store.md")).isEqualTo("# Store\n");
+    assertThat(text(files, "docs/handout/store.md")).startsWith("# Store\n");
     assertThat(files).doesNotContainKey("docs/handout/crashes.md");
     assertThat(StudentsCourse.untaught(root).fitted("handout.md", text(files, "handout.md")))
         .contains("store.md")

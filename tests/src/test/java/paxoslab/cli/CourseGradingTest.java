@@ -79,7 +79,7 @@ class CourseGradingTest {
         .isEqualTo(1);
     assertThat(lab.out())
         .contains("Cy Young (cy@x): the same person as Young, Cy (cy.young@x)?")
-        .contains("3 submissions came again after the due date, so earlier grades stay");
+        .contains("jd1; jd2; team7");
     assertThat(text("r/grades.csv"))
         .contains("Cy Young,cy@x,open,,open\n", "\"Young, Cy\",cy.young@x,open,open,open\n");
 
@@ -113,13 +113,11 @@ class CourseGradingTest {
     HandedIn.promiseBreaker(root.resolve("one"), "ada");
     lab.run("grade", "--in", "one", "--out", "r");
     assertThat(lab.out()).doesNotContain("due date");
-    HandedIn.store(root.resolve("two"), "ada");
-
+    HandedIn.correct(root.resolve("two"), "ada");
     assertThat(lab.run("grade", "--in", "two", "--out", "r")).isZero();
-
     assertThat(lab.out())
         .contains("1 submission changed since the last grading. The new version counts,");
-    assertThat(text("r/grades.csv")).contains("ada,,60,40,100\n");
+    assertThat(text("r/grades.csv")).contains("ada,,60,,60\n");
   }
 
   @Test
@@ -311,7 +309,7 @@ class CourseGradingTest {
     lab.run("grade", "--in", "one", "--roster", "one.csv", "--out", "r");
 
     lab.run("grade", "--in", "two", "--out", "r");
-    assertThat(lab.out()).contains("earlier grades stay: Ada Lee_17");
+    assertThat(lab.out()).contains("earlier grades stay", "Ada Lee_17");
     assertThat(text("r/grades.csv")).contains("Ada Lee,,20,,20\n");
 
     lab.run("grade", "--in", "two", "--out", "r", "--regrade", "Ada Lee_17");

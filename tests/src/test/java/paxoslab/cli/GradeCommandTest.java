@@ -402,9 +402,7 @@ class GradeCommandTest {
     assertThat(lab.err())
         .hasLineCount(1)
         .startsWith("lab grade: ")
-        .contains(
-            "r holds results of part A, but this grading is for part B on the submissions' own"
-                + " peers;")
+        .contains("r holds results of part A, but this grading is for part B;")
         .contains("give another --out, such as ")
         .endsWith("r-part-b" + System.lineSeparator());
     assertThat(contents(root.resolve("r"))).isEqualTo(before);
@@ -462,8 +460,7 @@ class GradeCommandTest {
     assertThat(lab.out())
         .as("dates change no result")
         .contains("4 of 4 are already graded")
-        .contains("1 earlier grade changed, as other times of submission or due dates are known")
-        .containsPattern("ada +15 → 12 +2 days late, before: 0");
+        .contains("Ada L.: 15 → 12 (2 days late, before: 0)");
     assertThat(lab.err()).contains("in the roster, but not submitted: Zoe");
     assertThat(Files.readString(root.resolve("r/grades.csv")))
         .contains("ada,Ada L.,,graded,12,15,15,2,");

@@ -18,7 +18,8 @@ import paxoslab.trace.Folders;
 
 /**
  * In all grades of a term, whatever changes and whatever staff type: a person stays one person, two
- * stay two, and no deduction rests on a date that wasn't understood.
+ * stay two, no deduction rests on a date that wasn't understood, and a submission lowers no grade
+ * of another lab.
  */
 class RandomTermsTest {
   private static final int TERMS = Integer.getInteger("lab.terms", Nightly.IS_ON ? 5 : 1);
@@ -99,9 +100,19 @@ class RandomTermsTest {
         return List.of("status " + status);
       }
       List<String> wrong = new TermCheck(world, grading, term.platform(), isAsking).wrong();
-      if (!wrong.isEmpty() || !isAsking) {
+      if (!wrong.isEmpty()) {
         return wrong;
+      } else if (!isAsking) {
+        break;
       }
     }
+    // Without times, what the staff regrade by name counts as on time.
+    if (!(event instanceof RandomTerm.Due due) || due.lab() != 1 || !term.platform().hasTimes()) {
+      return List.of();
+    }
+    int status = grading.regrade(command);
+    return status == 0
+        ? new TermCheck(world, grading, term.platform(), false).wrong()
+        : List.of("status " + status + " with --regrade");
   }
 }

@@ -57,6 +57,7 @@ final class TermGrading implements WorkerCommands.Maker {
   private final TermPlatform platform;
   private final Lab lab;
   private int commands;
+  private boolean isRegrading;
 
   /** Who is meant by a number, a login, an address or a submission's name. */
   private final Map<String, Integer> keys = new HashMap<>();
@@ -98,6 +99,16 @@ final class TermGrading implements WorkerCommands.Maker {
     return status;
   }
 
+  /** The same with {@code --regrade} for each submission. */
+  int regrade(Command command) throws IOException {
+    isRegrading = true;
+    try {
+      return grade(command);
+    } finally {
+      isRegrading = false;
+    }
+  }
+
   private int type(Command command) throws IOException {
     String number = "c" + ++commands;
     Path download = Files.createDirectories(root.resolve(number));
@@ -105,8 +116,21 @@ final class TermGrading implements WorkerCommands.Maker {
       // Parts B and D and the lab shards need a peer, if only a stub.
       write(download, one, "paxoslab.student", "PaxosPeer", "");
       for (Work work : one.work().earlier()) {
-        // Some have improved their earlier labs, too late.
-        write(download, one, work.lab(), work.points() + (one.work().points() % 3 == 2 ? 500 : 0));
+        // Some have improved their earlier labs, too late, and some have broken them.
+        int mine = one.work().points();
+        write(
+            download,
+            one,
+            work.lab(),
+            mine % 3 == 0 ? work.points() + 500 : mine % 3 == 1 ? 0 : work.points());
+      }
+      int next = one.work().lab() + 1;
+      if (next < labs.size()
+          && platform.hasTimes()
+          && !one.work().isLate()
+          && one.work().points() % 8 == 2) {
+        // Some have begun the next lab, which earns nothing yet.
+        write(download, one, next, 0);
       }
       write(download, one, one.work().lab(), one.work().points());
       keys.put(platform.folder(one), one.members().get(0).who());
@@ -136,7 +160,9 @@ final class TermGrading implements WorkerCommands.Maker {
       one.members().forEach(line -> keys.put("login" + line.who(), line.who()));
       one.members().forEach(line -> keys.put("47" + line.who(), line.who()));
     }
-    if (command.stopAfter() >= 0) {
+    if (isRegrading) {
+      command.works().forEach(one -> words.addAll(List.of("--regrade", platform.folder(one))));
+    } else if (command.stopAfter() >= 0) {
       left.set(command.stopAfter());
       lab.run(words.toArray(String[]::new));
       left.set(-1);
@@ -160,7 +186,8 @@ final class TermGrading implements WorkerCommands.Maker {
       throws IOException {
     Path file = download.resolve(platform.file(one, type + ".java"));
     Files.createDirectories(file.getParent());
-    Files.writeString(file, "package %s;\nclass %s {%s}\n".formatted(inPackage, type, code));
+    Files.writeString(
+        file, "package %s;\nclass %s {%s} // Later: env.disk()\n".formatted(inPackage, type, code));
   }
 
   void change(Change change) throws IOException {

@@ -325,9 +325,12 @@ enum TermPlatform {
     return this != GRADESCOPE && this != SAKAI;
   }
 
+  boolean hasTimes() {
+    return this == BLACKBOARD || writesDatesAsText();
+  }
+
   boolean deducts(Work work) {
-    boolean hasTimes = this == BLACKBOARD || writesDatesAsText();
-    return hasTimes && work.isLate() && (this != MOODLE || work.excuse() == Excuse.NONE);
+    return hasTimes() && work.isLate() && (this != MOODLE || work.excuse() == Excuse.NONE);
   }
 
   boolean writesDatesAsText() {

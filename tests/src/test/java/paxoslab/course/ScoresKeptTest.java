@@ -73,7 +73,7 @@ class ScoresKeptTest {
   private static WrittenScore written(int earned, String version, String... byHand) {
     Basis basis = new Basis("lab", "rubric", "", "A01", version);
     List<String> person = List.of("Ada", "", "", "", "");
-    return new WrittenScore("ada", person, "1", earned, 0, List.of(byHand), null, basis);
+    return new WrittenScore("ada", person, "1", earned, 0, List.of(byHand), null, basis, false);
   }
 
   @Test
@@ -92,7 +92,11 @@ class ScoresKeptTest {
     history(grade(student("Ada", "1"), "1"), grade(student("Max", "2"), "1"));
 
     assertThat(history(grade(student("Ada", "1"), "1"), grade(student("Zoe", "3"), "1")))
-        .containsExactly("Ada,,0,first grade", "Max,,0,first grade", "Zoe,,0,first grade");
+        .containsExactly(
+            "Ada,,0,first grade",
+            "Max,,0,first grade",
+            "Zoe,,0,first grade",
+            "Max,0,,the result is missing");
   }
 
   /** Labs before had no history, or none of the reasons. */

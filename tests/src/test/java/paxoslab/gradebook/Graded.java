@@ -46,7 +46,8 @@ final class Graded {
         CourseRubric.SUITE.laws(),
         Set.of(),
         List.of(),
-        Map.of());
+        Map.of(),
+        null);
   }
 
   /**

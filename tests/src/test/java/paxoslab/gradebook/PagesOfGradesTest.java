@@ -207,7 +207,7 @@ class PagesOfGradesTest {
 
     assertThat(page("students", NAME)).contains("Part A (Paxos) was graded.");
     assertThat(page("students", "bob"))
-        .contains("Part B (the store) was graded on the staff&#39;s Paxos peers");
+        .contains("Part B (the store) was graded on the staff&#39;s Paxos");
   }
 
   @Test
