@@ -1,5 +1,5 @@
 @echo off
-rem Runs the lab's command line. "lab --help" says what there is.
+rem Runs the lab's command line. ".\lab --help" says what there is.
 rem
 rem   JAVA_HOME       the JDK to use; if it has none, the java that is found first
 rem   LAB_MAVEN_ARGS  in a checkout: more arguments for Maven, such as --offline
@@ -8,6 +8,8 @@ rem   LAB_JAVA_ARGS   more arguments for Java, such as -Xmx8g
 rem A path may hold an exclamation mark.
 setlocal DisableDelayedExpansion
 for %%I in ("%~dp0.") do set "ROOT=%%~fI"
+rem Without Git Bash's variable, which a terminal may inherit, commands are printed for this shell.
+set "MSYSTEM="
 set "JAVA=java"
 rem JAVA_HOME may be that of a runtime, which can't compile a peer.
 if defined JAVA_HOME if exist "%JAVA_HOME%\bin\javac.exe" set "JAVA=%JAVA_HOME%\bin\java.exe"
@@ -53,4 +55,5 @@ rem From JDK 24 on the window's toolkit needs a permission.
 set "WINDOW="
 for %%I in (view demo bench) do if "%~1"=="%%I" set "WINDOW=-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
 rem One line, because "lab update" may replace this file, of which cmd reads one line after the other.
-"%JAVA%" %JVM% %WINDOW% --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED %LAB_JAVA_ARGS% "-Dlab.root=%ROOT%" "-Dlab.output=%OUT%" -cp "%CLASSES%" paxoslab.cli.Main %* & goto :eof
+rem "call" reads the status after Java has ended; without a number, PowerShell would get 0.
+"%JAVA%" %JVM% %WINDOW% --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED %LAB_JAVA_ARGS% "-Dlab.root=%ROOT%" "-Dlab.output=%OUT%" -cp "%CLASSES%" paxoslab.cli.Main %* & call exit /b %%ERRORLEVEL%%

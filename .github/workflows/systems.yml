@@ -31,6 +31,14 @@ jobs:
       - name: The demo on Windows
         if: runner.os == 'Windows'
         shell: cmd
-        run: lab.cmd demo --no-window
+        run: .\lab demo --no-window
+      - name: The exit status in PowerShell
+        if: runner.os == 'Windows'
+        shell: pwsh
+        run: .\lab test --only A01; exit [int]($LASTEXITCODE -ne 1)
+      - name: The launcher in Git Bash
+        if: runner.os == 'Windows'
+        shell: bash
+        run: ./lab test --only A01 --solution reference
       - name: All tests
         run: mvn -B verify

@@ -23,6 +23,7 @@ import paxoslab.cli.ExploreResult.FoundRun;
 import paxoslab.cli.ExploreResult.ShardData;
 import paxoslab.diagnose.Hints;
 import paxoslab.grade.Palette;
+import paxoslab.grade.Shell;
 
 /** Combines the shards of one search; {@code one} is any of them. */
 record ExploreMerge(ExploreResult result, ShardData one) {
@@ -138,6 +139,11 @@ record ExploreMerge(ExploreResult result, ShardData one) {
   private String again(FoundRun first) {
     String ballots = result.ballots() == 0 ? "" : " --ballots " + result.ballots();
     return "./lab explore --solution %s --peers %d --proposers %d%s --seed %d --budget 1"
-        .formatted(one.solution(), result.peers(), result.proposers(), ballots, first.seed());
+        .formatted(
+            Shell.ofProcess().path(one.solution()),
+            result.peers(),
+            result.proposers(),
+            ballots,
+            first.seed());
   }
 }

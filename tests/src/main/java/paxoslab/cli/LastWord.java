@@ -5,7 +5,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -35,10 +34,10 @@ final class LastWord {
     }
   }
 
-  /** Needs the JDK alone: by then the lab's classes can't be loaded any more. */
+  /** Loads what it needs when it is made: at Maven's end the lab's classes can't be loaded. */
   private static final class Printer extends Thread {
     private final Path report;
-    private final Charset charset = Surroundings.charset();
+    private final Terminal terminal = Terminal.ofProject();
 
     Printer(Path report) {
       this.report = report;
@@ -47,7 +46,7 @@ final class LastWord {
     @Override
     public void run() {
       try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
-        out.write(Files.readString(report).getBytes(charset));
+        out.write(terminal.adapt(Files.readString(report)).getBytes(terminal.charset()));
         Files.delete(report);
       } catch (IOException e) {
         throw new UncheckedIOException(e);

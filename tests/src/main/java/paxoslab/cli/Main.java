@@ -21,6 +21,7 @@ import paxoslab.course.CourseException;
 import paxoslab.diagnose.Hints;
 import paxoslab.faults.FaultFileException;
 import paxoslab.grade.Report;
+import paxoslab.grade.Shell;
 import paxoslab.junit.LessonResult;
 import paxoslab.junit.Nearest;
 import paxoslab.solution.Solution;
@@ -121,9 +122,17 @@ public final class Main implements Runnable {
     Leftovers.delete(process.root());
     // A peer's output must not mix with output that a program reads.
     System.setOut(System.err);
-    int status = new Main(process).run(args);
+    int status = new Main(process).run(withoutComment(args, Shell.ofProcess()));
+    process.out().flush();
     ClassArchive.makeAfterwards();
     System.exit(status);
+  }
+
+  /** The documentation ends commands with "# a comment", which cmd passes on as arguments. */
+  static String[] withoutComment(String[] args, Shell shell) {
+    return Stream.of(args)
+        .takeWhile(word -> shell != Shell.WINDOWS || !word.equals("#"))
+        .toArray(String[]::new);
   }
 
   int run(String... args) {

@@ -2,10 +2,8 @@ package paxoslab.cli;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -30,13 +28,16 @@ record Surroundings(
   static Surroundings ofProcess() {
     // As in a child: else numbers that a peer writes would depend on its user's language.
     Locale.setDefault(Locale.US);
+    Path root = ProjectRoot.ofProcess();
+    Path directory = Path.of("").toAbsolutePath();
+    Terminal terminal = Terminal.ofProcess(root, directory);
+    Writer out = terminal.writer(new FileOutputStream(FileDescriptor.out));
     return new Surroundings(
-        ProjectRoot.ofProcess(),
-        Path.of("").toAbsolutePath(),
-        columns() < Integer.MAX_VALUE
-            ? new PrintWriter(new NarrowWriter(writer(FileDescriptor.out), columns()), true)
-            : writer(FileDescriptor.out),
-        writer(FileDescriptor.err),
+        root,
+        directory,
+        new PrintWriter(
+            columns() < Integer.MAX_VALUE ? new NarrowWriter(out, columns()) : out, true),
+        new PrintWriter(terminal.writer(new FileOutputStream(FileDescriptor.err)), true),
         Boolean.getBoolean("lab.terminal.out"),
         Boolean.getBoolean("lab.terminal.err"),
         System.getenv());
@@ -46,19 +47,6 @@ record Surroundings(
   static int columns() {
     int told = Integer.getInteger("lab.columns", 0);
     return told < LEAST_COLUMNS ? Integer.MAX_VALUE : told;
-  }
-
-  private static PrintWriter writer(FileDescriptor file) {
-    return new PrintWriter(new OutputStreamWriter(new FileOutputStream(file), charset()), true);
-  }
-
-  /** Reports contain arrows, which would be lost if Java treated a plain locale as ASCII. */
-  static Charset charset() {
-    String system = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
-    String told = System.getProperty("sun.stdout.encoding");
-    return !system.contains("windows")
-        ? StandardCharsets.UTF_8
-        : told == null ? Charset.defaultCharset() : Charset.forName(told);
   }
 
   /** Colours for {@code out}: on a terminal that has them, unless NO_COLOR is set. */

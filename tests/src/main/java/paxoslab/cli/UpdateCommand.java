@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  ./lab update                         to the latest lab beside this folder",
-      "  ./lab update ~/Downloads/paxos-lab-0.1.0-3f2a9c1.zip",
+      "  ./lab update ../paxos-lab-0.1.0-3f2a9c1.zip",
       "  ./lab update --from ../old-lab       in the new lab: copy your work from there",
       "  ./lab update --undo                  go back to how it was",
       "",

@@ -113,6 +113,6 @@ public record ResultsFile(Path root, Function<LessonMethod, Optional<Path>> trac
   }
 
   private String name(Path trace) {
-    return new RunAgain(root, root, "").name(trace).replace('\\', '/');
+    return new RunAgain(root, root, "").name(trace);
   }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 
 /**
- * The commands that show or replay a recorded run, as the user can type them.
+ * The commands that show or replay a recorded run, written as {@link Shell} describes.
  *
  * @param root the project's directory
  * @param directory the user's current directory
@@ -34,33 +34,34 @@ public record RunAgain(
     return new RunAgain(root, directory, solution, option + quoted(other), true);
   }
 
-  /** A file as the user would name it: relative if it lies below the user's directory. */
+  /** A file as the user would name it: relative if it lies below their directory, with slashes. */
   public String name(Path file) {
     Path whole = file.toAbsolutePath().normalize();
-    return (whole.startsWith(directory) ? directory.relativize(whole) : whole).toString();
+    Path named = whole.startsWith(directory) ? directory.relativize(whole) : whole;
+    return named.toString().replace(File.separatorChar, '/');
   }
 
   /** Shows a run at an event; at its end if the event is {@link TraceEvent#NONE}. */
   public String watch(Path trace, int at) {
     String event = at == TraceEvent.NONE ? "" : " --at " + at;
-    return lab() + " view " + quoted(name(trace)) + event;
+    return "./lab view " + quoted(name(trace)) + event;
   }
 
   String story(Path trace) {
     String page = String.valueOf(trace.getFileName()).replaceFirst("\\.jsonl$", ".html");
-    return lab() + " export " + quoted(name(trace)) + " --to " + quoted(page) + " --story";
+    return "./lab export " + quoted(name(trace)) + " --to " + quoted(page) + " --story";
   }
 
   public String replay(Path trace) {
-    return lab() + " replay " + quoted(name(trace)) + which();
+    return "./lab replay " + quoted(name(trace)) + which();
   }
 
   String why() {
-    return lab() + " why";
+    return "./lab why";
   }
 
   String only(String lesson) {
-    return lab() + " test --only " + lesson + which();
+    return "./lab test --only " + lesson + which();
   }
 
   private String which() {
@@ -91,19 +92,7 @@ public record RunAgain(
         replay(trace) + " --debug", "(exactly this run, every time; it waits for a debugger)");
   }
 
-  private String lab() {
-    // The launcher knows whether a user can call it by its name alone.
-    return directory.equals(root)
-        ? "./lab"
-        : System.getProperty("lab.command", quoted(root.resolve("lab").toString()));
-  }
-
-  /** A word as a shell takes it. Names of submissions come from students. */
-  private static String quoted(String word) {
-    if (word.replace(File.separatorChar, '/').matches("[\\w@%+=:,./-]+")) {
-      return word;
-    }
-    boolean isPlain = File.separatorChar == '\\' || word.matches("[^\"$`!\\\\]+");
-    return isPlain ? '"' + word + '"' : "'" + word.replace("'", "'\\''") + "'";
+  private static String quoted(String path) {
+    return Shell.ofProcess().path(path);
   }
 }

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.HandedIn;
 import paxoslab.host.CarrierPool;
@@ -35,6 +37,7 @@ class ChildBenchTest {
 
   @Nightly
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
   void jobIsMeasuredWithAllItsProcesses() throws Exception {
     Path busy = folder.resolve("Busy.java");
     Files.writeString(
@@ -52,6 +55,7 @@ class ChildBenchTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
   void jobThatFailsIsNoFigure() {
     assertThatThrownBy(() -> new JobBench(List.of("/bin/sh", "-c", "exit 3")).measure())
         .hasMessageContaining("status 3");

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
@@ -24,6 +26,7 @@ import paxoslab.solution.UncheckedSolution;
 import paxoslab.trace.Finding;
 
 /** What is put around the child, and what it holds back. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the sandbox is made of Linux tools")
 class JailTest {
   private static final List<String> PROGRAM = List.of("java", "Main");
   private static final Jail.Probe WORKS = jail -> Optional.empty();

@@ -16,11 +16,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.junit.Nightly;
 
 /** The launcher for Linux and macOS, and the build that it shares with the one for Windows. */
 @Timeout(120)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class LauncherTest {
   @TempDir private Path folder;
   private LabTree tree;
@@ -118,6 +121,19 @@ class LauncherTest {
 
     assertThat(list).doesNotExist();
     assertThat(ClassArchive.options(tree.root())).isEmpty();
+  }
+
+  @Test
+  void inGitBashJavaGetsAClassPathForWindows() throws IOException {
+    tree.source("lib/jars.txt", "lab-1 fx\n");
+    tree.source("target/lab/results.json", "");
+    tree.tool("uname", "#!/bin/sh\necho MINGW64_NT-10.0 x86_64\n");
+    tree.tool("cygpath", "#!/bin/sh\necho \"$2/.\"\n");
+    tree.tool(
+        "java", "#!/bin/sh\nfor last; do case $last in */lib/*) echo \"$last\" ;; esac; done\n");
+
+    assertThat(lab("why").replace(tree.root() + "/./lib/", ""))
+        .isEqualTo("lab-1/*;fx/javafx.jar;fx/javafx-win.jar");
   }
 
   @Test

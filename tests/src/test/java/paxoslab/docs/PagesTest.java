@@ -66,6 +66,37 @@ class PagesTest {
     }
   }
 
+  /** A script with a shebang says which shell it is for; all other commands are for any. */
+  @ParameterizedTest
+  @MethodSource("linking")
+  void everyCommandWorksInBashPowerShellAndCmd(String name) {
+    Markdown page = page(name);
+    Stream<String> typed =
+        page.blocks().stream()
+            .filter(block -> !block.text().startsWith("#!"))
+            .flatMap(
+                block -> block.language().equals("sh") ? block.text().lines() : commands(block));
+    Stream<String> mentioned = page.spans().stream().filter(span -> span.matches(COMMAND));
+
+    assertThat(Stream.concat(typed, mentioned).filter(line -> !line.startsWith("#")))
+        .allSatisfy(line -> assertThat(Portability.problem(line)).as(line).isEmpty());
+  }
+
+  @Test
+  void commandForOneShellOnlyIsNoticed() {
+    List<String> wrong =
+        List.of(
+            "mvn test -Dlab.seed=3",
+            "mvn test '-Dtest=A'",
+            "mvn test # all tests",
+            "./lab test # rule -> line",
+            "./lab update ~/lab.zip",
+            "./lab test \\",
+            "LAB_CPU=any ./lab test",
+            "./lab test --solution \"$HOME\"");
+    assertThat(wrong).allSatisfy(line -> assertThat(Portability.problem(line)).isPresent());
+  }
+
   /**
    * All lines of a shell's block. Of one that says no language those that begin as commands do, up
    * to the words that explain them.

@@ -442,14 +442,15 @@ class ReportTest {
     Path trace = Path.of("/my lab/target/lab/A01-2.jsonl");
 
     assertThat(elsewhere.watch(trace, 7))
-        .isEqualTo("\"/my lab/lab\" view \"/my lab/target/lab/A01-2.jsonl\" --at 7");
-    assertThat(elsewhere.debug(trace).get(0))
-        .isEqualTo("\"/my lab/lab\" replay \"/my lab/target/lab/A01-2.jsonl\" --debug");
+        .isEqualTo(
+            "./lab view \"%s\" --at 7"
+                .formatted(trace.toAbsolutePath().toString().replace('\\', '/')));
+    assertThat(elsewhere.debug(trace).get(0)).endsWith("/my lab/target/lab/A01-2.jsonl\" --debug");
     assertThat(submission.debug(ROOT.resolve("t.jsonl")).get(0))
         .isEqualTo("./lab replay t.jsonl --solution ada.zip --debug");
     assertThat(new RunAgain(ROOT, ROOT, "Bo's $(id)").replay(ROOT.resolve("t.jsonl")))
         .as("a shell takes the name as it is")
-        .isEqualTo("./lab replay t.jsonl --solution 'Bo'\\''s $(id)'");
+        .isEqualTo("./lab replay t.jsonl --solution " + Shell.ofProcess().path("Bo's $(id)"));
     RunAgain onOthers = new RunAgain(ROOT, ROOT, "skeleton").onPeersOf("reference", false);
     assertThat(onOthers.debug(ROOT.resolve("t.jsonl")).get(0))
         .isEqualTo("./lab replay t.jsonl --solution skeleton --paxos reference --debug");

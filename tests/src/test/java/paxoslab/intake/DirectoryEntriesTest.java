@@ -90,6 +90,7 @@ class DirectoryEntriesTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
   void unreadableFilesAndDirectoriesAreNamed() throws IOException {
     Path file = write("x/PaxosPeer.java");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("---------"));

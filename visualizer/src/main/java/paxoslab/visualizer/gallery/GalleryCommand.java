@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.Progress;
 import paxoslab.cli.UserError;
+import paxoslab.grade.Shell;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.gallery.Script.Stop;
 import paxoslab.visualizer.gallery.ScriptedRuns.Written;
@@ -150,7 +151,7 @@ public final class GalleryCommand implements Callable<Integer> {
     }
     Path script = root.relativize(written.script());
     out.println("change it " + script + ", then ./lab gallery");
-    return tell(written.file(), script + " ", out);
+    return tell(written.file(), Shell.ofProcess().path(script) + " ", out);
   }
 
   /** The lecture, which always ends with a stop: with a fault, where that breaks a rule. */
@@ -196,10 +197,11 @@ public final class GalleryCommand implements Callable<Integer> {
   private int tell(Path added, String script, PrintWriter out) {
     Path run = root.relativize(added);
     out.println("added     " + run);
-    out.println("show it   ./lab view " + run + " --present");
+    out.println("show it   ./lab view " + Shell.ofProcess().path(run) + " --present");
     if (Files.exists(root.resolve(".git"))) {
       out.printf(
-          "share it  git add %s%s   (a bundle has what git tracks)%n", script, run.getParent());
+          "share it  git add %s%s   (a bundle has what git tracks)%n",
+          script, Shell.ofProcess().path(run.resolveSibling("")));
     }
     return 0;
   }

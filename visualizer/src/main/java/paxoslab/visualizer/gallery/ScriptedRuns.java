@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.UserError;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
+import paxoslab.grade.Shell;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.LessonResult;
@@ -173,7 +174,13 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     Path all = file.startsWith(root) ? root.relativize(file) : file;
     return new UserError(
         "no run of %s under %d seeds shows \"%s\"%s. The nearest sentences are\n  %s\nSee all of them: ./lab view %s"
-            .formatted(lesson.id(), seeds, nearest.missing(), after, sentences, all));
+            .formatted(
+                lesson.id(),
+                seeds,
+                nearest.missing(),
+                after,
+                sentences,
+                Shell.ofProcess().path(all)));
   }
 
   /** The staff's solution, with a fault unless its name is empty. */

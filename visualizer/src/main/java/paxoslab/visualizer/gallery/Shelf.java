@@ -85,7 +85,7 @@ record Shelf(Path runs, Path scripts) {
       if (TraceFile.header(other).title().equals(title)) {
         Path folder = root.relativize(runs);
         throw new UserError(
-            "%s/%s has this title; to replace it, delete its files first: rm %1$s/%s.*"
+            "%s/%s has this title; to replace it, first delete the files %1$s/%s.*"
                 .formatted(folder, other.getFileName(), name(other)));
       }
     }

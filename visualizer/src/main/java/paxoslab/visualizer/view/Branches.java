@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.FileTrouble;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
+import paxoslab.grade.Shell;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Header;
@@ -319,7 +320,7 @@ final class Branches {
     try {
       TraceWriter.write(file, now().shown().trace());
       saved = now().shown();
-      window.say("saved " + file + "; ./lab replay plays it again");
+      window.say("saved " + file + "; " + Shell.ofProcess().launcher() + " replay plays it again");
     } catch (IOException e) {
       window.say("can't save " + file + ": " + FileTrouble.inWords(e));
     }

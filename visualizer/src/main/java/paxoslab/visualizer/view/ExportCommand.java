@@ -11,6 +11,7 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.Progress;
 import paxoslab.cli.UserError;
+import paxoslab.grade.Shell;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceFormatException;
@@ -173,7 +174,7 @@ final class ExportCommand implements Callable<Integer> {
       progress.now("writing " + to);
       Code code = Code.find(run.timeline().trace().header());
       if (story) {
-        WholeFile.write(to, StoryPage.text(run.timeline(), code, trace.toString()));
+        WholeFile.write(to, StoryPage.text(run.timeline(), code, Shell.POSIX.path(trace)));
       } else {
         IntConsumer done = percent -> progress.now(() -> "writing " + to + ": " + percent + " %");
         Optional<String> leftOut = run.write(code, kind, to, done);

@@ -13,6 +13,7 @@ import javafx.application.Platform;
 import javafx.scene.input.TransferMode;
 import javafx.stage.FileChooser;
 import paxoslab.cli.FileTrouble;
+import paxoslab.grade.Shell;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.WholeFile;
 import paxoslab.visualizer.image.ExportKind;
@@ -99,7 +100,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
       window.say("can't write " + file + ": use a name that ends in " + ends);
       return;
     }
-    String name = window.file == null ? null : window.file.toString();
+    String name = window.file == null ? null : Shell.POSIX.path(window.file);
     int at = run.playhead().event().map(TraceEvent::id).orElse(TraceEvent.NONE);
     SnapshotOptions usual = SnapshotOptions.DEFAULT;
     SnapshotOptions options =

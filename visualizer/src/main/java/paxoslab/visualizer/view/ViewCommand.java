@@ -16,6 +16,7 @@ import javafx.application.Application;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.UserError;
 import paxoslab.explore.LiveRun;
+import paxoslab.grade.Shell;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Header;
@@ -172,7 +173,7 @@ final class ViewCommand implements Callable<Integer> {
     if (live && trace == null) {
       return "; without one, ./lab explore plays schedules, and ./lab test lessons";
     }
-    String file = trace == null ? "TRACE" : trace.toString();
+    String file = trace == null ? "TRACE" : Shell.ofProcess().path(trace);
     return "; write a picture instead: ./lab export " + file + " --to picture.png";
   }
 

@@ -36,8 +36,8 @@ import paxoslab.visualizer.sample.HandRun;
 class ChecksPageTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final String AGAIN =
-      "mvn test -pl visualizer -am -Dtest=ChecksPageTest -Dlab.write=true"
-          + " -Dsurefire.failIfNoSpecifiedTests=false";
+      "mvn test -pl visualizer -am -Dtest=ChecksPageTest \"-Dlab.write=true\""
+          + " \"-Dsurefire.failIfNoSpecifiedTests=false\"";
 
   static Stream<Entry> pictured() {
     return ChecksPage.entries().stream()

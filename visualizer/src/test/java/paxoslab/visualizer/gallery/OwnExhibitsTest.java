@@ -75,7 +75,7 @@ class OwnExhibitsTest {
         .isEqualTo(new Note("", "One proposes. Why?", List.of(), 0, ""));
     assertThatThrownBy(() -> own.add(trace, "One", "", ""))
         .hasMessageContaining(
-            "to replace it, delete its files first: rm " + OwnExhibits.FOLDER + "/01-one.*");
+            "to replace it, first delete the files " + OwnExhibits.FOLDER + "/01-one.*");
 
     Notes.of(trace).put(last, asked);
     assertThatThrownBy(() -> own.add(trace, "Two", "", "Why?"))

@@ -225,7 +225,8 @@ class BranchesTest {
           assertThat(pane.notice.label.getText()).contains("use a name that ends in .jsonl");
           pane.branches.save(file);
           assertThat(pane.notice.label.getText())
-              .isEqualTo("saved " + file + "; ./lab replay plays it again");
+              .startsWith("saved " + file + "; ")
+              .endsWith("lab replay plays it again");
         });
     Trace read = TraceReader.read(file).trace();
     assertThat(TraceDiff.first(read, pane.run().timeline().trace())).isEmpty();
