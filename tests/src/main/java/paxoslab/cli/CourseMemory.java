@@ -108,8 +108,9 @@ final class CourseMemory {
    * new.
    *
    * @param courses the base that the course's file asks for now
+   * @param isStated false if that is only the default
    */
-  Optional<String> base(String courses) throws IOException {
+  Optional<String> base(String courses, boolean isStated) throws IOException {
     Path file = results.root().resolve(BASE);
     if (Files.isRegularFile(file)) {
       List<String> lines = Files.readAllLines(file);
@@ -118,7 +119,7 @@ final class CourseMemory {
     // Earlier labs kept the choice in the results alone.
     return results.all().stream()
         .flatMap(result -> Stream.ofNullable(result.graded()))
-        .filter(GradedPart::isOnOtherPeers)
+        .filter(graded -> !isStated && graded.isOnOtherPeers())
         .map(GradedPart::paxos)
         .findFirst();
   }

@@ -102,7 +102,7 @@ final class LabGrading implements Closeable {
     rubric = options.rubric();
     if (GradedBase.isNeeded(options.assignment())) {
       for (CourseMemory one : memories) {
-        one.base(options.coursesBase(rubric)).ifPresent(options::takeBase);
+        one.base(options.coursesBase(rubric), rubric.base() != null).ifPresent(options::takeBase);
       }
     }
   }

@@ -200,6 +200,9 @@ final class CourseWorks {
     final Map<String, List<Integer>> submissions = new HashMap<>();
     final Map<String, List<Integer>> groups = new HashMap<>();
 
+    /** "Team 1.1" and "Team 11" are two. */
+    final Map<String, List<Integer>> exactGroups = new HashMap<>();
+
     final Set<String> folders;
 
     TableRows(List<Integer> rows, Set<String> folders) {
@@ -209,6 +212,7 @@ final class CourseWorks {
         PersonLine line = known.lines.get(row);
         add(submissions, PersonLine.number(line.folder()), row);
         line.groups().forEach(group -> add(groups, RosterColumn.plain(group), row));
+        line.groups().forEach(group -> add(exactGroups, group, row));
       }
     }
 
@@ -235,7 +239,8 @@ final class CourseWorks {
       List<Integer> its = submissions.getOrDefault(number, List.of());
       its = submissions.getOrDefault(PersonLine.number(folder), its);
       its = its.stream().filter(row -> !isOfAnother(known.lines.get(row), folder)).toList();
-      List<Integer> team = groups.getOrDefault(RosterColumn.plain(name), List.of());
+      List<Integer> team =
+          exactGroups.getOrDefault(name, groups.getOrDefault(RosterColumn.plain(name), List.of()));
       if (!its.isEmpty() || team.isEmpty()) {
         return its;
       }

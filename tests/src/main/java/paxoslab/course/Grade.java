@@ -63,6 +63,11 @@ public record Grade(
     return of(result.only(seen), student, rubric, changes);
   }
 
+  public Grade withoutLateDays() {
+    return new Grade(
+        result, student, due, 0, BigDecimal.valueOf(result.earned()), changes, unreadDates);
+  }
+
   /** One grade for each submission; students who share one appear together, by their names. */
   public static List<Grade> bySubmission(List<Grade> grades) {
     Map<String, List<Grade>> shared =

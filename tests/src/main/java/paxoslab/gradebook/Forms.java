@@ -30,7 +30,9 @@ record Forms(CourseRubric rubric) {
    *
    * @see <a href="https://gradescope-autograders.readthedocs.io/en/latest/specs/">its pages</a>
    */
-  String gradescope(Grade grade) {
+  String gradescope(Grade given) {
+    // Gradescope needs a score, so a date that can't be read costs nothing there.
+    Grade grade = given.unreadDates().isEmpty() ? given : given.withoutLateDays();
     Grade shown = atOnce(grade);
     JsonObject all = new JsonObject();
     // As 10, not as 1E+1.

@@ -27,21 +27,26 @@ final class Lab {
 
   /** The command and its subcommands, as they explain themselves. */
   CommandLine commandLine() {
-    return main().commandLine();
+    return main(root).commandLine();
   }
 
   /** The exit status; what earlier commands printed is forgotten. */
   int run(String... args) {
-    out.getBuffer().setLength(0);
-    err.getBuffer().setLength(0);
-    return main().run(args);
+    return runIn(root, args);
   }
 
-  private Main main() {
+  /** The same for a user in another directory than the project's. */
+  int runIn(Path directory, String... args) {
+    out.getBuffer().setLength(0);
+    err.getBuffer().setLength(0);
+    return main(directory).run(args);
+  }
+
+  private Main main(Path directory) {
     Surroundings surroundings =
         new Surroundings(
             root,
-            root,
+            directory,
             new PrintWriter(out, true),
             new PrintWriter(err, true),
             false,

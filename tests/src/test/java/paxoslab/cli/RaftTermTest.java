@@ -315,4 +315,37 @@ class RaftTermTest {
     assertThat(dir.resolve("all/grades.csv"))
         .hasSameTextualContentAs(dir.resolve("part/grades.csv"));
   }
+
+  @Test
+  void courseFileInTheCurrentFolderCountsUnlessItWasHandedIn() throws IOException {
+    String one = handIn("one", "03-01", raft(80), "");
+    lab.runIn(dir, "grade", "--in", one, "--roster", one + ".csv", "--out", "r");
+    assertThat(points()).isEqualTo("80,,");
+
+    Path submission = dir.resolve("one/ada-one");
+    Files.move(dir.resolve("course.json"), submission.resolve("course.json"));
+    lab.runIn(submission, "grade", ".", "--out", file("alone"));
+    assertThat(dir.resolve("alone/submissions/ada-one")).exists();
+  }
+
+  @Test
+  void unreadableTimeOfANewVersionHoldsTheGrade() throws IOException {
+    String sheet =
+        "Identifier,Full name,Email address,Status,Grade,Maximum grade,Grade can be changed,"
+            + "Last modified (submission),Last modified (grade),Feedback comments\n"
+            + "Participant 7,Ada Lee,ada@x,Submitted,,100.00,Yes,%s,-,\n";
+    List<String> seen = new ArrayList<>();
+    for (String version :
+        List.of("80 2024-02-20 10:00", "90 3 Ventose 232", "90 2024-03-04 10:00")) {
+      String name =
+          handIn("v" + seen.size(), "", raft(Integer.parseInt(version.substring(0, 2))), "");
+      Files.move(
+          dir.resolve(name + "/ada-" + name),
+          dir.resolve(name + "/Ada Lee_7_assignsubmission_file_"));
+      Files.writeString(dir.resolve(name + ".csv"), sheet.formatted(version.substring(3)));
+      grade(name);
+      seen.add(points());
+    }
+    assertThat(seen).containsExactly("80,,", "open,,", "80,,");
+  }
 }

@@ -212,6 +212,16 @@ class RosterTest {
   }
 
   @Test
+  void groupsWhoseNamesDifferInASignAreTwo() throws IOException {
+    Path file =
+        Files.writeString(folder.resolve("teams.csv"), "name,group\nAnn,Team 1.1\nBob,Team 11\n");
+
+    assertThat(read(file, List.of(Student.of("Team 1.1"), Student.of("Team 11"))).students())
+        .extracting(Student::name, Student::submission)
+        .containsExactly(tuple("Ann", "Team 1.1"), tuple("Bob", "Team 11"));
+  }
+
+  @Test
   void mistakesAreToldWithTheirLine() {
     assertThatThrownBy(() -> read("r.csv", "ada,Ada\nbob,Bob\n"))
         .hasMessageContaining("r.csv: no row names the columns; write \"submission,name,id\"");

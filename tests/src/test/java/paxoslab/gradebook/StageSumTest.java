@@ -92,4 +92,15 @@ class StageSumTest {
     assertThatThrownBy(() -> sum(new ResultFolder(root), List.of(root)))
         .hasMessageContaining("grades.csv: no such file");
   }
+
+  @Test
+  void scoreStaysWhenALaterStageJoinsTwoRecords() throws IOException {
+    Path first = stage("week1", "x1,Ada King,ada@u,1,1,5\r\n");
+    Path second = stage("week2", "y1,Ada Lee,,2,2,5\r\n");
+    Path third = stage("week3", "z1,Ada Lee,ada@u,4,4,5\r\n");
+
+    assertThat(sum(new ResultFolder(third), List.of(first, second, third)))
+        .content()
+        .endsWith(",ada@u,1,2,4,7\r\n");
+  }
 }
