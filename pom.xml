@@ -458,5 +458,19 @@
         <lab.played>durable</lab.played>
       </properties>
     </profile>
+    <profile>
+      <!-- Graded tests by their ids: mvn test "-Dlab.only=A01,B". -->
+      <id>only</id>
+      <activation>
+        <property>
+          <name>lab.only</name>
+        </property>
+      </activation>
+      <properties>
+        <lab.skipHarnessTests>true</lab.skipHarnessTests>
+        <lab.tests>%regex[.*/(graded|store|restart)/.*Lessons.class]</lab.tests>
+        <lab.skipOwnTests>true</lab.skipOwnTests>
+      </properties>
+    </profile>
   </profiles>
 </project>

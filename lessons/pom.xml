@@ -39,6 +39,10 @@
             <lab.solution>${lab.played}</lab.solution>
             <lab.brief>true</lab.brief>
           </systemPropertyVariables>
+          <!-- Reports name each test by its id and title. -->
+          <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
+            <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
+          </statelessTestsetReporter>
           <!-- The lessons' own report says it better. -->
           <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">
             <disable>true</disable>
@@ -47,6 +51,7 @@
         <executions>
           <execution>
             <!-- In Maven's own process: prints the report of the lessons when Maven ends. -->
+            <?m2e ignore?>
             <id>report-at-the-end</id>
             <phase>${lab.reportPhase}</phase>
             <goals>
@@ -56,9 +61,10 @@
               <!-- 0 for each processor: Maven warns of a plain 0, and of the class loader. -->
               <forkCount>0C</forkCount>
               <useSystemClassLoader>false</useSystemClassLoader>
-              <includes combine.self="override">
-                <include>**/LastWord.java</include>
-              </includes>
+              <!-- Unlike includes, this also overrides a selection on the command line. -->
+              <test>paxoslab.cli.LastWord</test>
+              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+              <failIfNoTests>false</failIfNoTests>
             </configuration>
           </execution>
         </executions>

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -14,11 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
+import paxoslab.solution.StaffPeers;
 
 /**
  * An autograder for Gradescope: the built lab and its libraries, with the two scripts that
- * Gradescope runs. It holds no part of a solution, and no sources but those of the course's own
- * lessons.
+ * Gradescope runs. It holds no source of a solution.
  *
  * @see <a href="https://gradescope-autograders.readthedocs.io/en/latest/specs/">Gradescope's
  *     specification</a>
@@ -48,11 +49,9 @@ public record Autograder(SortedMap<String, byte[]> files) {
     // Nobody looks at a window there.
     for (LabPart part : List.of(LabPart.API, LabPart.HARNESS)) {
       Path home = Objects.requireNonNull(lab.parts().get(part), "this code is in one of them");
-      byte[] jar =
-          Files.isDirectory(home)
-              ? ZipFile.compress(LabPart.compiled(home))
-              : Files.readAllBytes(home);
-      made.files.put(LIBRARIES + part.jar + ".jar", jar);
+      SortedMap<String, byte[]> classes = LabPart.compiled(home);
+      classes.keySet().removeIf(path -> path.endsWith(".java"));
+      made.files.put(LIBRARIES + part.jar + ".jar", ZipFile.compress(classes));
     }
     if (rubric != null) {
       made.files.put("rubric.json", rubric);
@@ -89,6 +88,22 @@ public record Autograder(SortedMap<String, byte[]> files) {
         }
       }
     }
+    return all;
+  }
+
+  /**
+   * The same with the reference Paxos or Raft that a lab's servers run on, as bare classes.
+   *
+   * @param lab null for part B
+   */
+  public Autograder withReferenceBelow(@Nullable InstalledLab lab, Path root) {
+    InstalledLab below = lab == null ? null : lab.below();
+    Map<String, byte[]> classes =
+        below == null
+            ? StaffPeers.classes(root, lab != null && !lab.durable().isEmpty())
+            : StaffPeers.classes(below.asCarrier(InstalledLab.REFERENCE, root));
+    Autograder all = new Autograder(new TreeMap<>(files));
+    all.files.put(below == null ? StaffPeers.PATH : StaffPeers.BELOW, ZipFile.ofClasses(classes));
     return all;
   }
 

@@ -73,7 +73,7 @@ public record Bundle(
         new StudentProject(
             Files.readAllBytes(root.resolve(StudentProject.POM)), jars, untaught, otherLabs);
     for (String path : ProjectFiles.of(root)) {
-      if (StudentTree.holds(path) && !untaught.has(path)) {
+      if (isHandedOut(path, untaught)) {
         byte[] content = Files.readAllBytes(root.resolve(path));
         files.put(StudentTree.placeOf(path), project.fitted(path, content));
       } else if (!LabPart.isPacked(path)) {
@@ -101,8 +101,12 @@ public record Bundle(
     String folder = folder(files);
     files.put(LabFiles.NAME, LabFiles.of(files, Optional.of(made)).text());
     List<String> untracked =
-        ProjectFiles.untracked(root).stream().filter(StudentTree::holds).toList();
+        ProjectFiles.untracked(root).stream().filter(path -> isHandedOut(path, untaught)).toList();
     return new Bundle(folder, files, leftOut, problems, untracked, unreadable, staff.files());
+  }
+
+  private static boolean isHandedOut(String path, Untaught untaught) {
+    return StudentTree.holds(path) && !untaught.has(StudentTree.placeOf(path));
   }
 
   private static List<Problem> problems(Map<String, byte[]> files, LabJars jars, LeakCheck leaks)

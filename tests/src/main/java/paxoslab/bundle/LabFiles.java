@@ -26,7 +26,11 @@ record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
 
   /** The places of the students' own files. */
   static final List<String> STUDENTS =
-      List.of(SolutionFinder.SKELETON_SOURCES + "/", "lab-skeleton/src/test/", "lessons/src/");
+      List.of(
+          SolutionFinder.SKELETON_SOURCES + "/",
+          "lab-skeleton/src/test/",
+          "lessons/src/",
+          "src/test/");
 
   private static final String MADE = "made ";
 
@@ -96,7 +100,10 @@ record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
     List<String> edited = new ArrayList<>();
     for (String path : sums.keySet()) {
       Path file = tree.resolve(path);
-      if (Files.isRegularFile(file) && !isUntouched(path, Files.readAllBytes(file))) {
+      // Nobody edits the jars, and reading them takes a second.
+      if (!path.startsWith(LabJars.LIB)
+          && Files.isRegularFile(file)
+          && !isUntouched(path, Files.readAllBytes(file))) {
         edited.add(path);
       }
     }

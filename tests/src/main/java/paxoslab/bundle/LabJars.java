@@ -65,6 +65,11 @@ record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String,
         // So this jar alone brings all others to a class path.
         classes.put(JarFile.MANIFEST_NAME, manifest(manifest));
       }
+      if (part.getKey() != LabPart.WINDOW) {
+        // Eclipse and VS Code attach no sources to a jar from a folder, but find those inside it.
+        // Javac prefers a class to a source that isn't newer, and all entries have the same time.
+        classes.putAll(sources);
+      }
       jars.put(name + ".jar", ZipFile.compress(classes));
       jars.put(name + "-sources.jar", ZipFile.compress(sources));
     }

@@ -18,6 +18,7 @@ final class StudentProject {
   static final String POM = "pom.xml";
 
   private static final String STORE = SolutionFinder.SKELETON_SOURCES + "/KvServer.java";
+  private static final String RESTART = TestSources.FOLDER + "paxoslab/restart/";
   private static final String NAME = "paxos-lab";
   private static final Pattern VERSION =
       Pattern.compile("<artifactId>" + NAME + "</artifactId>\\s*<version>([\\w.-]+)</version>");
@@ -67,15 +68,17 @@ final class StudentProject {
   private static final String INTELLIJ =
       "\n    <option name=\"INCLUDE_PROVIDED_SCOPE\" value=\"true\" />";
 
-  /** So does Eclipse, unless they are named. */
+  /**
+   * So does Eclipse, unless they are named. Eclipse and VS Code save each launch file when they
+   * import the project, so it has their layout: sorted by key, and indented by four.
+   */
   private static final String ECLIPSE =
       """
-        <booleanAttribute key="org.eclipse.jdt.launching.DEFAULT_CLASSPATH" value="false"/>
-        <listAttribute key="org.eclipse.jdt.launching.CLASSPATH">
-          <listEntry value="&lt;?xml version=&quot;1.0&quot; encoding=&quot;UTF-8&quot;?&gt;&#10;&lt;runtimeClasspathEntry containerPath=&quot;org.eclipse.jdt.launching.JRE_CONTAINER&quot; javaProject=&quot;paxos-lab&quot; path=&quot;1&quot; type=&quot;4&quot;/&gt;&#10;"/>
-          <listEntry value="&lt;?xml version=&quot;1.0&quot; encoding=&quot;UTF-8&quot;?&gt;&#10;&lt;runtimeClasspathEntry internalArchive=&quot;/paxos-lab/%s&quot; path=&quot;3&quot; type=&quot;2&quot;/&gt;&#10;"/>
-        </listAttribute>
-      </launchConfiguration>
+          <listAttribute key="org.eclipse.jdt.launching.CLASSPATH">
+              <listEntry value="&lt;?xml version=&quot;1.0&quot; encoding=&quot;UTF-8&quot;?&gt;&#10;&lt;runtimeClasspathEntry containerPath=&quot;org.eclipse.jdt.launching.JRE_CONTAINER&quot; javaProject=&quot;paxos-lab&quot; path=&quot;1&quot; type=&quot;4&quot;/&gt;&#10;"/>
+              <listEntry value="&lt;?xml version=&quot;1.0&quot; encoding=&quot;UTF-8&quot;?&gt;&#10;&lt;runtimeClasspathEntry internalArchive=&quot;/paxos-lab/%s&quot; path=&quot;3&quot; type=&quot;2&quot;/&gt;&#10;"/>
+          </listAttribute>
+      $0    <booleanAttribute key="org.eclipse.jdt.launching.DEFAULT_CLASSPATH" value="false"/>
       """;
 
   private final String staffPom;
@@ -110,6 +113,8 @@ final class StudentProject {
     String fitted;
     if (path.equals(POM)) {
       fitted = filled(text("student/pom.xml"));
+    } else if (TestSources.isOriginal(path)) {
+      return TestSources.fitted(content, untaught);
     } else if (QUIET.containsKey(path)) {
       // Theirs is a single module, which nothing can be built beside.
       fitted = text.replace("-T2\n", "").stripTrailing() + "\n" + QUIET.get(path);
@@ -117,7 +122,7 @@ final class StudentProject {
       fitted =
           text.replace("${project_loc:tests}/..", "${project_loc:" + NAME + "}")
               .replace("value=\"tests\"", "value=\"" + NAME + "\"")
-              .replace("</launchConfiguration>\n", ECLIPSE.formatted(harness()));
+              .replaceFirst(".*\\.CLASSPATH_PROVIDER.*\\n", ECLIPSE.formatted(harness()));
     } else if (path.startsWith(".idea/")) {
       String module = "<module name=\"" + NAME + "\" />";
       boolean program = text.contains("type=\"Application\"");
@@ -163,13 +168,18 @@ final class StudentProject {
     return place.appendTail(filled).toString();
   }
 
-  /** JUnit can play the lessons of Paxos and of its store by itself. */
+  /** JUnit can play the lessons of all parts of Paxos by itself. */
   private String profiles() throws IOException {
-    if (untaught.has(Bundle.PEER)) {
-      return "";
+    StringBuilder profiles = new StringBuilder("\n  <profiles>\n");
+    if (!untaught.has(Bundle.PEER)) {
+      profiles.append(text("student/profile-replay.xml"));
+      profiles.append(untaught.has(STORE) ? "" : text("student/profile-store.xml"));
+      profiles.append(untaught.has(RESTART) ? "" : text("student/profile-restart.xml"));
     }
-    String store = untaught.has(STORE) ? "" : text("student/profile-store.xml");
-    return "\n  <profiles>\n" + text("student/profile-replay.xml") + store + "  </profiles>\n";
+    String select = text("student/profile-select.xml");
+    // With other labs, CourseLessons stays the only test class, and selects by itself.
+    profiles.append(otherLabs ? select.replaceAll(" *<lab\\.tests>.*\\n", "") : select);
+    return profiles + "  </profiles>\n";
   }
 
   private static String text(String resource) throws IOException {

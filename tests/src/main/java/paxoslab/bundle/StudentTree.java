@@ -6,7 +6,8 @@ import java.util.List;
  * The files that a student gets. The list names the files to hand out, not those to keep back: a
  * file that nobody thought of stays with the staff.
  *
- * <p>The harness comes as jars. Its own tests stay with the staff, because they hold working peers.
+ * <p>The harness comes as jars, and the graded tests as sources too. The harness's own tests stay
+ * with the staff, because they hold working peers.
  */
 final class StudentTree {
   /** A path that ends in a slash stands for everything below it. */
@@ -57,7 +58,8 @@ final class StudentTree {
 
   /** True if a student gets this file; the path has slashes. */
   static boolean holds(String path) {
-    return isIn(PARTS, path) && !isStaffs(path) && !path.contains("/target/");
+    return TestSources.isOriginal(path)
+        || (isIn(PARTS, path) && !isStaffs(path) && !path.contains("/target/"));
   }
 
   /** True for a page or a lesson that lies among the students' files, but stays with the staff. */
@@ -71,7 +73,7 @@ final class StudentTree {
   }
 
   static String placeOf(String path) {
-    return path.equals(README) ? "README.md" : path;
+    return path.equals(README) ? "README.md" : TestSources.placeOf(path);
   }
 
   static boolean isExecutable(String path) {

@@ -85,6 +85,14 @@ public final class TreeUpdate {
                                 + " course hands out"));
     TreeUpdate update = new TreeUpdate(tree, next.from());
     if (next.lab().sums().equals(before.sums())) {
+      // The same lab again restores the graded tests.
+      for (var file : next.files().entrySet()) {
+        Optional<byte[]> here = read(tree.resolve(file.getKey()));
+        if (file.getKey().startsWith(TestSources.FOLDER)
+            && here.filter(text -> before.isUntouched(file.getKey(), text)).isEmpty()) {
+          update.next(file.getKey(), file.getValue(), before);
+        }
+      }
       return update;
     }
     // A bundle without a time is older than any that has one.
@@ -108,6 +116,11 @@ public final class TreeUpdate {
     }
     update.files.put(LabFiles.NAME, Optional.of(next.lab().text()));
     return update;
+  }
+
+  /** The paths of the files that a student's tree was handed out with, and that were edited. */
+  public static List<String> edited(Path tree) throws IOException {
+    return LabFiles.in(tree).edited(tree);
   }
 
   /** Brings a student's work from an older tree into this one. */

@@ -27,6 +27,13 @@ public record Untaught(List<String> begins) {
     begins = List.copyOf(begins);
   }
 
+  /** The same, and the sources of the Paxos tests with these ids. */
+  public Untaught withTests(List<String> ids) {
+    List<String> all = new ArrayList<>(begins);
+    ids.forEach(id -> all.add(TestSources.FOLDER + "#" + id));
+    return new Untaught(all);
+  }
+
   public boolean has(String path) {
     return begins.stream().anyMatch(path::startsWith);
   }

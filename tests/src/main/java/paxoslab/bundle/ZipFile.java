@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
@@ -41,6 +42,13 @@ public final class ZipFile {
     return pack(
         files,
         (path, content) -> entry(folder + "/" + path, content, StudentTree.isExecutable(path)));
+  }
+
+  /** A jar of classes, which are given by their binary names. */
+  public static byte[] ofClasses(Map<String, byte[]> classes) {
+    SortedMap<String, byte[]> jar = new TreeMap<>();
+    classes.forEach((name, bytes) -> jar.put(name.replace('.', '/') + ".class", bytes));
+    return pack(jar, Set.of());
   }
 
   /** Packs and compresses files, as jars are. */

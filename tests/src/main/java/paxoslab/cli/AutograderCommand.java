@@ -7,9 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.Autograder;
 import paxoslab.bundle.ZipFile;
+import paxoslab.course.Base;
+import paxoslab.course.GradingJob;
 import paxoslab.intake.DecodedText;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.OwnLessons;
+import paxoslab.store.Assignment;
+import paxoslab.store.Part;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,11 +29,11 @@ import picocli.CommandLine.Parameters;
       "  ./lab autograder auto.zip --rubric rubric.json --secret-file secret.txt",
       "  ./lab autograder --force autograder.zip --only A,B    the first two topics",
       "",
-      "Upload the file unchanged under \"Configure Autograder\". It contains no sources",
-      "and nothing of the solution. With --secret-file it contains the secret, so don't",
-      "share it. The defaults suit Gradescope's smallest container (768 MB, half a",
-      "processor) and its time limit of ten minutes. The same build always gives the",
-      "same bytes.",
+      "Upload the file unchanged under \"Configure Autograder\". It grades one lab. Of",
+      "the solutions it has only the classes of a reference Paxos or Raft that this lab",
+      "is graded on. With --secret-file it contains the secret, so don't share it. The",
+      "defaults suit Gradescope's smallest container (768 MB, half a processor) and its",
+      "time limit of ten minutes. The same build always gives the same bytes.",
       "Exit status: 0 written, 2 the command could not run."
     })
 final class AutograderCommand extends ZipCommand {
@@ -56,7 +60,13 @@ final class AutograderCommand extends ZipCommand {
     options.takeCourseFile(List.of());
     // An error that would occur there occurs here.
     options.memory();
-    List<LessonMethod> lessons = options.job(options.rubric(), secret).lessons();
+    List<Assignment> labs = options.course().named();
+    if (!labs.isEmpty() && labs.stream().noneMatch(lab -> lab.part() == Part.A)) {
+      options.takeLab(labs.get(0).name());
+    }
+    GradingJob job = options.job(options.rubric(), secret);
+    List<LessonMethod> lessons = job.lessons();
+    job.rubric().late().unclear().forEach(field -> tell("warning: " + field));
     boolean own = lessons.stream().anyMatch(LessonMethod::isOwn);
     Autograder autograder =
         Autograder.of(
@@ -66,6 +76,13 @@ final class AutograderCommand extends ZipCommand {
                 options.numbers(),
                 own ? root().resolve(OwnLessons.SOURCES) : null)
             .with(options.labs());
+    if (job.peers() != null) {
+      String base = options.base();
+      if (base != null && Base.named(base).isEmpty()) {
+        throw new UserError(base + ": an autograder can't hold that solution; use reference");
+      }
+      autograder = autograder.withReferenceBelow(options.assignment().lab(), root());
+    }
     byte[] zip = autograder.zip();
     ZipFile.write(file, zip, force);
     out().printf("%s: %d files, %s%n", out, autograder.files().size(), size(zip.length));
@@ -75,6 +92,15 @@ final class AutograderCommand extends ZipCommand {
             ? "visible seeds only"
             : "visible and secret seeds; the secret is in the file, so keep it to yourself";
     out().printf("grades    %d lessons, under %s%n", lessons.size(), seeds);
+    if (labs.size() > 1) {
+      out()
+          .printf(
+              "lab       %s; --lab makes an autograder for another one%n",
+              options.assignment().name());
+    }
+    if (job.peers() != null) {
+      out().println("holds     the reference that the servers run on, as classes");
+    }
     return Main.PASSED;
   }
 

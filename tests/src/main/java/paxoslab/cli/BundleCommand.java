@@ -2,9 +2,11 @@ package paxoslab.cli;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,8 +15,10 @@ import paxoslab.bundle.Problem;
 import paxoslab.bundle.StaffPackage;
 import paxoslab.bundle.Untaught;
 import paxoslab.bundle.ZipFile;
+import paxoslab.junit.LessonMethod;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.StaffPeers;
+import paxoslab.store.Part;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -43,7 +47,7 @@ import picocli.CommandLine.Parameters;
     })
 final class BundleCommand extends ZipCommand {
   private static final int MOST_TOLD = 20;
-  private static final Pattern PICTURE = Pattern.compile("(?i)\\.(?:png|jpe?g|gif|webp)$");
+  private static final Pattern MEDIA = Pattern.compile("(?i)\\.(?:png|jpe?g|gif|webp|ttf)$");
 
   @Parameters(paramLabel = "OUT.zip", description = "The file to write.")
   private Path out;
@@ -74,13 +78,19 @@ final class BundleCommand extends ZipCommand {
       progress.now("fetching the window's toolkit for all systems");
       Path toolkit = toolkit();
       progress.now("comparing every file with the staff's");
-      Untaught untaught = StudentsCourse.untaught(root());
-      bundle = Bundle.of(root(), StudentsCourse.files(root()), untaught, classPath(), toolkit);
+      Map<String, byte[]> pages = StudentsCourse.files(root());
+      Untaught untaught = StudentsCourse.untaught(root()).withTests(leftOutTests(pages));
+      bundle = Bundle.of(root(), pages, untaught, classPath(), toolkit);
       if (bundle.problems().isEmpty()) {
         progress.now("playing a lesson in the bundle");
         lesson = BundleTrial.play(bundle, root());
         CourseFile course = CourseFile.in(root());
         warnings.addAll(LabBases.of(course.labs(), root()).warnings());
+        Stream.concat(course.rubric().stream(), course.rubrics().values().stream())
+            .flatMap(rubric -> rubric.late().unclear().stream())
+            .distinct()
+            .sorted()
+            .forEach(warnings::add);
         warnings.addAll(RestartLessons.warnings(course, root()));
       }
     } catch (SolutionException | UserError e) {
@@ -97,8 +107,8 @@ final class BundleCommand extends ZipCommand {
       bundle.untracked().forEach(path -> err().println("  " + path));
     }
     List<String> opaque =
-        bundle.unreadable().stream().filter(path -> !PICTURE.matcher(path).find()).toList();
-    int pictures = bundle.unreadable().size() - opaque.size();
+        bundle.unreadable().stream().filter(path -> !MEDIA.matcher(path).find()).toList();
+    int media = bundle.unreadable().size() - opaque.size();
     if (!opaque.isEmpty()) {
       tell("warning: not text, so not checked for staff material; check it yourself:");
       opaque.forEach(path -> err().println("  " + path));
@@ -119,10 +129,28 @@ final class BundleCommand extends ZipCommand {
         .printf(
             "checked   no text file has a passage of the %d staff files%n", bundle.comparedWith());
     out().printf("          the stubs are untouched, and test %s runs%n", lesson);
-    if (pictures > 0) {
-      out().printf("unchecked %d pictures%n", pictures);
+    if (media > 0) {
+      out().printf("unchecked %d pictures and fonts%n", media);
     }
     return Main.PASSED;
+  }
+
+  /** The ids of the Paxos tests that the students' {@code course.json} leaves out. */
+  private List<String> leftOutTests(Map<String, byte[]> files) throws IOException {
+    byte[] json = files.get(CourseFile.NAME);
+    if (json == null) {
+      return List.of();
+    }
+    Path file = Files.createTempFile("course-", ".json");
+    try {
+      CourseFile students = CourseFile.read(Files.write(file, json), root(), null);
+      return Part.all().stream()
+          .filter(test -> students.taught(List.of(test)).isEmpty())
+          .map(LessonMethod::id)
+          .toList();
+    } finally {
+      Files.delete(file);
+    }
   }
 
   private Path toolkit() throws IOException, InterruptedException {

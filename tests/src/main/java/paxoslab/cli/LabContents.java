@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import paxoslab.bundle.TestSources;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 
@@ -32,6 +33,8 @@ public record LabContents(
     List<String> files,
     List<String> gallery) {
   private static final String STUDENTS = "lab-skeleton/src/main/java/paxoslab/student/";
+
+  private static final String TESTS = TestSources.FOLDER + "paxoslab/";
 
   private static final String RUNS = "docs/gallery/";
 
@@ -58,6 +61,7 @@ public record LabContents(
                   "docs/images/checks/",
                   "docs/lessons.md",
                   "lessons/src/MyLessons.java",
+                  TESTS + "graded/",
                   STUDENTS + "PaxosPeer.java",
                   STUDENTS + "package-info.java"),
               List.of(RUNS + "0", RUNS + "10-", RUNS + "11-", RUNS + "12-")),
@@ -76,6 +80,7 @@ public record LabContents(
                   "docs/handout/store.md",
                   "docs/images/checks/kv-",
                   "docs/lessons.md#Store",
+                  TESTS + "store/",
                   STUDENTS + "Kv"),
               List.of(RUNS + "13-", RUNS + "14-", RUNS + "15-", RUNS + "16-")),
           new LabContents(
@@ -86,6 +91,7 @@ public record LabContents(
               List.of(
                   "docs/checks.md#sync-budget",
                   "docs/handout/crashes.md",
+                  TESTS + "restart/",
                   RUNS + "README.md#17.",
                   RUNS + "README.md#18."),
               List.of(RUNS + "17-", RUNS + "18-")));

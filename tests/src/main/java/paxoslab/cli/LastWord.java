@@ -14,7 +14,7 @@ import paxoslab.junit.ProjectRoot;
 /**
  * Prints the report of "mvn test" when Maven has said all that it has to say about failed tests:
  * some hundred lines, which would push the report off the screen. The build runs this "test" in
- * Maven's own process, before the lessons.
+ * Maven's own process, before it compiles.
  */
 final class LastWord {
   /** The report that waits for Maven's end; exists only while somebody will print it. */
@@ -27,26 +27,30 @@ final class LastWord {
     // A daemon serves many builds, and never ends.
     if (System.getProperties().stringPropertyNames().stream()
         .noneMatch(p -> p.startsWith("mvnd."))) {
-      Path report = file(ProjectRoot.ofProcess());
+      Path root = ProjectRoot.ofProcess();
+      Path report = file(root);
       Files.createDirectories(report.getParent());
-      Files.writeString(report, "");
-      Runtime.getRuntime().addShutdownHook(new Printer(report));
+      // It stays the report if no test runs.
+      Files.writeString(report, MavenWarnings.rejection(root));
+      Runtime.getRuntime().addShutdownHook(new Printer(report, MavenWarnings.editedTests(root)));
     }
   }
 
   /** Loads what it needs when it is made: at Maven's end the lab's classes can't be loaded. */
   private static final class Printer extends Thread {
     private final Path report;
+    private final String warning;
     private final Terminal terminal = Terminal.ofProject();
 
-    Printer(Path report) {
+    Printer(Path report, String warning) {
+      this.warning = warning;
       this.report = report;
     }
 
     @Override
     public void run() {
       try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
-        out.write(terminal.adapt(Files.readString(report)).getBytes(terminal.charset()));
+        out.write(terminal.adapt(Files.readString(report) + warning).getBytes(terminal.charset()));
         Files.delete(report);
       } catch (IOException e) {
         throw new UncheckedIOException(e);

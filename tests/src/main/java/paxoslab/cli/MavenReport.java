@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import paxoslab.bundle.TestSources;
 import paxoslab.diagnose.Hints;
 import paxoslab.grade.CodeLines;
 import paxoslab.grade.Grader;
@@ -59,6 +60,7 @@ public final class MavenReport implements LessonListener {
   private final Map<String, List<String>> why = new LinkedHashMap<>();
 
   private final CourseFile course;
+  private final List<String> editedTests;
   private @Nullable Header header;
 
   /** The first file that could not be written. */
@@ -77,6 +79,7 @@ public final class MavenReport implements LessonListener {
     this.out = out;
     try {
       course = CourseFile.in(root);
+      editedTests = TestSources.edited(root);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -85,7 +88,9 @@ public final class MavenReport implements LessonListener {
   @Override
   public Optional<LessonMethod> taught(LessonMethod lesson) {
     return course.grades(lesson)
-        ? course.taught(List.of(lesson)).stream().findFirst()
+        ? course.taught(List.of(lesson)).stream()
+            .findFirst()
+            .map(one -> counts(one) ? one : one.with(0, one.seeds(), one.partial(), one.bounds()))
         : Optional.of(lesson);
   }
 
@@ -96,7 +101,7 @@ public final class MavenReport implements LessonListener {
       results.add(result);
       return;
     }
-    if (results.isEmpty() && course.grades(result.lesson())) {
+    if (results.isEmpty() && counts(result.lesson())) {
       // An interrupted build must not leave the explanations of an earlier one behind.
       write(WhyFile.in(TraceFolder.of(root))::begin);
     }
@@ -109,8 +114,7 @@ public final class MavenReport implements LessonListener {
     if (!result.passed()) {
       why.put(result.lesson().id(), report(header).steps(result));
     }
-    results.add(
-        Grader.withNewMistake(result, course.grades(result.lesson()) ? mistakes : ownMistakes));
+    results.add(Grader.withNewMistake(result, counts(result.lesson()) ? mistakes : ownMistakes));
   }
 
   @Override
@@ -160,9 +164,15 @@ public final class MavenReport implements LessonListener {
     return (alone ? "" : report.text(own)) + "\n" + report.text(graded, fell);
   }
 
+  /** A test that the student has edited earns no points: the grader runs the original. */
+  private boolean counts(LessonMethod lesson) {
+    return course.grades(lesson)
+        && !editedTests.contains(TestSources.pathOf(lesson.method().getDeclaringClass()));
+  }
+
   /** Those results that count in the course, or the others. */
   private List<LessonResult> counted(boolean graded) {
-    return results.stream().filter(r -> course.grades(r.lesson()) == graded).toList();
+    return results.stream().filter(r -> counts(r.lesson()) == graded).toList();
   }
 
   private static Grading grading(Header played, List<LessonResult> some) {

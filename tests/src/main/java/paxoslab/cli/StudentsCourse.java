@@ -15,7 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -110,12 +109,14 @@ record StudentsCourse(CourseFile course, JsonObject json, List<String> bases) {
     if (students.json.has("paxos")) {
       files.put(
           StaffPeers.PATH,
-          jar(StaffPeers.classes(root, labs.stream().anyMatch(lab -> !lab.durable().isEmpty()))));
+          ZipFile.ofClasses(
+              StaffPeers.classes(root, labs.stream().anyMatch(lab -> !lab.durable().isEmpty()))));
     }
     if (students.json.has(LabBases.RAFT)) {
       InstalledLab raft = Labs.find(LabBases.RAFT, root);
       files.put(
-          StaffPeers.BELOW, jar(StaffPeers.classes(raft.asCarrier(InstalledLab.REFERENCE, root))));
+          StaffPeers.BELOW,
+          ZipFile.ofClasses(StaffPeers.classes(raft.asCarrier(InstalledLab.REFERENCE, root))));
       StudentLabs.rules(raft).forEach(files::putIfAbsent);
     }
     Untaught untaught = untaught(root);
@@ -168,12 +169,6 @@ record StudentsCourse(CourseFile course, JsonObject json, List<String> bases) {
   private boolean hasPaxos() {
     return course.labs().stream().anyMatch(one -> one.part() != null)
         || bases.contains(Part.A.name());
-  }
-
-  private static byte[] jar(Map<String, byte[]> classes) {
-    SortedMap<String, byte[]> jar = new TreeMap<>();
-    classes.forEach((name, bytes) -> jar.put(name.replace('.', '/') + ".class", bytes));
-    return ZipFile.pack(jar, Set.of());
   }
 
   private static String text(JsonObject object, String field) {

@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
       "  ./lab update --undo                  go back to how it was",
       "",
       "Your peer, your tests and your lessons stay as they are. If you changed another",
-      "file of the lab, the new one replaces it; --undo brings yours back.",
+      "file of the lab, the new one replaces it; --undo brings yours back. An update",
+      "from the zip that you already have restores the sources of the graded tests.",
       "Exit status: 0 updated, or nothing was new, 2 the command could not run."
     })
 final class UpdateCommand extends LabCommand {

@@ -110,7 +110,7 @@ class OneProposerLessons {
     cluster.peer(1).start(1, "one of");
     cluster.peer(1).start(1, "the two");
     cluster.awaitDecided(1, 3);
-    // A store may start an instance again and again until it is decided.
+    // A caller may start an instance again and again until it is decided.
     cluster.partition("0 | 1 2");
     long before = cluster.remoteCalls();
     cluster.peer(0).start(2, "alone");

@@ -2,11 +2,13 @@ package paxoslab.junit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
 import paxoslab.solution.Solution;
@@ -44,12 +46,17 @@ final class LabSession {
 
   /** A student's peer as it was compiled for the class path, which an editor may change. */
   private static Solution solution(LabProperties properties) {
-    return properties.solution().equals("skeleton")
-        ? SolutionFinder.fromClassPath(
-            "paxoslab.student.PaxosPeer",
-            LabSession.class.getClassLoader(),
-            properties.root().resolve(SolutionFinder.SKELETON_SOURCES))
-        : SolutionFinder.find(properties.solution(), properties.root());
+    Path root = properties.root();
+    if (!properties.solution().equals("skeleton")) {
+      return SolutionFinder.find(properties.solution(), root);
+    }
+    Path sources = root.resolve(SolutionFinder.SKELETON_SOURCES);
+    if (Files.isDirectory(sources) && ToolProvider.getSystemJavaCompiler() != null) {
+      // A build may accept a newer Java, or classes that the grader's compiler doesn't have.
+      SolutionFinder.find("skeleton", root);
+    }
+    return SolutionFinder.fromClassPath(
+        "paxoslab.student.PaxosPeer", LabSession.class.getClassLoader(), sources);
   }
 
   /** True unless a trace of another lesson is to be replayed. */

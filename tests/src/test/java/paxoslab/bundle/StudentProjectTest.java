@@ -12,6 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -74,6 +76,20 @@ class StudentProjectTest {
   void mavenSaysNothingOfTheScopeOfTheLabsJars() throws IOException {
     assertThat(fitted(".mvn/maven.config")).startsWith("-ntp\n-D").contains("DefaultGraphBuilder");
     assertThat(fitted(".mvn/jvm.config")).contains("\n-Dmaven.logger.log.");
+  }
+
+  /** Else an import rewrites the files. */
+  @ParameterizedTest
+  @ValueSource(strings = {"all-lessons", "one-lesson", "replay-a-trace"})
+  void launchFilesHaveTheLayoutThatEclipseSaves(String name) throws IOException {
+    String path = "lab-skeleton/eclipse/Lab-" + name + ".launch";
+    for (String text : List.of(fitted(path), Files.readString(ROOT.resolve(path)))) {
+      assertThat(text).contains("CLASSPATH_PROVIDER", "SOURCE_PATH_PROVIDER");
+      assertThat(text.lines().filter(line -> line.contains(" key=")).toList())
+          .allMatch(line -> line.startsWith("    <"))
+          .map(line -> line.split("\"", -1)[1])
+          .isSorted();
+    }
   }
 
   @Test

@@ -23,11 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.bundle.StaffTree;
 import paxoslab.course.HandedIn;
 import paxoslab.course.Submission;
 import paxoslab.course.Submissions;
 import paxoslab.gradebook.GradescopeFormat;
 import paxoslab.junit.Nightly;
+import paxoslab.solution.ClassFiles;
+import paxoslab.solution.StaffPeers;
 
 /** The autograder in a directory that is laid out as Gradescope's container is. */
 @DisabledOnOs(OS.WINDOWS) // Gradescope's containers are Linux, and so are the scripts.
@@ -186,6 +189,20 @@ class AutograderCommandTest {
   }
 
   @Nightly
+  @Test
+  void holdsTheClassesOfTheReferenceThatTheCoursesLabIsGradedOn() throws IOException {
+    StaffTree.in(root).complete();
+    Files.writeString(root.resolve("course.json"), "{\"labs\": \"B\", \"paxos\": \"reference\"}");
+
+    assertThat(lab.run("autograder", "out.zip")).as(lab.err()).isZero();
+    install();
+
+    assertThat(ClassFiles.inJar(base.resolve("source").resolve(StaffPeers.PATH)))
+        .containsKey("paxoslab.reference.PaxosPeer")
+        .doesNotContainKey("paxoslab.reference.KvServer");
+    assertThat(base.resolve("source/options")).content().contains("--lab\nB\n");
+  }
+
   @Test
   void theSameBuildGivesTheSameBytes() throws IOException {
     lab.run("autograder", "out.zip");

@@ -1,5 +1,5 @@
     <profile>
-      <!-- To replay one recorded run, only the lessons matter: mvn test -Dlab.trace=FILE. -->
+      <!-- To replay one recorded run, only the lessons matter: mvn test "-Dlab.trace=FILE". -->
       <id>replay</id>
       <activation>
         <property>
@@ -8,6 +8,6 @@
       </activation>
       <properties>
         <lab.own>%regex[(?!paxoslab/).*]</lab.own>
-        <lab.tests>%regex[.*/(graded|store)/.*Lessons.class]</lab.tests>
+        <lab.tests>%regex[.*/(graded|store|restart)/.*Lessons.class]</lab.tests>
       </properties>
     </profile>

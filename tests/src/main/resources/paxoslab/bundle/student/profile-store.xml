@@ -1,5 +1,5 @@
     <profile>
-      <!-- Part B of the lab instead of part A: mvn test -Dlab.part=B. -->
+      <!-- Part B of the lab instead of part A: mvn test "-Dlab.part=B". -->
       <id>part-b</id>
       <activation>
         <property>

@@ -1,0 +1,77 @@
+package paxoslab.bundle;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The sources of the graded Paxos tests in a student's tree. Maven and editors compile them, and
+ * run them instead of the same classes in the harness's jar; the grader and {@code ./lab} run the
+ * jar's.
+ */
+public final class TestSources {
+  /** Their source root. Older trees may have left other sources in {@code tests/src}. */
+  public static final String FOLDER = "tests/java/";
+
+  private static final Pattern ORIGINAL =
+      Pattern.compile("tests/src/main/java/(paxoslab/(?:graded|store|restart)/\\w+Lessons\\.java)");
+
+  /** The id, the head and the body of a test, as google-java-format writes them. */
+  private static final Pattern METHOD =
+      Pattern.compile("(?ms)^  @Lesson\\(id = \"(\\w+)\".*?\\{$(.*?)\\n  }$");
+
+  private TestSources() {}
+
+  /** True for a file of the staff's tree that students get as a test's source. */
+  static boolean isOriginal(String path) {
+    return ORIGINAL.matcher(path).matches();
+  }
+
+  static String placeOf(String original) {
+    return ORIGINAL.matcher(original).replaceFirst(FOLDER + "$1");
+  }
+
+  /**
+   * A source without the bodies of the tests that the course leaves out or hides. The methods stay,
+   * because the rubric names them, and so do all line numbers.
+   */
+  static byte[] fitted(byte[] source, Untaught untaught) {
+    return METHOD
+        .matcher(FileTexts.of(source))
+        .replaceAll(
+            test -> {
+              if (!untaught.has(FOLDER + "#" + test.group(1))) {
+                return "$0";
+              }
+              String lines = test.group(2).replaceAll("[^\\n]", "");
+              String body = "\n    throw new AssertionError(\"your course leaves this test out\");";
+              return Matcher.quoteReplacement(
+                  test.group().replace(test.group(2), body + lines.substring(1)));
+            })
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** The paths of the test sources that a student has edited or added. */
+  public static List<String> edited(Path tree) throws IOException {
+    LabFiles handedOut = LabFiles.in(tree);
+    List<String> edited = new ArrayList<>();
+    for (String file : ProjectFiles.found(tree.resolve(FOLDER))) {
+      String path = FOLDER + file;
+      if (file.matches("paxoslab/.*Lessons\\.java")
+          && !handedOut.isUntouched(path, Files.readAllBytes(tree.resolve(path)))) {
+        edited.add(path);
+      }
+    }
+    return edited;
+  }
+
+  /** The path that the source of a test class has in a student's tree. */
+  public static String pathOf(Class<?> test) {
+    return FOLDER + test.getName().replace('.', '/') + ".java";
+  }
+}

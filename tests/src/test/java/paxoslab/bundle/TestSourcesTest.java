@@ -1,0 +1,78 @@
+package paxoslab.bundle;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import paxoslab.bundle.TreeUpdate.Fate;
+import paxoslab.junit.LessonMethod;
+import paxoslab.junit.ProjectRoot;
+import paxoslab.store.Part;
+
+class TestSourcesTest {
+  private static final String ORIGINAL = "tests/src/main/java/paxoslab/graded/ALessons.java";
+  private static final String COPY = "tests/java/paxoslab/graded/ALessons.java";
+
+  @TempDir private Path folder;
+
+  @Test
+  void leavingOutATestRemovesItsBodyAndMovesNoLine() throws IOException {
+    for (LessonMethod test : Part.all()) {
+      String path =
+          TestSources.pathOf(test.method().getDeclaringClass())
+              .replace("tests/", "tests/src/main/");
+      byte[] source = Files.readAllBytes(ProjectRoot.ofProcess().resolve(path));
+      assertThat(StudentTree.holds(path)).as(path).isTrue();
+      assertThat(TestSources.fitted(source, Untaught.NOTHING)).isEqualTo(source);
+
+      byte[] fitted = TestSources.fitted(source, Untaught.NOTHING.withTests(List.of(test.id())));
+
+      assertThat(new String(fitted, UTF_8))
+          .hasLineCount((int) new String(source, UTF_8).lines().count())
+          .containsOnlyOnce("throw new AssertionError(\"your course")
+          .containsPattern(test.method().getName() + "\\([^{]*\\{\\s+throw .*;\\s+}");
+    }
+  }
+
+  private Path unpackedBundle(String name) throws IOException {
+    StaffTree staff = StaffTree.in(folder.resolve("staff"));
+    staff.put(ORIGINAL, "class ALessons {}\n");
+    for (var file : staff.bundled(Map.of(), Untaught.NOTHING).entrySet()) {
+      ZipFile.write(folder.resolve(name).resolve(file.getKey()), file.getValue(), true);
+    }
+    return folder.resolve(name);
+  }
+
+  @Test
+  void sameLabAgainRestoresAnEditedTestAndNothingElse() throws IOException {
+    Path tree = unpackedBundle("mine");
+    Files.writeString(tree.resolve(COPY), "class ALessons {}\r\n");
+    assertThat(TestSources.edited(tree)).isEmpty();
+    Files.writeString(tree.resolve(COPY), "edited");
+    Files.writeString(tree.resolve("pom.xml"), "edited");
+    assertThat(TestSources.edited(tree)).containsExactly(COPY);
+
+    TreeUpdate update = TreeUpdate.to(Optional.of(unpackedBundle("again")), tree);
+    update.apply();
+
+    assertThat(update.paths(Fate.EDIT_REPLACED)).containsExactly(COPY);
+    assertThat(TestSources.edited(tree)).isEmpty();
+    assertThat(tree.resolve("pom.xml")).hasContent("edited");
+  }
+
+  @Test
+  void ownJUnitTestsComeAlongFromAnOlderLab() throws IOException {
+    Path old = unpackedBundle("old");
+    ZipFile.write(old.resolve("src/test/java/MyTest.java"), new byte[] {1}, false);
+
+    assertThat(TreeUpdate.from(old, unpackedBundle("new")).paths(Fate.ADDED))
+        .containsExactly("src/test/java/MyTest.java");
+  }
+}
