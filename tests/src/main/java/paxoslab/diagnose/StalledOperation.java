@@ -102,7 +102,7 @@ public final class StalledOperation {
    * Nothing is said of other labs, whose requests can't be recognized in what servers agree on.
    */
   public static Optional<Diagnosis> forgotten(List<TraceEvent> events, Header header) {
-    if (!header.lab().isEmpty()) {
+    if (!header.lab().isEmpty() || header.nodes().size() == header.peers()) {
       return Optional.empty();
     }
     RunIndex run = new RunIndex(events);

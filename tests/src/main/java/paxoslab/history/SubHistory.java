@@ -20,7 +20,7 @@ final class SubHistory {
   /** The limit for one puzzle; an operation in doubt stays in, which is never wrong. */
   private static final int MOST_CONFIGURATIONS = 20_000;
 
-  /** Ends the work on a key after about a second. */
+  /** Ends the work on a key after about a second; it never gets more than the verdict does. */
   private static final int MOST_WORK = 1_000_000;
 
   /**
@@ -35,6 +35,7 @@ final class SubHistory {
   private final List<Call> candidates;
   private final List<List<Call>> writes;
   private final SearchLimits limits;
+  private final int mostWork;
   private Set<Call> kept;
   private int work;
 
@@ -52,6 +53,7 @@ final class SubHistory {
     this.limits =
         new SearchLimits(
             limits.concurrent(), Math.min(limits.configurations(), MOST_CONFIGURATIONS));
+    mostWork = Math.min(MOST_WORK, Math.max(MOST_CONFIGURATIONS, limits.configurations()));
     candidates = candidates(misfit, calls);
     writes = alike(candidates);
     kept = new HashSet<>(candidates);
@@ -140,7 +142,7 @@ final class SubHistory {
   }
 
   private Outcome outcome(Set<Call> some) {
-    if (work > MOST_WORK) {
+    if (work > mostWork) {
       return Outcome.UNKNOWN;
     }
     JointSearch search = JointSearch.of(puzzle(misfit, writes, some), limits);

@@ -1,0 +1,43 @@
+package paxoslab.lab;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Result;
+import paxoslab.wire.Value;
+
+/** The records that each node knows to be chosen. Laws ask often, so each event is read once. */
+final class ChosenRecords {
+  private record Known(int node, Value record) {}
+
+  private final List<TraceEvent> run;
+  private final Map<Known, Integer> firstInstance = new HashMap<>();
+  private int read;
+
+  /** Follows a run as it grows. */
+  ChosenRecords(List<TraceEvent> run) {
+    this.run = run;
+  }
+
+  /** The first instance whose value is or contains this unqualified record. */
+  OptionalInt instance(int node, Value record) {
+    for (; read < run.size(); read++) {
+      if (run.get(read) instanceof Result result && result.isChosen() && result.value() != null) {
+        add(result, result.value().unqualified());
+      }
+    }
+    Integer seq = firstInstance.get(new Known(node, record));
+    return seq == null ? OptionalInt.empty() : OptionalInt.of(seq);
+  }
+
+  private void add(Result chosen, Value value) {
+    if (value instanceof Value.Sequence list) {
+      list.items().forEach(item -> add(chosen, item));
+    } else if (value instanceof Value.Struct record) {
+      firstInstance.merge(new Known(chosen.peer(), record), chosen.seq(), Math::min);
+      record.fields().forEach(field -> add(chosen, field.value()));
+    }
+  }
+}
