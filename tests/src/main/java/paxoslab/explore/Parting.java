@@ -31,13 +31,22 @@ public record Parting(int event, String text) {
    * change one of its choices; empty if none of them passes, or if there are too many to try.
    */
   public static Optional<Parting> nearest(Experiment experiment, Trace failing) {
+    return nearest(experiment, failing, new Budget(Shrinker.MOST_EVENTS));
+  }
+
+  /** The same among the runs that fit into a budget. */
+  public static Optional<Parting> nearest(Experiment experiment, Trace failing, Budget budget) {
     List<Choice> free =
         failing.choices().stream().filter(choice -> Choices.isRandom(choice.key())).toList();
     List<Parting> passing = new ArrayList<>();
     for (Choice choice : free.size() > MOST_TRIED ? List.<Choice>of() : free) {
+      if (budget.left() < failing.events().size()) {
+        break;
+      }
       Map<String, Long> others = failing.choiceValues();
       others.remove(choice.key());
       PlayedRun other = experiment.play(others, MOST_TIMES_LONGER * failing.events().size());
+      budget.spend(Shrinker.price(other.trace()));
       if (other.failure().isEmpty()) {
         of(failing, other.trace()).ifPresent(passing::add);
       }

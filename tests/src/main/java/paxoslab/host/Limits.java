@@ -33,6 +33,11 @@ public final class Limits {
   /** Tasks, or messages, timers and log lines, while no time passes. */
   static final int MOST = 100_000;
 
+  /** After {@link Stimulus.LowerLimits}, the limits on a turn's work are this many times lower. */
+  public static final int LOWERED = 50;
+
+  private long fuel = FUEL;
+  private int most = MOST;
   private int spawned;
   private long sentAtOnce;
   private long sent;
@@ -45,6 +50,15 @@ public final class Limits {
   /** A limit that was exceeded, and the rule that this breaks. */
   record Excess(RuleEntry rule, String text) {}
 
+  void lower() {
+    fuel = FUEL / LOWERED;
+    most = MOST / LOWERED;
+  }
+
+  long fuel() {
+    return fuel;
+  }
+
   void newTurn() {
     spawned = 0;
     sentAtOnce = 0;
@@ -52,16 +66,16 @@ public final class Limits {
 
   @Nullable Excess spawned() {
     spawned++;
-    return spawned > MOST ? new Excess(HostRules.BUSY_LOOP, tooMany("tasks were spawned")) : null;
+    return spawned > most ? new Excess(HostRules.BUSY_LOOP, tooMany("tasks were spawned")) : null;
   }
 
-  private static String tooMany(String what) {
-    return String.format(Locale.ROOT, "more than %,d %s while no time passed", MOST, what);
+  private String tooMany(String what) {
+    return String.format(Locale.ROOT, "more than %,d %s while no time passed", most, what);
   }
 
   /** Counts one more effect, after the given number in this turn. */
   @Nullable Excess effect(Effect effect, int before) {
-    if (before >= MOST) {
+    if (before >= most) {
       return new Excess(HostRules.BUSY_LOOP, tooMany("messages, timers and log lines"));
     } else if (effect instanceof Effect.LogLine line) {
       return told(line.text().length());
@@ -113,9 +127,9 @@ public final class Limits {
         : null;
   }
 
-  private static Excess tooMuch(String done, int most, String when) {
+  private static Excess tooMuch(String done, int limit, String when) {
     String text = "the peer has %s more than %,d characters %s";
-    return new Excess(HostRules.RUN_LIMITS, String.format(Locale.ROOT, text, done, most, when));
+    return new Excess(HostRules.RUN_LIMITS, String.format(Locale.ROOT, text, done, limit, when));
   }
 
   /** A sentence on peers that have filled the memory of this Java. */

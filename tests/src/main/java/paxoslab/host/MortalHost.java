@@ -1,5 +1,6 @@
 package paxoslab.host;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +17,8 @@ public final class MortalHost implements Host {
   private final int me;
   private long seed;
 
-  /** The change with which each life is played, or null. */
-  private Stimulus.@Nullable Change changed;
+  /** The changes with which each life is played. */
+  private final List<Stimulus> changes = new ArrayList<>();
 
   /** Volatile: the watchdog looks at it from another thread. */
   private volatile LocalHost life;
@@ -38,11 +39,9 @@ public final class MortalHost implements Host {
       life.release();
       seed = new SplittableRandom(seed).nextLong();
       life = new LocalHost(stage, solution, cast, me, seed);
-      if (changed != null) {
-        life.begin(nowMicros, changed);
-      }
-    } else if (stimulus instanceof Stimulus.Change change) {
-      changed = change;
+      changes.forEach(change -> life.begin(nowMicros, change));
+    } else if (stimulus instanceof Stimulus.Change || stimulus instanceof Stimulus.LowerLimits) {
+      changes.add(stimulus);
     }
     life.begin(nowMicros, stimulus);
   }

@@ -24,6 +24,9 @@ import paxoslab.api.ChooseArgs;
 import paxoslab.api.KvService;
 import paxoslab.api.PrepareReply;
 import paxoslab.api.PutArgs;
+import paxoslab.api.Request;
+import paxoslab.api.SeqArgs;
+import paxoslab.wire.Messages;
 
 /**
  * Finds values of forgotten instances that a peer still holds. Each value that the host hands to
@@ -113,7 +116,9 @@ final class ValueAudit {
   }
 
   /** True if the peer has forgotten an instance, and let go of its value. */
-  boolean hasLetGo(int seq, StudentObjects resident, int min) {
+  boolean hasLetGo(Request<?> request, StudentObjects resident, int min) {
+    // News of done has no value that could come back.
+    int seq = request instanceof SeqArgs ? -1 : Messages.seq(request);
     return watching && seq >= 0 && seq < min && !isHeldByFields(seq, resident.peer());
   }
 

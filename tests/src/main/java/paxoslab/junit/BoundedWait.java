@@ -23,16 +23,24 @@ record BoundedWait(World world, Supervisor supervisor, boolean partial, boolean 
   void until(Awaited awaited, Duration bound, String rule) {
     long began = world.now();
     int first = world.nextEvent();
-    int last = first + MOST_EVENTS;
-    BooleanSupplier over = () -> awaited.getAsBoolean() || world.nextEvent() > last;
+    long last = supervisor.load() + MOST_EVENTS;
+    Stalls stalls = supervisor.stalls();
+    stalls.begin(awaited);
+    BooleanSupplier over =
+        () -> awaited.getAsBoolean() || supervisor.load() > last || stalls.end(awaited);
     long from = began;
     do {
       world.runUntil(over, from + LessonNetwork.micros(bound) - world.now());
       supervisor.check();
       from = Math.max(began, awaited.since());
     } while (!over.getAsBoolean() && world.now() < from + LessonNetwork.micros(bound));
-    if (!awaited.getAsBoolean() && !partial) {
-      boolean busy = world.nextEvent() > last;
+    if (awaited.getAsBoolean()) {
+      stalls.recovered();
+    } else if (!partial) {
+      // A wait that ended early is busy if it would have reached the limit at the same rate.
+      long load = supervisor.load() - last + MOST_EVENTS;
+      long micros = Math.min(Math.max(1, world.now() - began), LessonNetwork.micros(bound));
+      boolean busy = load * LessonNetwork.micros(bound) / micros > MOST_EVENTS;
       Duration waited = Duration.ofMillis((world.now() - from) / 1_000);
       if (untried && reachNoMajority(supervisor.events, first, world.peers())) {
         throw new LessonFailed(

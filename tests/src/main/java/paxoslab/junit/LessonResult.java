@@ -45,10 +45,15 @@ public record LessonResult(
   public int earned() {
     if (passed()) {
       return lesson.points();
-    } else if (!lesson.partial() || brokeHardRule()) {
+    } else if (isLost()) {
       return 0;
     }
     return lesson.points() * (runs.size() - failedRuns()) / runs.size();
+  }
+
+  /** True if it earns nothing, whatever further seeds would show. */
+  boolean isLost() {
+    return !passed() && (!lesson.partial() || brokeHardRule());
   }
 
   private boolean brokeHardRule() {

@@ -24,12 +24,10 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
-import paxoslab.sim.Choices;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent;
 
 /** Plays lessons with a solution. */
 public final class LessonRunner {
@@ -47,12 +45,6 @@ public final class LessonRunner {
   /** A run that never decides takes long; the next seeds would not decide either. */
   private static final Set<String> SLOW_TO_FAIL =
       Set.of(Rules.DECIDES_AFTER_HEAL.id(), Rules.MIN_PROGRESS.id());
-
-  /** The events of a run in which a lost state is looked for: it is played some twenty times. */
-  private static final int LONGEST_SEARCHED = 30_000;
-
-  /** The same for a run that no report may show: each lesson that fails has one. */
-  private static final int LONGEST_OF_MANY = 2_000;
 
   /**
    * If the peers fill the memory in so many lessons, and pass none, only the first lesson of each
@@ -74,7 +66,7 @@ public final class LessonRunner {
           "not implemented yet: this passes, but the servers have done nothing in any lesson");
 
   private final Solution solution;
-  private final CarrierPool pool;
+  private final LessonRuns runs;
   private final HostFactory factory;
 
   /** The lessons in which peers have filled the memory. */
@@ -88,16 +80,9 @@ public final class LessonRunner {
   /** The topics of which a lesson was played. */
   private final Set<String> topics = new HashSet<>();
 
-  private final Correction correction =
-      new Correction((lesson, seed, most) -> seeded(lesson, seed, most, ClassCopy.STOPPING));
-
-  /** A run that can't be shortened comes to its explanation twice. */
-  private final Set<Finding> explained = new HashSet<>();
-
-  /** The rules whose advice names its line. */
-  private final Set<String> advised = new HashSet<>();
-
-  private final LongSleeps longSleeps = new LongSleeps();
+  private final Effort effort = new Effort();
+  private final Shortcuts shortcuts = new Shortcuts(effort);
+  private final Explainer explainer;
 
   /** The lessons played, by id; and whether one of them has shown that a lab's service works. */
   private final Set<String> played = new HashSet<>();
@@ -116,8 +101,9 @@ public final class LessonRunner {
    */
   public LessonRunner(Solution solution, CarrierPool pool, HostFactory factory) {
     this.solution = solution;
-    this.pool = pool;
     this.factory = factory;
+    this.runs = new LessonRuns(solution, pool, factory);
+    this.explainer = new Explainer(runs, effort);
   }
 
   /** Plays a lesson under its seeds. */
@@ -146,7 +132,7 @@ public final class LessonRunner {
 
   private LessonResult unplayed(LessonMethod lesson, Finding reason) {
     return new LessonResult(
-        lesson, List.of(whole(lesson, 1, false, ClassCopy.ANY).without(reason)));
+        lesson, List.of(runs.seeded(lesson, 1, Map.of(), ClassCopy.ANY).without(reason)));
   }
 
   /** True if any of the lab's lessons shows that the service works. */
@@ -170,85 +156,32 @@ public final class LessonRunner {
   }
 
   private LessonResult played(LessonMethod lesson, RunOptions options) {
-    List<SeedRun> runs = new ArrayList<>();
+    List<SeedRun> done = new ArrayList<>();
     for (long seed : options.seedsOf(lesson)) {
-      SeedRun run =
-          advised(lesson, alone(runs.isEmpty() ? runFirst(lesson, seed) : run(lesson, seed)));
-      runs.add(run);
+      SeedRun run = run(lesson, seed, options.isQuick());
+      run =
+          explainer.advised(
+              lesson, alone(done.isEmpty() && run.passed() ? twice(lesson, run) : run));
+      effort.failed(run.passed() ? 0 : Effort.of(lesson, run));
+      done.add(run);
       if (!options.keepTraces()) {
         // The report shows one failing run; the events of a thousand others would fill the memory.
-        SeedRun told = new LessonResult(lesson, runs).firstFailure().orElse(null);
-        runs.replaceAll(r -> r == told ? r : r.withoutEvents());
+        SeedRun told = new LessonResult(lesson, done).firstFailure().orElse(null);
+        done.replaceAll(r -> r == told ? r : r.withoutEvents());
       }
-      if (run.failure().filter(broken -> endsLesson(lesson, broken)).isPresent()) {
+      boolean enough = effort.hasFailedMuch() && !options.wantsEverySeed();
+      if (run.failure().filter(broken -> endsLesson(lesson, broken)).isPresent()
+          || (enough && new LessonResult(lesson, done).isLost())) {
         break;
       }
     }
-    // The run that the report shows must be one that can be replayed.
-    LessonResult result = new LessonResult(lesson, runs);
-    result
-        .firstFailure()
-        .ifPresent(shown -> runs.replaceAll(r -> r == shown ? told(lesson, twice(lesson, r)) : r));
-    return new LessonResult(lesson, runs);
-  }
-
-  /** The run, whose advice names the line to look at; a report tells the first of each rule. */
-  private SeedRun advised(LessonMethod lesson, SeedRun run) {
-    Trace told = run.trace();
-    for (Finding advice : run.advice()) {
-      told = advised.add(advice.rule()) ? explained(lesson, told, advice) : told;
+    LessonResult result = new LessonResult(lesson, done);
+    SeedRun shown = result.firstFailure().orElse(null);
+    if (shown != null && !(result.isLost() && effort.hasExplainedMuch())) {
+      // The run that the report shows must be one that can be replayed.
+      done.replaceAll(r -> r == shown ? explainer.briefly(lesson, twice(lesson, r)) : r);
     }
-    return run.with(told);
-  }
-
-  private SeedRun told(LessonMethod lesson, SeedRun run) {
-    return run.with(explained(lesson, run.trace(), LONGEST_OF_MANY));
-  }
-
-  /** The run, whose failure has its cause, or the line that led to it. */
-  private Trace explained(LessonMethod lesson, Trace trace, int mostEvents) {
-    return trace
-        .failure()
-        .filter(failure -> trace.events().size() <= mostEvents)
-        .map(failure -> explained(lesson, trace, failure))
-        .orElse(trace);
-  }
-
-  private Trace explained(LessonMethod lesson, Trace trace, Finding finding) {
-    if (explained.contains(finding) || !canBePlayedAlone(trace, finding)) {
-      return trace;
-    }
-    Finding told = quietly(() -> Causes.explain(failed(lesson, trace, finding)));
-    explained.add(told);
-    return replaced(trace, finding, told);
-  }
-
-  private static Trace replaced(Trace trace, Finding old, Finding told) {
-    List<Finding> findings = trace.findings().stream().map(one -> one == old ? told : one).toList();
-    return new Trace(trace.header(), trace.choices(), trace.events(), findings);
-  }
-
-  /** A run that somebody will read: explained, and with the line of the step that a law blames. */
-  private Trace inFull(LessonMethod lesson, Trace run) {
-    Trace trace = explained(lesson, run, LONGEST_SEARCHED);
-    Finding failure = trace.failure().filter(one -> one.blamed().isPresent()).orElse(null);
-    if (failure == null || !canBePlayedAlone(trace, failure)) {
-      return trace;
-    }
-    FailedRun failed = failed(lesson, trace, failure);
-    return replaced(trace, failure, quietly(() -> BlamedLine.in(failed, solution)));
-  }
-
-  private static boolean canBePlayedAlone(Trace trace, Finding finding) {
-    return trace.events().size() <= LONGEST_SEARCHED
-        && finding.peer() != TraceEvent.NONE
-        && trace.events().stream().anyMatch(event -> event.id() == finding.at());
-  }
-
-  private FailedRun failed(LessonMethod lesson, Trace trace, Finding failure) {
-    Supplier<LessonRun> again =
-        () -> recorded(lesson, trace.header().seed(), trace.choiceValues(), Integer.MAX_VALUE);
-    return new FailedRun(lesson, trace, failure, again, correction);
+    return new LessonResult(lesson, done);
   }
 
   /**
@@ -273,7 +206,8 @@ public final class LessonRunner {
       return run;
     }
     SeedRun again =
-        quietly(() -> whole(lesson, run.seed(), LongSleeps.areIn(run), ClassCopy.OTHER).play());
+        quietly(() -> runs.seeded(lesson, run.seed(), Shortcuts.in(run), ClassCopy.OTHER).play());
+    effort.explained(run.passed() ? 0 : Effort.of(lesson, again));
     Optional<Finding> lost = again.failure().filter(f -> f.rule().equals(PEER_PROCESS));
     if (lost.isPresent()) {
       return run.with(lost.get());
@@ -285,12 +219,7 @@ public final class LessonRunner {
 
   /** Plays a run that repeats another one, whose peers have printed the same lines already. */
   <T> T quietly(Supplier<T> played) {
-    pool.quiet(true);
-    try {
-      return played.get();
-    } finally {
-      pool.quiet(false);
-    }
+    return runs.quietly(played);
   }
 
   private boolean endsLesson(LessonMethod lesson, Finding broken) {
@@ -302,26 +231,20 @@ public final class LessonRunner {
 
   /** Plays a lesson under one seed. */
   public SeedRun run(LessonMethod lesson, long seed) {
-    // The laws of a lab judge timers, such as those of elections.
-    LessonRun run = whole(lesson, seed, lesson.lab() == null, ClassCopy.ANY);
-    SeedRun done = run.play();
-    if (longSleeps.areInDoubt(done, run.wasLongSleepNoticed())) {
-      done = quietly(() -> whole(lesson, seed, false, ClassCopy.ANY).play());
-    }
-    longSleeps.note(done);
+    return run(lesson, seed, false);
+  }
+
+  private SeedRun run(LessonMethod lesson, long seed, boolean quick) {
     played.add(lesson.id());
-    worked |= run.hasWorked();
-    return done;
-  }
-
-  private LessonRun whole(LessonMethod lesson, long seed, boolean sleepsLong, ClassCopy copy) {
-    Choices choices = sleepsLong ? Choices.seededWithLongSleeps(seed) : Choices.seeded(seed);
-    return new LessonRun(solution, pool, factory, lesson, seed, choices, Integer.MAX_VALUE, copy);
-  }
-
-  private LessonRun seeded(LessonMethod lesson, long seed, int mostEvents, ClassCopy copy) {
-    return new LessonRun(
-        solution, pool, factory, lesson, seed, Choices.seeded(seed), mostEvents, copy);
+    return shortcuts.play(
+        lesson,
+        quick,
+        (offered, again) -> {
+          LessonRun run = runs.seeded(lesson, seed, offered, ClassCopy.ANY);
+          SeedRun done = again ? quietly(run::play) : run.play();
+          worked |= run.hasWorked();
+          return new Shortcuts.Played(done, run.wasLongSleepNoticed(), run.longestStall());
+        });
   }
 
   /** Plays a lesson with the choices of a recorded run. */
@@ -330,8 +253,8 @@ public final class LessonRunner {
     // Titles change with the lab's version; the run does not.
     LessonMethod same = lesson.titled(header.title());
     SeedRun again =
-        recorded(same, header.seed(), recorded.choiceValues(), Integer.MAX_VALUE).play();
-    return again.with(inFull(same, again.trace()));
+        runs.recorded(same, header.seed(), recorded.choiceValues(), Integer.MAX_VALUE).play();
+    return again.with(explainer.inFull(same, again.trace()));
   }
 
   /** A failing run of a lesson, shortened as far as possible. */
@@ -348,7 +271,7 @@ public final class LessonRunner {
             ? List.of()
             : experiment.play(failing.trace().choiceValues(), Integer.MAX_VALUE).steps();
     Shrunk shortest = Shrinker.shrink(experiment, new PlayedRun(failing.trace(), steps), budget);
-    Trace told = inFull(lesson, shortest.trace());
+    Trace told = explainer.inFull(lesson, shortest.trace());
     return new Shrunk(told, shortest.runs(), shortest.complete());
   }
 
@@ -356,21 +279,15 @@ public final class LessonRunner {
    * The event at which a short failing run and the nearest passing one part; see {@link
    * Parting#nearest}.
    */
-  Optional<Parting> nearest(LessonMethod lesson, Shrunk failing) {
+  Optional<Parting> nearest(LessonMethod lesson, Shrunk failing, Budget budget) {
     long seed = failing.trace().header().seed();
-    return Parting.nearest(experiment(lesson, seed), failing.trace());
+    return Parting.nearest(experiment(lesson, seed), failing.trace(), budget);
   }
 
   private Experiment experiment(LessonMethod lesson, long seed) {
     return (choices, mostEvents) -> {
-      LessonRun run = recorded(lesson, seed, choices, mostEvents);
+      LessonRun run = runs.recorded(lesson, seed, choices, mostEvents);
       return new PlayedRun(run.play().trace(), run.script.taken());
     };
-  }
-
-  private LessonRun recorded(
-      LessonMethod lesson, long seed, Map<String, Long> values, int mostEvents) {
-    Choices choices = Choices.recorded(values);
-    return new LessonRun(solution, pool, factory, lesson, seed, choices, mostEvents, ClassCopy.ANY);
   }
 }

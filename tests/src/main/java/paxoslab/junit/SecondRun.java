@@ -59,7 +59,10 @@ final class SecondRun {
                         || Stage.wasFull(f.rule(), f.text()))
             .isPresent();
     int bound = run.passed() ? CHEAP_EVENTS : BEARABLE_EVENTS;
-    return !saidAll && run.events() <= bound && Shrinker.letters(run.trace()) <= CHEAP_LETTERS;
+    return !saidAll
+        && run.trace().events().size() == run.events()
+        && run.events() <= bound
+        && Shrinker.letters(run.trace()) <= CHEAP_LETTERS;
   }
 
   /** The breach of the rule "deterministic"; empty if both runs are the same. */

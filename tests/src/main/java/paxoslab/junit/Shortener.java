@@ -42,6 +42,12 @@ public final class Shortener {
   /** The most for one failure there. */
   private static final int MOST_OF_LAB = 100_000;
 
+  /** For the nearest passing run of one failure. */
+  private static final int MOST_TO_PART = 60_000;
+
+  /** A run that misses a bound gets hardly shorter, so a longer one is left as it is. */
+  private static final int LONGEST_LATE = 30_000;
+
   private static final Set<String> NOTHING_TO_TELL =
       Set.of(
           HostRules.NOT_IMPLEMENTED.id(),
@@ -75,6 +81,7 @@ public final class Shortener {
         !NOTHING_TO_TELL.contains(finding.rule())
             && !StuckTaskException.isCause(finding.cause())
             && !Stage.wasFull(finding.rule(), finding.text())
+            && !failing.trace().events().isEmpty()
             && (before == null ? done.size() < MOST : CLEARER * (long) failing.events() < before);
     if (!tells) {
       return result;
@@ -92,9 +99,13 @@ public final class Shortener {
   private LessonResult withShortest(LessonRunner runner, LessonResult result, SeedRun failing) {
     Finding found = failing.failure().orElseThrow();
     long share = share(result.lesson(), failing, found);
+    if (failing.events()
+        > (found.severity() == Severity.HARD ? share : Math.min(share, LONGEST_LATE))) {
+      return result; // A few tries would take it all.
+    }
     Budget budget = new Budget(share);
     Shrunk shortest = runner.shrink(result.lesson(), failing, budget);
-    left -= share - budget.left();
+    left -= (share - budget.left()) * Effort.ofEvent(result.lesson());
     Finding told = shortest.trace().failure().orElseThrow();
     boolean located =
         Cause.STATE_LOST.id().equals(found.cause()) || Cause.VOTE_SWAYED.id().equals(found.cause());
@@ -102,7 +113,8 @@ public final class Shortener {
       // A shorter run breaks the same rule, but for another cause.
       shortest = new Shrunk(failing.trace(), shortest.runs(), false);
     }
-    Parting parting = runner.nearest(result.lesson(), shortest).orElse(null);
+    Budget tries = new Budget(MOST_TO_PART / Effort.ofEvent(result.lesson()));
+    Parting parting = runner.nearest(result.lesson(), shortest, tries).orElse(null);
     return new LessonResult(result.lesson(), result.runs(), shortest, parting);
   }
 
@@ -112,7 +124,7 @@ public final class Shortener {
    */
   private long share(LessonMethod lesson, SeedRun failing, Finding found) {
     boolean isHard = found.severity() == Severity.HARD;
-    long ofAll = left / (isHard ? 2 : 8);
+    long ofAll = left / (isHard ? 2 : 8) / Effort.ofEvent(lesson);
     long ofLab = Math.min(MOST_OF_LAB, (isHard ? EVENTS_OF_LAB : 2) * (long) failing.events());
     return lesson.lab() == null ? ofAll : Math.min(ofAll, ofLab);
   }

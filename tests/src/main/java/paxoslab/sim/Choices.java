@@ -2,6 +2,7 @@ package paxoslab.sim;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleToLongFunction;
@@ -77,7 +78,14 @@ public final class Choices {
 
   /** Draws from a seed, and has the choice {@link #IDLE} if the run comes to need it. */
   public static Choices seededWithLongSleeps(long seed) {
-    return new Choices(seed, true, Map.of(IDLE, 1L), true);
+    return seeded(seed, Map.of(Shortcut.LONG_SLEEPS, 1L));
+  }
+
+  /** Draws from a seed, and takes these shortcuts, with their values, if the run needs them. */
+  public static Choices seeded(long seed, Map<Shortcut, Long> shortcuts) {
+    Map<String, Long> offered = new HashMap<>();
+    shortcuts.forEach((shortcut, value) -> offered.put(shortcut.key, value));
+    return new Choices(seed, true, offered, true);
   }
 
   /**
@@ -113,7 +121,7 @@ public final class Choices {
 
   /** True for a choice that another seed may make otherwise. */
   public static boolean isRandom(String key) {
-    return !leavesOut(key) && !key.equals(IDLE);
+    return !leavesOut(key) && Shortcut.withKey(key).isEmpty();
   }
 
   /**
@@ -152,8 +160,14 @@ public final class Choices {
     return fromRecord(LASTS) - 1;
   }
 
-  boolean letsIdleTasksSleep() {
-    return fromRecord(IDLE) != 0;
+  /** The value of a shortcut that the run may take; zero if it may not. */
+  public long offered(Shortcut shortcut) {
+    return recorded.getOrDefault(shortcut.key, 0L);
+  }
+
+  /** Takes a shortcut if the run may; call it at most once for each. */
+  public boolean take(Shortcut shortcut) {
+    return fromRecord(shortcut.key) != 0;
   }
 
   private long since(String key) {

@@ -83,7 +83,7 @@ final class IdleTasks {
   private boolean sleepsLonger(int peer, Effect.SetTimer timer, int inARow, int cause) {
     wakes.get(peer).put(timer.timer(), inARow);
     if (++wakesOfRun == WAKES_OF_A_RUN) {
-      allowed = world.choices.letsIdleTasksSleep();
+      allowed = world.choices.take(Shortcut.LONG_SLEEPS);
     }
     long asked = timer.micros();
     if (!allowed || noticed || inARow < WAKES_OF_A_TASK || 2 * asked > LONGEST_MICROS) {

@@ -85,6 +85,7 @@ class FramesTest {
         new Stimulus.Seek(7),
         new Stimulus.Change(17),
         new Stimulus.Survey(),
+        new Stimulus.LowerLimits(),
         new Stimulus.AuditValues(true),
         Stimulus.Invoke.of(0, Stimulus.Op.GET, "k", null),
         Stimulus.Invoke.of(1, Stimulus.Op.APPEND, "", "\ud83d"),

@@ -1,0 +1,36 @@
+package paxoslab.sim;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A way to make an expensive run cheaper. A run that uses one records it as a choice, so that it
+ * can be replayed. A shortcut may change the run, so a failure needs a run without it as proof.
+ */
+public enum Shortcut {
+  /** Tasks that wake again and again for nothing sleep longer; see {@link IdleTasks}. */
+  LONG_SLEEPS(Choices.IDLE),
+
+  /** Replies that only make their caller ask again arrive later; see {@link RequestLoops}. */
+  SLOW_LOOPS("loops/all"),
+
+  /**
+   * A run ends early that seems to make no progress. The value is the number of events after which
+   * a wait ends.
+   */
+  EARLY_STOP("stop/all");
+
+  /** The key of its choice. */
+  final String key;
+
+  Shortcut(String key) {
+    this.key = key;
+  }
+
+  /** The shortcut that a choice stands for, if any. */
+  public static Optional<Shortcut> withKey(String key) {
+    return key.endsWith("/all")
+        ? Stream.of(values()).filter(shortcut -> shortcut.key.equals(key)).findFirst()
+        : Optional.empty();
+  }
+}
