@@ -1,0 +1,94 @@
+package paxoslab.mutation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A change to one line of a solution's sources, such as a student makes. It may not compile.
+ *
+ * @param line counted from 1
+ * @param text the line after the change
+ */
+record LineMutant(String file, int line, String text) {
+  private record Operator(Pattern pattern, String replacement) {
+    Operator(String regex, String replacement) {
+      this(Pattern.compile(regex), replacement);
+    }
+  }
+
+  /** The sources are formatted, so a binary operator has a space on each side. */
+  private static final List<Operator> OPERATORS =
+      List.of(
+          new Operator(" < ", " <= "),
+          new Operator(" <= ", " < "),
+          new Operator(" > ", " >= "),
+          new Operator(" >= ", " > "),
+          new Operator(" == ", " != "),
+          new Operator(" != ", " == "),
+          new Operator(" && ", " || "),
+          new Operator(" \\|\\| ", " && "),
+          new Operator(" \\+ ", " - "),
+          new Operator(" - ", " + "),
+          new Operator(" [+-] 1\\b", ""),
+          new Operator("!(?!=)", ""),
+          new Operator("\\btrue\\b", "false"),
+          new Operator("\\bfalse\\b", "true"),
+          new Operator("Math\\.max", "Math.min"),
+          new Operator("Math\\.min", "Math.max"),
+          new Operator("\\b0\\b", "1"),
+          new Operator("\\b[1-9][\\d_]*\\b", "0"),
+          new Operator("\\bwhile \\(", "if ("),
+          // A statement is left out.
+          new Operator("^\\s+(break|continue|return|[\\w.\\[\\]]+( [+-]?= |\\(|\\+\\+|--).*);$", ""));
+
+  private static final Pattern NO_CODE = Pattern.compile("\\s*(//|/\\*|\\*|@|import |package ).*");
+
+  /** All mutants of some files, by file, line and operator. */
+  static List<LineMutant> in(Map<String, String> files) {
+    List<LineMutant> all = new ArrayList<>();
+    new TreeMap<>(files)
+        .forEach(
+            (file, source) -> {
+              List<String> lines = source.lines().toList();
+              for (int i = 0; i < lines.size(); i++) {
+                for (String changed : changes(lines.get(i))) {
+                  all.add(new LineMutant(file, i + 1, changed));
+                }
+              }
+            });
+    return all;
+  }
+
+  private static List<String> changes(String line) {
+    List<String> changes = new ArrayList<>();
+    if (NO_CODE.matcher(line).matches()) {
+      return changes;
+    }
+    for (Operator operator : OPERATORS) {
+      Matcher found = operator.pattern.matcher(line);
+      while (found.find()) {
+        changes.add(
+            line.substring(0, found.start()) + operator.replacement + line.substring(found.end()));
+      }
+    }
+    return changes;
+  }
+
+  /** The files with this change. */
+  Map<String, String> apply(Map<String, String> files) {
+    List<String> lines = new ArrayList<>(files.get(file).lines().toList());
+    lines.set(line - 1, text);
+    Map<String, String> changed = new TreeMap<>(files);
+    changed.put(file, String.join("\n", lines) + "\n");
+    return changed;
+  }
+
+  @Override
+  public String toString() {
+    return "%s:%d %s".formatted(file, line, text.isEmpty() ? "is left out" : text.strip());
+  }
+}

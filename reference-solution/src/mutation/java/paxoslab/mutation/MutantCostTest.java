@@ -1,0 +1,103 @@
+package paxoslab.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Measures the CPU time of {@code ./lab test} for random mutants of each lab, as a multiple of the
+ * reference's. Times vary, so it only reports them; it fails if a command can't run.
+ */
+class MutantCostTest {
+  private static final Path ROOT = Path.of(System.getProperty("lab.root", "..")).toAbsolutePath();
+  private static final String LABS =
+      System.getProperty("mutants.labs", "A,B,D,counter,backup,raft,snapshots,kv,shards");
+  private static final int COUNT = Integer.getInteger("mutants.count", 10);
+  private static final long SEED = Long.getLong("mutants.seed", 1);
+
+  /** A mutant that takes this many times as long as the reference is stopped. */
+  private static final int GIVE_UP = 6;
+
+  private static final int ALL_PASSED = 0;
+  private static final int SOME_FAILED = 1;
+
+  @TempDir Path directory;
+
+  private final List<String> log = new ArrayList<>();
+
+  /** The CPU time of a command, and its exit status; -1 if it was stopped. */
+  private record Cost(double seconds, int status) {}
+
+  @Test
+  void measure() throws IOException, InterruptedException {
+    // Builds the command line, which must not count.
+    run(List.of("--version"), Double.MAX_VALUE);
+    for (String name : LABS.split(",")) {
+      MutatedLab lab = new MutatedLab(name, ROOT);
+      Cost reference = test(name, lab.write(edited(lab.files()), directory), Double.MAX_VALUE);
+      assertThat(reference.status).as("the reference of " + name).isEqualTo(ALL_PASSED);
+      note(name, reference, reference, "reference");
+      for (LineMutant mutant : lab.mutants(SEED).limit(COUNT).toList()) {
+        Path solution = lab.write(mutant.apply(lab.files()), directory);
+        Cost cost = test(name, solution, GIVE_UP * reference.seconds);
+        assertThat(cost.status).as(mutant.toString()).isLessThanOrEqualTo(SOME_FAILED);
+        note(name, cost, reference, mutant.toString());
+      }
+    }
+  }
+
+  /** With a new comment, so that the reference is compiled anew, as each mutant is. */
+  private Map<String, String> edited(Map<String, String> files) {
+    Map<String, String> edited = new TreeMap<>(files);
+    edited.replaceAll((file, text) -> text + "// " + directory.getFileName() + "\n");
+    return edited;
+  }
+
+  private Cost test(String lab, Path solution, double mostSeconds)
+      throws IOException, InterruptedException {
+    return run(List.of("test", "--lab", lab, "--solution", solution.toString()), mostSeconds);
+  }
+
+  private Cost run(List<String> arguments, double mostSeconds)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(ROOT.resolve("lab").toString()));
+    command.addAll(arguments);
+    Process process =
+        new ProcessBuilder(command)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    // The launcher replaces itself by the JVM, whose CPU time is known only while it lives.
+    double seconds = 0;
+    while (!process.waitFor(50, TimeUnit.MILLISECONDS)) {
+      seconds = process.info().totalCpuDuration().map(t -> t.toMillis() / 1e3).orElse(seconds);
+      if (seconds > mostSeconds) {
+        process.destroyForcibly().waitFor();
+        return new Cost(seconds, -1);
+      }
+    }
+    return new Cost(seconds, process.exitValue());
+  }
+
+  /** Maven shows a test's output as it comes. */
+  private void note(String lab, Cost cost, Cost reference, String what) throws IOException {
+    String outcome = cost.status < 0 ? "stopped" : cost.status == ALL_PASSED ? "passes" : "fails";
+    double ratio = cost.seconds / reference.seconds;
+    String line =
+        String.format(
+            Locale.ROOT, "%-9s %5.1f s %4.1fx %-7s %s", lab, cost.seconds, ratio, outcome, what);
+    System.out.println(line);
+    log.add(line);
+    Files.write(ROOT.resolve("target/lab/mutant-costs.txt"), log);
+  }
+}
