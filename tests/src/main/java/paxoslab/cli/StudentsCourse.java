@@ -180,8 +180,19 @@ record StudentsCourse(CourseFile course, JsonObject json, List<String> bases) {
     List<String> hidden = new ArrayList<>();
     strip(json, hidden);
     if (!hidden.isEmpty()) {
-      String all = text(json, "leaveOut") + " " + String.join(" ", hidden);
-      json.addProperty("leaveOut", all.strip());
+      List<JsonObject> rules = new ArrayList<>(List.of(json));
+      if (json.get("labs") instanceof JsonArray labs) {
+        // A lab's own list replaces the course's.
+        for (JsonElement one : labs) {
+          if (one instanceof JsonObject lab && lab.has("leaveOut")) {
+            rules.add(lab);
+          }
+        }
+      }
+      for (JsonObject one : rules) {
+        String all = text(one, "leaveOut") + " " + String.join(" ", hidden);
+        one.addProperty("leaveOut", all.strip());
+      }
     }
     return Json.text(json);
   }

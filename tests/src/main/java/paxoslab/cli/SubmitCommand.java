@@ -128,11 +128,11 @@ final class SubmitCommand extends ZipCommand {
     submission
         .leftOut()
         .forEach(left -> out().println((left.counts() ? "  note " : "  out  ") + left));
-    out().println("sha256 " + ZipFile.sha256(submission.zip()));
     Assignment onBase = other != null ? other : Assignment.of(Part.B);
     if (other != null || (!submission.storeUntouched() && TaughtLabs.shows(Part.B, root()))) {
       GradedBase.of(onBase, course, root()).ifPresent(base -> out().println(base.sentence(onBase)));
     }
+    out().println("sha256 " + ZipFile.sha256(submission.zip()));
     return Main.PASSED;
   }
 

@@ -33,9 +33,9 @@ record UploadReport(
           boolean hasColumn = !use.sheet().isMoodles() && ending.equals(".csv");
           String column =
               hasColumn ? ", for the column " + GradeProgress.line(use.sheet().column()) : "";
-          lines.add("  %-8s  %s%s".formatted(use.purpose(), surroundings.named(file), column));
+          lines.add("  %-9s  %s%s".formatted(use.purpose(), surroundings.named(file), column));
           GradeReport.checks(use.sheet(), file, use.isTotal())
-              .forEach(line -> lines.add(" ".repeat(12) + line));
+              .forEach(line -> lines.add(" ".repeat(13) + line));
         }
       }
     }

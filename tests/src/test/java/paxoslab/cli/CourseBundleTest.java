@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.StaffTree;
+import paxoslab.course.Base;
 import paxoslab.junit.Nightly;
 
 /** What a course doesn't teach isn't in its students' folder. */
@@ -60,6 +61,7 @@ class CourseBundleTest {
     assertThat(files.keySet())
         .filteredOn(path -> path.endsWith("MyRaftLessons.java"))
         .containsExactly("lessons/src/MyRaftLessons.java");
+    assertThat(files.get("labs/kv/handout.md")).contains(Base.OWN.inWords("Raft"));
     assertNothingNames(files, PAXOS + "|part [A-D]\\b|docs/(labs|grading)");
   }
 

@@ -167,6 +167,22 @@ class CourseFileTest {
   }
 
   @Test
+  void hiddenLessonStaysHiddenInALabThatLeavesOutOthers() throws IOException {
+    Path file = root.resolve("course.json");
+    Files.writeString(
+        file,
+        """
+        {"labs": [{"lab": "A", "leaveOut": "G"}], "lessons": [{"id": "A02", "visibility": "hidden"}]}
+        """);
+    Files.writeString(file, text(StudentsCourse.files(root), "course.json"));
+
+    assertThat(CourseFile.in(root).taught(Part.A.lessons()))
+        .extracting(lesson -> lesson.id())
+        .contains("A01")
+        .doesNotContain("A02", "G01");
+  }
+
+  @Test
   void labWithoutSuchAFileIsAsItWas() throws IOException {
     Files.delete(root.resolve("course.json"));
 

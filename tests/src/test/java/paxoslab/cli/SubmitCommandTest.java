@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.course.Base;
 import paxoslab.grade.QuietPeer;
 import paxoslab.junit.Nightly;
 import paxoslab.lab.NewLab;
@@ -115,6 +116,27 @@ class SubmitCommandTest {
 
     assertThat(lab.run("submit", "--test", "--part", "AB")).isZero();
     assertThat(lab.out()).containsSubsequence("Part A ", "Part B ");
+  }
+
+  @Test
+  void gradesByTheCoursesPointsAndNamesItsBase() throws IOException {
+    Files.writeString(
+        root.resolve("course.json"),
+        """
+        {"base": "reference", "leaveOut": "L M N O S K02 K03 K04 K05",
+         "lessons": [{"id": "K01", "points": 77}]}
+        """);
+    lab.solution(
+        SKELETON,
+        Map.of(
+            "KvServer.java",
+            Files.readString(
+                Path.of(
+                    System.getProperty("lab.root"),
+                    "tests/src/test/stores/batching/KvServer.java"))));
+
+    assertThat(lab.run("submit", "--test", "--part", "B")).isZero();
+    assertThat(lab.out()).contains(" / 77", Base.REFERENCE.inWords("Paxos"));
   }
 
   @Test
