@@ -93,6 +93,7 @@ class FaultsNoticedTest {
     FaultVerdict verdict = trials.get(Part.valueOf(fault.part())).run(fault, false);
 
     assertThat(verdict.noticed()).isEqualTo(FaultVerdict.Noticed.BY_ITS_RULE);
+    assertThat(verdict.isOutdated()).isFalse();
   }
 
   @Test

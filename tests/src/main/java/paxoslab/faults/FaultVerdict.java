@@ -2,6 +2,7 @@ package paxoslab.faults;
 
 import org.jspecify.annotations.Nullable;
 import paxoslab.junit.SeedRun;
+import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 
 /**
@@ -24,7 +25,7 @@ public record FaultVerdict(
     int runs) {
 
   public enum Noticed {
-    /** By the rule that its file names. */
+    /** By the rule that its file names, or in a way that makes that file {@link #isOutdated}. */
     BY_ITS_RULE,
     /** By another rule, which points away from the cause. */
     BY_ANOTHER_RULE,
@@ -37,5 +38,16 @@ public record FaultVerdict(
   /** True if the suite does what the catalogue demands. */
   public boolean asDemanded() {
     return noticed == Noticed.BY_ITS_RULE;
+  }
+
+  /**
+   * True if the fault is noticed, but its file names a symptom whose cause a law now reports, or
+   * expects a failure from a rule that now only warns.
+   */
+  public boolean isOutdated() {
+    return asDemanded()
+        && finding != null
+        && (!finding.rule().equals(fault.rule())
+            || (finding.severity() == Severity.ADVICE && fault.severity() != Severity.ADVICE));
   }
 }
