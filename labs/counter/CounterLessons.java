@@ -86,6 +86,8 @@ class CounterLessons {
     counter.client(1).ask(c -> c.add(7));
     counter.run(seconds(60));
     counter.heal();
+    // A client that doubles its pauses may now be asleep for as long as the partition lasted.
+    counter.run(seconds(60));
     counter.await();
     counter.client(0).ask(c -> c.add(0));
     counter.await();
@@ -101,7 +103,7 @@ class CounterLessons {
 
   @Lesson(id = "Z09", points = 7, seeds = 20, title = "Everything at once")
   void everythingAtOnce(@Servers(value = 1, clients = 3) Service<Adder> counter) {
-    counter.channel(Channel.hostile());
+    counter.lossyChannel(Channel.hostile());
     addAll(counter);
     var sum = counter.client(0).ask(c -> c.add(0));
     counter.await();

@@ -66,7 +66,7 @@ class CrashLessons {
 
   @Lesson(id = "J10", points = 6, seeds = 10, title = "Everything at once")
   void everythingAtOnce(@Servers(value = 1, clients = 3) Service<Store> store) {
-    store.channel(Channel.hostile());
+    store.lossyChannel(Channel.hostile());
     for (int round = 0; round < 5; round++) {
       work(store, round);
       store.run(millis(store.random().nextInt(1500)));

@@ -33,7 +33,7 @@ class AtOnceLessons {
 
   @Lesson(id = "W12", points = 6, seeds = 10, title = "Messages are lost, late and repeated")
   void everythingAtOnce(@Servers(value = 4, clients = 3) Service<ShardedStore> store) {
-    store.channel(Channel.hostile());
+    store.lossyChannel(Channel.hostile());
     work(store, 4);
     store.client(2).ask(c -> c.join(2));
     store.client(2).tell(c -> c.move(0, 2));

@@ -64,7 +64,7 @@ class SwapLessons {
   @Lesson(id = "W16", points = 4, seeds = 10, title = "Swaps while shards move, on a bad network")
   void whileShardsMove(@Servers(value = 3, clients = 4) Service<ShardedStore> store) {
     apart(store);
-    store.channel(Channel.hostile());
+    store.lossyChannel(Channel.hostile());
     for (int turn = 0; turn < 3; turn++) {
       int to = 1 + turn % 2;
       store.client(0).tell(c -> c.swap("a", "b"));

@@ -63,7 +63,7 @@ class CrashLessons {
 
   @Lesson(id = "U10", points = 5, seeds = 5, title = "Everything at once")
   void everythingAtOnce(@Servers(value = 5, clients = 3) Service<Writer> raft) {
-    raft.channel(Channel.hostile());
+    raft.lossyChannel(Channel.hostile());
     for (int round = 0; round < 4; round++) {
       write(raft, 4 * round, 4 * round + 3);
       raft.run(millis(raft.random().nextInt(1_500)));

@@ -58,7 +58,7 @@ class ForgettingLessons {
 
   @Lesson(id = "F03")
   void doneSpreadsUnderLoss(@Peers(5) Cluster cluster) {
-    cluster.channel(Channel.mitUnreliable());
+    cluster.lossyChannel(Channel.mitUnreliable());
     PeerGroup.startEverywhere(cluster, 8);
     cluster.awaitAllDecided(8, 5);
     for (int peer = 0; peer < 5; peer++) {
@@ -251,7 +251,7 @@ class ForgettingLessons {
   @Lesson(id = "F15")
   void manyForgetUnderLoss(@Peers(3) Cluster cluster) {
     // MIT's lab: starts and dones in any order, for 20 instances, while messages get lost.
-    cluster.channel(Channel.mitUnreliable());
+    cluster.lossyChannel(Channel.mitUnreliable());
     for (int step = 0; step < 150; step++) {
       Cluster.Peer peer = cluster.peer(cluster.random().nextInt(3));
       peer.start(cluster.random().nextInt(20), "v" + step);

@@ -18,7 +18,7 @@ class ManyInstancesLessons {
 
   @Lesson(id = "E02")
   void fiftyInstancesUnreliably(@Peers(3) Cluster cluster) {
-    cluster.channel(Channel.mitUnreliable());
+    cluster.lossyChannel(Channel.mitUnreliable());
     startInTurns(cluster, 50);
     cluster.awaitAllDecided(50, 3);
   }

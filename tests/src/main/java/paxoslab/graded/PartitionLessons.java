@@ -72,7 +72,7 @@ class PartitionLessons {
   @Lesson(id = "D05")
   void onePeerSwitchesUnreliably(@Peers(5) Cluster cluster) {
     for (int seq = 0; seq < 20; seq++) {
-      cluster.channel(Channel.mitUnreliable());
+      cluster.lossyChannel(Channel.mitUnreliable());
       cluster.partition("0 1 2 | 3 4");
       PeerGroup.startEverywhere(cluster, seq, "v" + seq);
       cluster.awaitDecided(seq, 3);
@@ -176,7 +176,7 @@ class PartitionLessons {
 
   @Lesson(id = "D11")
   void changingPartitions(@Peers(5) Cluster cluster) {
-    cluster.channel(Channel.hostile());
+    cluster.lossyChannel(Channel.hostile());
     int instances = 20;
     for (int seq = 0; seq < instances; seq++) {
       cluster.partition(randomGroups(cluster));
@@ -193,7 +193,7 @@ class PartitionLessons {
   @Lesson(id = "D12")
   void lotsOfPartitions(@Peers(5) Cluster cluster) {
     // MIT's lab: 20 s of partitions that change each 0 to 200 ms, all peers proposing meanwhile.
-    cluster.channel(Channel.mitUnreliable());
+    cluster.lossyChannel(Channel.mitUnreliable());
     int seq = 0;
     for (int change = 0; change < 200; change++) {
       cluster.partition(randomGroups(cluster));

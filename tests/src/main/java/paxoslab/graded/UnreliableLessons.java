@@ -19,7 +19,7 @@ import paxoslab.sim.Verdict;
 class UnreliableLessons {
   @Lesson(id = "C01")
   void mitUnreliable(@Peers(5) Cluster cluster) {
-    cluster.channel(Channel.mitUnreliable());
+    cluster.lossyChannel(Channel.mitUnreliable());
     PeerGroup.startEverywhere(cluster, 20);
     cluster.awaitAllDecided(20, cluster.majority());
     learnTheRest(cluster, 20);
@@ -27,7 +27,7 @@ class UnreliableLessons {
 
   @Lesson(id = "C02")
   void longReordering(@Peers(3) Cluster cluster) {
-    cluster.channel(Channel.labrpcLongReordering());
+    cluster.lossyChannel(Channel.labrpcLongReordering());
     PeerGroup.startEverywhere(cluster, 5);
     cluster.awaitAllDecided(5, cluster.majority());
   }
@@ -108,7 +108,7 @@ class UnreliableLessons {
 
   @Lesson(id = "C08")
   void longDelays(@Peers(3) Cluster cluster) {
-    cluster.channel(Channel.labrpcLongDelays());
+    cluster.lossyChannel(Channel.labrpcLongDelays());
     PeerGroup.startEverywhere(cluster, 10);
     cluster.awaitAllDecided(10, cluster.majority());
     learnTheRest(cluster, 10);
@@ -153,7 +153,7 @@ class UnreliableLessons {
 
   @Lesson(id = "C12")
   void hostileNetwork(@Peers(5) Cluster cluster) {
-    cluster.channel(Channel.hostile());
+    cluster.lossyChannel(Channel.hostile());
     PeerGroup.startEverywhere(cluster, 8);
     cluster.awaitAllDecided(8, cluster.majority());
     learnTheRest(cluster, 8);

@@ -2,12 +2,19 @@ package paxoslab.junit;
 
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import paxoslab.diagnose.VirtualTime;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
+import paxoslab.rules.Severity;
+import paxoslab.sim.Channel;
 import paxoslab.sim.World;
+import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /**
@@ -15,8 +22,10 @@ import paxoslab.trace.TraceEvent;
  *
  * @param partial true if steps of the lesson are left out, so that nothing need hold
  * @param untried true if the lesson itself may be to blame for what its peers can't do
+ * @param lossy the channel, if it is {@linkplain LessonNetwork#lossyChannel lossy}; else null
  */
-record BoundedWait(World world, Supervisor supervisor, boolean partial, boolean untried) {
+record BoundedWait(
+    World world, Supervisor supervisor, boolean partial, boolean untried, @Nullable Channel lossy) {
   /** The limit of one wait: far beyond what a decision takes, and reached within seconds. */
   private static final int MOST_EVENTS = 200_000;
 
@@ -28,12 +37,16 @@ record BoundedWait(World world, Supervisor supervisor, boolean partial, boolean 
     stalls.begin(awaited);
     BooleanSupplier over =
         () -> awaited.getAsBoolean() || supervisor.load() > last || stalls.end(awaited);
-    long from = began;
-    do {
-      world.runUntil(over, from + LessonNetwork.micros(bound) - world.now());
-      supervisor.check();
-      from = Math.max(began, awaited.since());
-    } while (!over.getAsBoolean() && world.now() < from + LessonNetwork.micros(bound));
+    run(awaited, over, bound);
+    if (lossy != null && !over.getAsBoolean()) {
+      Finding slow = slow(awaited, bound, rule);
+      world.channel(Channel.reliable());
+      run(awaited, over, Collections.min(List.of(bound, Bounds.USUAL.decide())));
+      world.channel(lossy);
+      if (awaited.getAsBoolean()) {
+        supervisor.findings.add(slow);
+      }
+    }
     if (awaited.getAsBoolean()) {
       stalls.recovered();
     } else if (!partial) {
@@ -41,6 +54,7 @@ record BoundedWait(World world, Supervisor supervisor, boolean partial, boolean 
       long load = supervisor.load() - last + MOST_EVENTS;
       long micros = Math.min(Math.max(1, world.now() - began), LessonNetwork.micros(bound));
       boolean busy = load * LessonNetwork.micros(bound) / micros > MOST_EVENTS;
+      long from = Math.max(began, awaited.since());
       Duration waited = Duration.ofMillis((world.now() - from) / 1_000);
       if (untried && reachNoMajority(supervisor.events, first, world.peers())) {
         throw new LessonFailed(
@@ -52,6 +66,31 @@ record BoundedWait(World world, Supervisor supervisor, boolean partial, boolean 
       }
       supervisor.missed(rule, waited, awaited, first, busy);
     }
+  }
+
+  /** Runs until the wait is over, or its oldest open part has taken a bound from now. */
+  private void run(Awaited awaited, BooleanSupplier over, Duration bound) {
+    long began = world.now();
+    long from = began;
+    do {
+      world.runUntil(over, from + LessonNetwork.micros(bound) - world.now());
+      supervisor.check();
+      from = Math.max(began, awaited.since());
+    } while (!over.getAsBoolean() && world.now() < from + LessonNetwork.micros(bound));
+  }
+
+  private Finding slow(Awaited awaited, Duration bound, String rule) {
+    String text =
+        "%s after %s on a lossy network. It finished once the network was reliable."
+            .formatted(awaited.missing(), VirtualTime.of(LessonNetwork.micros(bound)));
+    RuleEntry warning =
+        RuleEntry.ofLab(
+            Severity.ADVICE,
+            rule,
+            "Lost messages should not delay progress for long.",
+            "the test",
+            "How long does a retry take, and which work does it repeat?");
+    return supervisor.finding(rule, text).asAdvice().by(warning);
   }
 
   /**

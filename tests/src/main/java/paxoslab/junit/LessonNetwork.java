@@ -69,13 +69,31 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
 
   /** Sets how the network treats messages from now on. */
   public void channel(Channel channel) {
-    player.step("channel", () -> world.channel(channel));
+    channel(channel, false);
   }
 
-  /** Sets a channel whose faults each seed switches on or off. */
+  /**
+   * Sets a channel that loses or delays messages at random. Bad luck can make correct code miss any
+   * time limit there. So a wait that reaches its limit makes the network reliable and goes on: it
+   * fails if that doesn't help, and only warns otherwise.
+   */
+  public void lossyChannel(Channel channel) {
+    channel(channel, true);
+  }
+
+  private void channel(Channel channel, boolean lossy) {
+    player.step(
+        "channel",
+        () -> {
+          world.channel(channel);
+          player.lossy = lossy ? channel : null;
+        });
+  }
+
+  /** Sets a {@linkplain #lossyChannel lossy channel} whose faults each seed switches on or off. */
   public void swarm() {
     player.catchUp();
-    channel(Channel.swarm(world.choices()));
+    lossyChannel(Channel.swarm(world.choices()));
   }
 
   /** Adds a rule that is asked before the channel's. */

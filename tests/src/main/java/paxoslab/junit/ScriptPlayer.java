@@ -1,5 +1,7 @@
 package paxoslab.junit;
 
+import org.jspecify.annotations.Nullable;
+import paxoslab.sim.Channel;
 import paxoslab.sim.World;
 import paxoslab.wire.Encoder;
 
@@ -18,6 +20,9 @@ final class ScriptPlayer {
 
   /** True if a rule of the lesson's own may tell the lesson what a call of {@code start} sends. */
   private boolean overheard;
+
+  /** The network's channel if it has random faults that a wait may end; else null. */
+  @Nullable Channel lossy;
 
   ScriptPlayer(World world, Supervisor supervisor, Script script) {
     this.world = world;

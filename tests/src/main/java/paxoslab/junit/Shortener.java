@@ -154,7 +154,9 @@ public final class Shortener {
       return List.of(finding.rule(), finding.cause());
     }
     boolean ofLesson = finding.rule().equals(Rules.LESSON.id());
-    return Stream.of(finding.where(), finding.cause(), ofLesson ? finding.text() : "")
+    // An expectation's text may have the numbers of its run; its question is always the same.
+    String expected = finding.law() == null ? finding.text() : finding.law().question();
+    return Stream.of(finding.where(), finding.cause(), ofLesson ? expected : "")
         .filter(Objects::nonNull)
         .findFirst()
         .map(what -> List.of(finding.rule(), what))

@@ -41,7 +41,7 @@ class AnyMomentLessons {
 
   @Lesson(id = "S03")
   void badNetwork(@Peers(3) Cluster cluster) {
-    cluster.channel(Channel.hostile());
+    cluster.lossyChannel(Channel.hostile());
     cluster.rule(Rule.crash(0.05, 2 * SOON_MICROS));
     askAgainAndAgain(cluster, 2, 6);
     settle(cluster, 0, 2);
@@ -61,7 +61,7 @@ class AnyMomentLessons {
 
   @Lesson(id = "S05")
   void forgetting(@Peers(3) Cluster cluster) {
-    cluster.channel(Channel.mitUnreliable());
+    cluster.lossyChannel(Channel.mitUnreliable());
     cluster.rule(Rule.crash(0.03, SOON_MICROS));
     for (int seq = 0; seq < 8; seq++) {
       askAgainAndAgain(cluster, seq, seq + 1, 2);
@@ -76,7 +76,7 @@ class AnyMomentLessons {
 
   @Lesson(id = "S06")
   void everybodyAgainAndAgain(@Peers(5) Cluster cluster) {
-    cluster.channel(Channel.hostile());
+    cluster.lossyChannel(Channel.hostile());
     cluster.rule(Rule.crash(0.05, 5 * SOON_MICROS));
     for (int round = 0; round < 5; round++) {
       askAgainAndAgain(cluster, 3, 2);

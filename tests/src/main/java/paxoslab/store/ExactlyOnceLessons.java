@@ -18,7 +18,7 @@ import paxoslab.sim.Latency;
 class ExactlyOnceLessons {
   @Lesson(id = "M01")
   void unreliable(@Servers(value = 3, clients = 5) Store store) {
-    store.channel(Channel.mitUnreliable());
+    store.lossyChannel(Channel.mitUnreliable());
     ClientGroup.appendMarks(store, "k", 10);
     store.await();
     ClientGroup.read(store, 0, "k");
@@ -111,14 +111,14 @@ class ExactlyOnceLessons {
 
   @Lesson(id = "M07")
   void messagesOvertakeEachOther(@Servers(value = 5, clients = 4) Store store) {
-    store.channel(Channel.labrpcLongReordering());
+    store.lossyChannel(Channel.labrpcLongReordering());
     ClientGroup.mix(store, 8, 2);
     store.await();
   }
 
   @Lesson(id = "M08")
   void everythingAtOnce(@Servers(value = 3, clients = 4) Store store) {
-    store.channel(Channel.hostile());
+    store.lossyChannel(Channel.hostile());
     ClientGroup.mix(store, 8, 2);
     store.await();
     ClientGroup.readAtEach(store, 0, List.of(0, 1, 2), "k0");
@@ -149,7 +149,7 @@ class ExactlyOnceLessons {
   void readIsNotRepeated(@Servers(value = 3, clients = 2) Store store) {
     // A retried get may not return a value from before it was called.
     Client reader = store.client(1);
-    store.channel(Channel.hostile());
+    store.lossyChannel(Channel.hostile());
     for (int i = 0; i < 8; i++) {
       store.client(0).append("k", ClientGroup.mark(0, i));
       store.await();

@@ -129,7 +129,7 @@ class PartitionedStoreLessons {
 
   @Lesson(id = "N08")
   void repartitionsUnderLoadAndLoss(@Servers(value = 5, clients = 10) Store store) {
-    store.channel(Channel.mitUnreliable());
+    store.lossyChannel(Channel.mitUnreliable());
     ClientGroup.mix(store, 12, 3);
     repartition(store, 25);
     store.await();

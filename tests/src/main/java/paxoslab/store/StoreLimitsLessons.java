@@ -94,7 +94,7 @@ class StoreLimitsLessons {
     store.await();
     store.run(seconds(3));
     int before = store.tasksAlive();
-    store.channel(Channel.mitUnreliable());
+    store.lossyChannel(Channel.mitUnreliable());
     ClientGroup.appendMarks(store, "m", 20);
     store.await();
     store.channel(Channel.reliable());

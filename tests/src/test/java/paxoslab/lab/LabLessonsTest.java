@@ -17,6 +17,7 @@ import paxoslab.junit.LessonRunner;
 import paxoslab.junit.ProjectRoot;
 import paxoslab.junit.RunOptions;
 import paxoslab.junit.SeedRun;
+import paxoslab.junit.Shortener;
 import paxoslab.rules.Cause;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Finding;
@@ -30,7 +31,7 @@ class LabLessonsTest {
       import lock.api.LockUser;
       import lock.api.SwapArgs;
       import paxoslab.junit.*;
-      import paxoslab.sim.Verdict;
+      import paxoslab.sim.*;
 
       class MoreLessons {
         @Lesson(id = "Y01")
@@ -50,6 +51,39 @@ class LabLessonsTest {
         @Lesson(id = "Y02", points = 4)
         void nothingIsForbidden(@Servers(value = 1, clients = 1) Service<LockUser> service) {
           service.run(java.time.Duration.ofSeconds(1));
+        }
+
+        @Lesson(id = "Y03")
+        void badLuck(@Servers(value = 1, clients = 1) Service<LockUser> service) {
+          service.lossyChannel(Channel.reliable().with(Rule.loseRequests(1)));
+          service.client(0).ask(c -> c.swap("a"));
+          service.await();
+          service.client(0).ask(c -> c.swap("b"));
+          service.run(java.time.Duration.ofSeconds(5));
+          service.expect(!service.client(0).isFree(), "the channel is lossy again");
+        }
+
+        @Lesson(id = "Y04")
+        void deadServer(@Servers(value = 1, clients = 1) Service<LockUser> service) {
+          service.lossyChannel(Channel.hostile());
+          service.kill(0);
+          service.client(0).ask(c -> c.swap("a"));
+          service.await();
+        }
+
+        @Lesson(id = "Y05")
+        void plannedLoss(@Servers(value = 1, clients = 1) Service<LockUser> service) {
+          service.lossyChannel(Channel.hostile());
+          service.channel(Channel.reliable().with(Rule.loseRequests(1)));
+          service.client(0).ask(c -> c.swap("a"));
+          service.await();
+        }
+
+        @Lesson(id = "Y06")
+        void sameQuestion(@Servers(value = 1, clients = 1) Service<LockUser> service) {
+          service.client(0).ask(c -> c.swap("b"));
+          service.await();
+          service.expect(false, "another text", "Who swaps?");
         }
       }
       """;
@@ -96,6 +130,25 @@ class LabLessonsTest {
     Finding finding = play("reference", "Y01").firstFailure().orElseThrow().failure().orElseThrow();
     assertThat(finding.rule()).isEqualTo("lesson");
     assertThat(Cause.question(finding.ruleInWords(), finding.cause())).isEqualTo("Who swaps?");
+  }
+
+  private Finding failure(String id) {
+    return play("reference", id).firstFailure().flatMap(SeedRun::failure).orElseThrow();
+  }
+
+  @Test
+  void expectationsWithTheSameQuestionAreOneMistake() {
+    assertThat(Shortener.mistake(failure("Y06"))).isEqualTo(Shortener.mistake(failure("Y01")));
+  }
+
+  @Test
+  void timeLimitOnALossyChannelOnlyWarnsIfAReliableOneHelps() {
+    LessonResult slow = play("reference", "Y03");
+
+    assertThat(slow.passed()).isTrue();
+    assertThat(slow.runs().get(0).advice()).extracting(Finding::rule).containsExactly("progress");
+    assertThat(failure("Y04").rule()).isEqualTo("progress");
+    assertThat(failure("Y05").rule()).as("on another channel").isEqualTo("progress");
   }
 
   @Test
