@@ -27,12 +27,16 @@ final class KvLaws {
     Map<String, Latest> latest = new HashMap<>();
     Set<Operation> answered = new HashSet<>();
     return Law.of(
-            "operation-number", "Each operation has one number, and keeps it until the answer.")
+            "operation-number",
+            "Each put and append has its own number, and keeps it until the answer.")
         .from("handout, Exactly once")
         .asks("When does {p} choose a new number, and when not?")
         .sends(
             Operation.class,
             (now, asked) -> {
+              if (asked.kind() == Kind.GET) {
+                return; // It changes nothing, so servers need not tell a retry from a new one.
+              }
               Latest its = latest.get(now.node());
               if (its == null || its.operation().opId() < asked.opId()) {
                 latest.put(now.node(), new Latest(asked, now));

@@ -18,8 +18,13 @@ final class ConfirmedSnapshots {
    */
   private record Overtaken(int sent, int own, Moment since) {}
 
-  /** By follower and snapshot: the first answer. */
-  private final Map<List<Object>, Moment> confirmed = new HashMap<>();
+  private record Confirmed(int index, Moment since) {}
+
+  /**
+   * By follower and term: the first answer to a snapshot, until the leader goes on after it, or a
+   * refusal sends it back. A correct leader may then send the same snapshot again.
+   */
+  private final Map<List<Object>, Confirmed> confirmed = new HashMap<>();
 
   /** By follower and term, until the leader next sends what that follower can take. */
   private final Map<List<Object>, Overtaken> overtaken = new HashMap<>();
@@ -45,9 +50,18 @@ final class ConfirmedSnapshots {
                 all.overtaken.computeIfPresent(
                     List.of(now.other(), args.term()),
                     (any, its) -> args.prevLogIndex() < its.own() ? null : its))
+        .sends(
+            EntriesArgs.class,
+            (now, args) ->
+                all.confirmed.computeIfPresent(
+                    List.of(now.other(), args.term()),
+                    (any, its) -> args.prevLogIndex() >= its.index() ? null : its))
         .receivesAnswer(
             EntriesArgs.class,
             (now, args, reply) -> {
+              if (!reply.ok()) {
+                all.confirmed.remove(List.of(now.other(), args.term()));
+              }
               Overtaken its = all.overtaken.get(List.of(now.other(), args.term()));
               if (its != null
                   && !reply.ok()
@@ -74,8 +88,11 @@ final class ConfirmedSnapshots {
   }
 
   private void hears(Moment now, SnapshotArgs args) {
-    confirmed.putIfAbsent(List.of(now.other(), SnapshotLaws.heartbeat(args)), now);
     int sent = args.snapshot().lastIncludedIndex();
+    confirmed.merge(
+        List.of(now.other(), args.term()),
+        new Confirmed(sent, now),
+        (old, its) -> its.index() > old.index() ? its : old);
     int own = SnapshotLaws.onDisk(now).lastIncludedIndex();
     if (own > sent) {
       overtaken.put(List.of(now.other(), args.term()), new Overtaken(sent, own, now));
@@ -84,8 +101,11 @@ final class ConfirmedSnapshots {
 
   private void sends(Moment now, SnapshotArgs args) {
     overtaken.remove(List.of(now.other(), args.term()));
-    Moment since = confirmed.get(List.of(now.other(), SnapshotLaws.heartbeat(args)));
-    if (since != null && isLongAfter(now, since)) {
+    Confirmed its = confirmed.get(List.of(now.other(), args.term()));
+    if (its != null
+        && its.index() == args.snapshot().lastIncludedIndex()
+        && isLongAfter(now, its.since())) {
+      Moment since = its.since();
       now.step("%d ms later, {p} sends the same snapshot again", now.millisSince(since))
           .label("sends it again")
           .breaks(

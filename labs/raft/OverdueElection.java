@@ -101,6 +101,9 @@ final class OverdueElection {
               if (reply.term() > args.term()) {
                 String what = "%s let messages of %s reset its timer, although their term %d was over";
                 all.ignores(now, what.formatted(now.node(), now.other(), args.term()));
+              } else if (args.term() < all.of(now).term) {
+                // It follows this leader, also if it has disregarded candidates of later terms.
+                all.resets(now, args.term(), Deed.FOLLOWED);
               }
             })
         .answers(

@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 
-/** Servers that wait as long as each other before they stand, or one that always waits as long. */
+/**
+ * Servers that wait as long as each other before they stand, or one that always waits as long.
+ * Chance can do that too, so this is a warning, unless it is why a run has no leader.
+ */
 final class RandomTimeout {
   /** Two random timers hardly ever meet in so many terms, even if they tick ten times a second. */
   private static final int TERMS = 7;
@@ -25,6 +29,9 @@ final class RandomTimeout {
 
   /** A candidate that waits for its calls to fail needs so many milliseconds in each term. */
   private static final int CALL = 495;
+
+  /** Split votes explain a run without a leader if the last one is at most so many ms ago. */
+  private static final int RECENT = 2_000;
 
   /** The clue to a line that chooses a timeout. */
   private static final String[] DRAWS = {"random", "timeout=", "millis"};
@@ -40,6 +47,11 @@ final class RandomTimeout {
 
   private final Map<String, List<Wait>> waits = new HashMap<>();
 
+  /** Two servers have stood together in several terms, up to this moment. */
+  private record Split(Moment now, String other, int term, List<Map<String, Moment>> terms) {}
+
+  private @Nullable Split latest;
+
   private RandomTimeout() {}
 
   static Law law() {
@@ -49,6 +61,8 @@ final class RandomTimeout {
             "A server draws a new election timeout each time, so that others don't stand at the"
                 + " same time.")
         .from("Raft, section 5.2")
+        .asAdvice()
+        .stalls(all::stalled)
         .asks("When does {p} draw its timeout, and who wins if two servers always stand together?")
         .receives(EntriesArgs.class, (now, args) -> all.reset.put(now.node(), now))
         .receives(
@@ -85,7 +99,17 @@ final class RandomTimeout {
         .filter(other -> terms.stream().allMatch(its -> met(now.node(), other, its)))
         .filter(other -> isSteady(terms.stream().map(its -> its.get(other)).toList()))
         .findFirst()
-        .ifPresent(other -> together(now, other, term, terms));
+        .ifPresent(
+            other -> {
+              latest = new Split(now, other, term, terms);
+              together(now, other, term, terms);
+            });
+  }
+
+  private void stalled(Moment end) {
+    if (latest != null && end.millisSince(latest.now()) < RECENT) {
+      together(latest.now(), latest.other(), latest.term(), latest.terms());
+    }
   }
 
   private static void together(

@@ -13,7 +13,6 @@ import paxoslab.lab.ServerLogs;
 import paxoslab.lab.ServerLogs.Place;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
-import raft.api.WriteArgs;
 
 /**
  * A voter that refuses good candidates in one term after another: then nobody may ever lead. One
@@ -29,7 +28,12 @@ final class RefusedVotes {
   private final Map<String, Map<Integer, Moment>> refusals = new HashMap<>();
 
   private final Set<List<Object>> voted = new HashSet<>();
-  private final Map<String, Set<WriteArgs>> asked = new HashMap<>();
+
+  /**
+   * By server: where its log may end if it has entries that no message shows. A leader may add any
+   * number, and send them to nobody; its next request for votes says how many.
+   */
+  private final Map<String, Place> unsent = new HashMap<>();
 
   private record Given(int term, String candidate, Moment since) {}
 
@@ -52,10 +56,15 @@ final class RefusedVotes {
         .sends(VoteArgs.class, votes::votes)
         .receives(EntriesArgs.class, (now, args) -> votes.refusals.remove(now.node()))
         .restarts(now -> votes.refusals.remove(now.node()))
-        .receives(
-            WriteArgs.class,
-            (now, write) ->
-                votes.asked.computeIfAbsent(now.node(), any -> new HashSet<>()).add(write))
+        .sends(VoteArgs.class, (now, own) -> votes.unsent.put(now.node(), LogLaws.end(own)))
+        .sends(EntriesArgs.class, (now, args) -> votes.mayLead(now, args.term()))
+        .receivesAnswer(
+            VoteArgs.class,
+            (now, own, reply) -> {
+              if (reply.ok() && !now.other().equals(now.node())) {
+                votes.mayLead(now, own.term());
+              }
+            })
         .answers(
             VoteArgs.class,
             (now, vote, reply) -> {
@@ -77,12 +86,15 @@ final class RefusedVotes {
             && !vote.candidateId().equals(now.node());
   }
 
+  private void mayLead(Moment now, int term) {
+    Place any = new Place(Integer.MAX_VALUE, term);
+    unsent.merge(now.node(), any, (old, its) -> old.isBehind(its) ? its : old);
+  }
+
   private void refused(Moment now, VoteArgs vote) {
     Place end = new Place(vote.lastLogIndex(), vote.lastLogTerm());
     Place own = logs.latestSeenBy(now.node());
-    boolean mayHaveMore =
-        asked.getOrDefault(now.node(), Set.of()).stream()
-            .anyMatch(write -> logs.entriesOf(RaftLaws.operation(write)).isEmpty());
+    boolean mayHaveMore = end.isBehind(unsent.getOrDefault(now.node(), own));
     if (voted.contains(List.of(now.node(), vote.term())) || end.isBehind(own) || mayHaveMore) {
       return;
     }

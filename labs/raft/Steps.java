@@ -14,22 +14,24 @@ import raft.api.Writer;
 
 /** Steps that several lessons take, and questions about their leader. */
 public final class Steps {
-  /** Some ten elections: with random timeouts, one of them succeeds. */
-  private static final int PATIENCE_MILLIS = 5_000;
+  /** Some twenty elections: with random timeouts one succeeds, even if timers are coarse. */
+  private static final int TO_ELECT_MILLIS = 10_000;
+
+  private static final int TO_LOG_MILLIS = 5_000;
 
   private static final int STEP_MILLIS = 20;
 
   private Steps() {}
 
-  private static void runUntil(Service<Writer> raft, BooleanSupplier done) {
-    for (int waited = 0; waited < PATIENCE_MILLIS && !done.getAsBoolean(); waited += STEP_MILLIS) {
+  private static void runUntil(Service<Writer> raft, int most, BooleanSupplier done) {
+    for (int waited = 0; waited < most && !done.getAsBoolean(); waited += STEP_MILLIS) {
       raft.run(millis(STEP_MILLIS));
     }
   }
 
   /** Waits for a leader in a term above this one, and returns its index. */
   public static int leaderAfter(int term, Service<Writer> raft) {
-    runUntil(raft, () -> term(raft) > term);
+    runUntil(raft, TO_ELECT_MILLIS, () -> term(raft) > term);
     int stood = raft.latest(VoteArgs.class).map(VoteArgs::term).orElse(0);
     raft.expect(
         raft.requests() > 0,
@@ -40,7 +42,7 @@ public final class Steps {
             .orElse("nobody gave any of them a vote");
     raft.expect(
         term(raft) > term,
-        "no leader was elected within 5 s%s: %s"
+        "no leader was elected within 10 s%s: %s"
             .formatted(
                 term == 0 ? "" : " after that of term " + term,
                 stood > term
@@ -92,6 +94,7 @@ public final class Steps {
     raft.client(client).ask(c -> c.write(word));
     runUntil(
         raft,
+        TO_LOG_MILLIS,
         () ->
             raft.latest(
                     EntriesArgs.class,

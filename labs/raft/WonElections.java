@@ -24,6 +24,10 @@ final class WonElections {
     private @Nullable Moment won;
     private @Nullable Moment toItself;
     private boolean leads;
+
+    /** It has gone on leading after its first heartbeat to itself. */
+    private boolean wentOn;
+
     private boolean over;
 
     Election(int term) {
@@ -32,6 +36,9 @@ final class WonElections {
   }
 
   private final Map<String, Election> elections = new TreeMap<>();
+
+  /** By server: the latest term that others have told it of. */
+  private final Map<String, Integer> known = new TreeMap<>();
 
   private WonElections() {}
 
@@ -89,7 +96,11 @@ final class WonElections {
               Election its = all.elections.get(now.node());
               if (its != null && args.term() == its.term) {
                 its.leads = true;
-                its.toItself = now.other().equals(now.node()) ? now : its.toItself;
+                if (its.toItself != null) {
+                  its.wentOn |= now.millisSince(its.toItself) > TO_BEGIN.toMillis();
+                } else if (now.other().equals(now.node())) {
+                  its.toItself = now;
+                }
               }
             })
         .sends(VoteArgs.class, all::stands)
@@ -102,6 +113,7 @@ final class WonElections {
   }
 
   private void learns(Moment now, int term) {
+    known.merge(now.node(), term, Math::max);
     Election its = elections.get(now.node());
     if (its != null && term > its.term && !its.over) {
       silent(now, its);
@@ -127,7 +139,11 @@ final class WonElections {
     if (its != null && its.term >= vote.term()) {
       return;
     }
-    if (its != null && its.toItself != null && !its.over && !its.followers.isEmpty()) {
+    if (its != null
+        && its.toItself != null
+        && !its.wentOn
+        && !its.over
+        && !its.followers.isEmpty()) {
       now.step("{p} stands for election again, although it knows of no later term")
           .breaks(
               "%s stepped down at its own heartbeat: it led term %d, sent one to itself, and stood for election again, although nobody had told it of a later term."
@@ -136,6 +152,9 @@ final class WonElections {
     } else if (its != null && !its.over) {
       silent(now, its);
     }
-    elections.put(now.node(), new Election(vote.term()));
+    Election next = new Election(vote.term());
+    // A later term may have begun while the candidate waited for its disk.
+    next.over = known.getOrDefault(now.node(), 0) > vote.term();
+    elections.put(now.node(), next);
   }
 }

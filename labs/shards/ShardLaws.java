@@ -256,7 +256,10 @@ final class ShardLaws {
     }
   }
 
-  /** A group may remember the answer to an operation that it got while it owned the shard. */
+  /**
+   * A group may remember the answer to an operation that it got while it owned the shard. And if
+   * the shard comes back, one server may serve it before another one has confirmed its arrival.
+   */
   private void answered(Moment now, Operation operation, StoreReply answer) {
     int shard = Config.shardOf(operation.key());
     HandOver handOver = owners.get(shard);
@@ -264,6 +267,7 @@ final class ShardLaws {
     if (answer.ok()
         && handOver != null
         && handOver.to() != groupOf(now)
+        && arrivals.getOrDefault(List.of(shard, groupOf(now)), 0) <= handOver.config()
         && asked != null
         && asked.follows(handOver.moment())) {
       now.step("{p} still answers {other} for that shard")

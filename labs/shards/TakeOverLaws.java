@@ -122,12 +122,12 @@ final class TakeOverLaws {
             })
         .answers(PutArgs.class, this::wrote)
         .answers(AppendArgs.class, this::wrote)
-        .sends(GiveArgs.class, (now, give) -> give.shards().forEach(s -> leaves(now, s)))
+        .sends(GiveArgs.class, (now, give) -> give.shards().forEach(s -> leaves(now, give.config(), s)))
         .answers(
             FetchArgs.class,
             (now, fetch, answer) -> {
               fetched.addAll(fetch.shards());
-              answer.shards().forEach(shard -> leaves(now, shard));
+              answer.shards().forEach(shard -> leaves(now, fetch.config(), shard));
             })
         .answers(GetArgs.class, this::readWithoutKeys)
         .answers(GetArgs.class, this::readTooEarly);
@@ -135,11 +135,13 @@ final class TakeOverLaws {
 
   /**
    * Only a swap or a put of "" can empty a key, so a group that hands over fewer keys with values
-   * than it got never had them.
+   * than it got never had them. A server that lags behind may repeat an earlier hand-over.
    */
-  private void leaves(Moment now, Shard shard) {
+  private void leaves(Moment now, int config, Shard shard) {
     List<Taken> all = taken.getOrDefault(shard.number(), List.of());
-    if (all.isEmpty() || !isOf(all.get(0).give().to(), now)) {
+    if (all.isEmpty()
+        || !isOf(all.get(0).give().to(), now)
+        || config < all.get(0).give().config()) {
       return;
     }
     Taken its = all.get(0);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,6 +64,14 @@ class LabsTest {
   @Test
   void theseAreThere() {
     assertThat(labs()).contains("backup", "counter", "raft", "shards");
+  }
+
+  @ParameterizedTest
+  @MethodSource("labs")
+  void handoutLinksToTheRulesOnPointsAndSeeds(String name) {
+    assertThat(Labs.find(name, ROOT).folder().resolve("handout.md"))
+        .content(StandardCharsets.UTF_8)
+        .contains("(../../handout.md#12-");
   }
 
   /** A course may have all of them, and names lessons by their ids alone. */
@@ -128,7 +137,8 @@ class LabsTest {
     FaultTrial trial = new FaultTrial(lab.referenceAsStudents(ROOT), LessonMethod.of(lab));
     List<FaultFile> played = Nightly.IS_ON ? faults : faults.subList(0, 1);
     assertThat(new FaultRound(trial).play(played, false, verdict -> {}))
-        .allMatch(FaultVerdict::asDemanded);
+        .allMatch(FaultVerdict::asDemanded)
+        .noneMatch(FaultVerdict::isOutdated);
   }
 
   @ParameterizedTest

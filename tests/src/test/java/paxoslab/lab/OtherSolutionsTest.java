@@ -3,57 +3,93 @@ package paxoslab.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import paxoslab.faults.FaultFile;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.AnyOperations;
 import paxoslab.junit.LessonMethod;
 import paxoslab.junit.LessonRunner;
 import paxoslab.junit.Nightly;
 import paxoslab.junit.ProjectRoot;
+import paxoslab.junit.SeedRun;
+import paxoslab.rules.LabRules;
+import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
+import paxoslab.solution.Sources;
+import paxoslab.trace.Finding;
 
 /**
- * No lesson and no law of a lab accuses a correct solution, whatever its style: the staff's, and
- * those in the folders of {@code src/test/labs/LAB}. A usual build plays every fourth lesson.
+ * A correct solution passes all tests of its lab, whatever its style.
+ *
+ * <p>Each folder in {@code src/test/labs/LAB} holds the classes in which a solution differs from
+ * the reference. Each {@code .txt} file there is a variant of that solution: edits in the format of
+ * a fault file, whose rule is not used. A usual build runs every fourth test, and no variants.
  */
 class OtherSolutionsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final Path ALL = ROOT.resolve("tests/src/test/labs");
+  private static final String VARIANT = ".txt";
 
-  /** Such as {@code raft/tasks}. */
-  static List<String> solutions() {
-    return folders(ALL).stream()
-        .flatMap(lab -> folders(lab).stream())
-        .map(style -> ALL.relativize(style).toString().replace('\\', '/'))
-        .toList();
+  /** Such as {@code raft/tasks} and {@code raft/reference/batches.txt}. */
+  static List<String> solutions() throws IOException {
+    try (Stream<Path> files = Files.walk(ALL)) {
+      return files
+          .filter(file -> isJava(file) || (Nightly.IS_ON && file.toString().endsWith(VARIANT)))
+          .map(file -> isJava(file) ? file.getParent() : file)
+          .map(solution -> ALL.relativize(solution).toString().replace('\\', '/'))
+          .distinct()
+          .sorted()
+          .toList();
+    }
   }
 
-  private static List<Path> folders(Path parent) {
-    try (Stream<Path> files = Files.list(parent)) {
-      return files.filter(Files::isDirectory).sorted().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  private static boolean isJava(Path file) {
+    return file.toString().endsWith(".java");
+  }
+
+  private static InstalledLab labOf(String solution) {
+    return Labs.find(solution.substring(0, solution.indexOf('/')), ROOT);
+  }
+
+  /** The solution, as one of its own lab or of the lab which that one continues. */
+  private static Solution compile(String solution, InstalledLab lab) throws IOException {
+    Path path = ALL.resolve(solution);
+    boolean variant = solution.endsWith(VARIANT);
+    Map<String, String> files = new TreeMap<>(labOf(solution).referenceAsStudents(ROOT).files());
+    for (Path file : HarnessCompiler.sources(variant ? path.getParent() : path)) {
+      files.put(file.getFileName().toString(), Files.readString(file));
     }
+    Sources reference = lab.referenceAsStudents(ROOT);
+    return SolutionCompiler.compile(
+        reference.with(solution, variant ? FaultFile.read(path).apply(files) : files));
   }
 
   @ParameterizedTest
   @MethodSource("solutions")
-  void correctSolutionIsNeverAccused(String solution) {
-    InstalledLab lab = Labs.find(solution.substring(0, solution.indexOf('/')), ROOT);
-    int seeds = Math.max(1, Integer.getInteger("lab.random.runs", 100) / 100);
+  void correctSolutionPasses(String solution) throws IOException {
+    InstalledLab lab = labOf(solution);
+    passes(solution, lab);
+    if (Nightly.IS_ON && !lab.origin().equals(lab.folder())) {
+      passes(solution, Labs.find(lab.kit().origin(), ROOT));
+    }
+  }
+
+  private static void passes(String solution, InstalledLab lab) throws IOException {
+    int seeds = Math.max(1, Integer.getInteger("lab.random.runs", 100) / 500);
     try (CarrierPool pool = new CarrierPool()) {
-      LessonRunner runner =
-          new LessonRunner(
-              SolutionCompiler.compile(lab.sources(ALL.resolve(solution).toString(), ROOT)), pool);
+      LessonRunner runner = new LessonRunner(compile(solution, lab), pool);
       List<LessonMethod> lessons = new ArrayList<>(LessonMethod.of(lab));
       lessons.add(AnyOperations.of(lab));
       Set<String> crashing = AnyOperations.crashing(lab, runner);
@@ -67,5 +103,36 @@ class OtherSolutionsTest {
             .allSatisfy(run -> assertThat(run.failure()).as("seed " + run.seed()).isEmpty());
       }
     }
+  }
+
+  private static SeedRun run(String solution, String name, String id, long seed)
+      throws IOException {
+    InstalledLab lab = Labs.find(name, ROOT);
+    try (CarrierPool pool = new CarrierPool()) {
+      return new LessonRunner(compile(solution, lab), pool).run(FaultyRun.lesson(lab, id), seed);
+    }
+  }
+
+  /** In each of these runs a correct solution does something that looks like a bug. */
+  @ParameterizedTest
+  @CsvSource({
+    "snapshots/reference/leader-disregards.txt, raft, T06, 2",
+    "snapshots/keeps-its-leader/probes-first.txt, snapshots, U10, 1",
+    "snapshots/reference/spare-snapshot.txt, snapshots, U01, 1",
+    "raft/reference/beats-itself.txt, raft, T04, 1",
+    "kv/plain-gets/unnumbered-gets.txt, kv, J01, 3",
+    "counter/reference/doubles-its-pauses.txt, counter, Z07, 1",
+  })
+  void runThatOnlySeemsWrongPasses(String solution, String lab, String id, long seed)
+      throws IOException {
+    assertThat(run(solution, lab, id, seed).failure()).isEmpty();
+  }
+
+  @Test
+  void operationThatIsLateOnlyOnALossyNetworkIsAWarning() throws IOException {
+    SeedRun run = run("shards/retries-through-log", "shards", "W16", 7);
+
+    assertThat(run.failure()).isEmpty();
+    assertThat(run.advice()).extracting(Finding::rule).contains(LabRules.PROGRESS.id());
   }
 }

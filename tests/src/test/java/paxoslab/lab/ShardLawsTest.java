@@ -14,7 +14,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
 
-/** The laws of the sharded store, in a run in which g1b hands over a copy that lacks a write. */
+/** The laws of the sharded store. Nodes 3 to 5 are group 1, 6 to 8 group 2, and 9 is c0. */
 class ShardLawsTest {
   private static final String RECORD = "{\"type\":\"%s\",\"fields\":{%s}}";
   private static final String NUMBER = "\"%s\":{\"type\":\"int\",\"value\":%d}";
@@ -38,35 +38,35 @@ class ShardLawsTest {
               + ","
               + LIST.formatted("owners", ""));
 
-  private static final String GIVE =
-      RECORD.formatted(
-          "GiveArgs",
-          NUMBER.formatted("config", 1)
-              + ","
-              + NUMBER.formatted("from", 1)
-              + ","
-              + NUMBER.formatted("to", 2)
-              + ","
-              + LIST.formatted(
-                  "shards",
-                  RECORD.formatted(
-                      "Shard",
-                      NUMBER.formatted("number", 0)
-                          + ","
-                          + LIST.formatted("entries", "")
-                          + ","
-                          + LIST.formatted("finished", "")
-                          + ","
-                          + LIST.formatted("open", ""))));
+  private static final String TAKEN = RECORD.formatted("GiveReply", "\"ok\":true");
+  private static final String DONE = RECORD.formatted("StoreReply", "\"ok\":true,\"value\":\"\"");
+
+  /** One of two groups hands shard 0 to the other one. */
+  private static String give(int config, int from, String entries) {
+    String shard =
+        String.join(
+            ",",
+            NUMBER.formatted("number", 0),
+            LIST.formatted("entries", entries),
+            LIST.formatted("finished", ""),
+            LIST.formatted("open", ""));
+    return RECORD.formatted(
+        "GiveArgs",
+        String.join(
+            ",",
+            NUMBER.formatted("config", config),
+            NUMBER.formatted("from", from),
+            NUMBER.formatted("to", 3 - from),
+            LIST.formatted("shards", RECORD.formatted("Shard", shard))));
+  }
 
   @TempDir Path folder;
 
-  /** The report's sentence if g1a's log has these entries, in their order. */
+  /** The report's sentence if g1b hands over a copy that lacks a write, and g1a has this log. */
   private String report(String... log) throws IOException {
     List<String> events = new ArrayList<>();
     String query = RECORD.formatted("QueryArgs", NUMBER.formatted("number", 1));
     String answer = RECORD.formatted("QueryReply", "\"config\":" + CONFIG);
-    String done = RECORD.formatted("StoreReply", "\"ok\":true,\"value\":\"\"");
     events.add("\"send\"," + MESSAGE.formatted(0, 3, 0) + "\"msg\":" + query);
     events.add("\"deliver\"," + MESSAGE.formatted(0, 3, 0) + "\"send\":0");
     events.add("\"reply\"," + MESSAGE.formatted(0, 0, 3) + "\"cause\":1,\"msg\":" + answer);
@@ -77,8 +77,14 @@ class ShardLawsTest {
       String chosen = "\"result\",\"peer\":3,\"op\":\"status\",\"seq\":%d,\"fate\":\"chosen\"";
       events.add(chosen.formatted(seq) + ",\"cause\":5,\"value\":" + log[seq]);
     }
-    events.add("\"reply\"," + MESSAGE.formatted(1, 3, 9) + "\"cause\":5,\"msg\":" + done);
-    events.add("\"send\"," + MESSAGE.formatted(2, 4, 6) + "\"msg\":" + GIVE);
+    events.add("\"reply\"," + MESSAGE.formatted(1, 3, 9) + "\"cause\":5,\"msg\":" + DONE);
+    events.add("\"send\"," + MESSAGE.formatted(2, 4, 6) + "\"msg\":" + give(1, 1, ""));
+    List<Finding> findings = findings(events);
+    assertThat(findings).hasSize(1);
+    return findings.get(0).text();
+  }
+
+  private List<Finding> findings(List<String> events) throws IOException {
     List<String> lines = new ArrayList<>();
     Path recorded = ProjectRoot.ofProcess().resolve("labs/shards/gallery/append-twice.jsonl");
     lines.add(Files.readAllLines(recorded).get(0));
@@ -89,8 +95,18 @@ class ShardLawsTest {
     List<Finding> findings = new ArrayList<>();
     InstalledLab lab = Labs.find("shards", ProjectRoot.ofProcess());
     run.events().forEach(lab.checks(run.header(), findings::add));
-    assertThat(findings).hasSize(1);
-    return findings.get(0).text();
+    return findings;
+  }
+
+  /** Adds a request that arrives, and its reply unless that is "". */
+  private static void call(List<String> events, int from, int to, String request, String reply) {
+    int send = events.size();
+    events.add("\"send\"," + MESSAGE.formatted(send, from, to) + "\"msg\":" + request);
+    events.add("\"deliver\"," + MESSAGE.formatted(send, from, to) + "\"send\":" + send);
+    if (!reply.isEmpty()) {
+      String cause = "\"cause\":%d,\"msg\":".formatted(send + 1);
+      events.add("\"reply\"," + MESSAGE.formatted(send, to, from) + cause + reply);
+    }
   }
 
   @Test
@@ -106,5 +122,31 @@ class ShardLawsTest {
         .doesNotContain("still answered")
         .contains("g1a had answered");
     assertThat(report(APPEND)).doesNotContain("still answered");
+  }
+
+  @Test
+  void aGroupMayServeAShardThatCameBackBeforeItHasRepliedToTheGiver() throws IOException {
+    List<String> gone = new ArrayList<>();
+    call(gone, 3, 6, give(1, 1, ""), TAKEN);
+    List<String> back = new ArrayList<>(gone);
+    call(back, 6, 3, give(2, 2, ""), "");
+    call(back, 9, 4, APPEND, DONE);
+    call(gone, 9, 4, APPEND, DONE);
+
+    assertThat(findings(back)).isEmpty();
+    assertThat(findings(gone)).extracting(Finding::rule).containsExactly("former-owner");
+  }
+
+  @Test
+  void aServerThatLagsMayRepeatAnEarlierHandOver() throws IOException {
+    List<String> repeated = new ArrayList<>();
+    String entry = RECORD.formatted("Shard$Entry", "\"key\":\"a\",\"value\":\"1\"");
+    call(repeated, 6, 3, give(2, 2, entry), TAKEN);
+    List<String> later = new ArrayList<>(repeated);
+    call(repeated, 4, 6, give(1, 1, ""), "");
+    call(later, 4, 6, give(3, 1, ""), "");
+
+    assertThat(findings(repeated)).isEmpty();
+    assertThat(findings(later)).extracting(Finding::rule).containsExactly("keys-arrive");
   }
 }

@@ -1,0 +1,41 @@
+package paxoslab.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.junit.LessonMethod;
+import paxoslab.junit.ProjectRoot;
+import paxoslab.lab.InstalledLab;
+import paxoslab.lab.Labs;
+import paxoslab.rules.Severity;
+
+/** A course's fault files keep working when a lab names a cause, or turns a rule into a warning. */
+class OutdatedFaultsTest {
+  @ParameterizedTest
+  @CsvSource({
+    "backup, view-service-names-no-backup, V02, lesson, true, true",
+    "backup, view-service-names-no-backup, V02, view-ends, true, false",
+    "backup, view-service-names-no-backup, V02, ready-first, false, false",
+    "raft, entries-wait-for-the-heartbeat, T11, lesson, true, true",
+    "raft, timeout-is-drawn-once, T06, random-timeout, true, true",
+    "counter, server-adds-each-time, Z04, progress, false, false",
+  })
+  void faultThatNamesThisRuleAsHard(
+      String name, String bug, String id, String rule, boolean noticed, boolean outdated) {
+    Path root = ProjectRoot.ofProcess();
+    InstalledLab lab = Labs.find(name, root);
+    List<FaultFile.Edit> edits = FaultFile.read(lab.faults().resolve(bug + ".fault")).edits();
+    List<LessonMethod> lesson =
+        LessonMethod.of(lab).stream().filter(one -> one.id().equals(id)).toList();
+
+    FaultVerdict verdict =
+        new FaultTrial(lab.referenceAsStudents(root), lesson)
+            .run(new FaultFile(bug, "A bug", rule, Severity.HARD, id, edits), true);
+
+    assertThat(verdict.asDemanded()).isEqualTo(noticed);
+    assertThat(verdict.isOutdated()).isEqualTo(outdated);
+  }
+}
