@@ -431,7 +431,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Part B of the lab instead of part A: mvn test -Dlab.part=B. -->
+      <!-- Part B of the lab instead of part A: mvn test "-Dlab.part=B". -->
       <id>part-b</id>
       <activation>
         <property>
@@ -444,7 +444,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Part D: mvn test -Dlab.part=D. -->
+      <!-- Part D: mvn test "-Dlab.part=D". -->
       <id>part-d</id>
       <activation>
         <property>

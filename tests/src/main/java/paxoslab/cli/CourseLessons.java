@@ -48,7 +48,8 @@ final class CourseLessons {
       command.addAll(List.of("--only", String.join(",", only)));
     }
     List<DynamicTest> tests = new ArrayList<>();
-    TestFailures failures = new TestFailures(Boolean.getBoolean("lab.brief"));
+    TestFailures failures =
+        new TestFailures(Boolean.getBoolean("lab.brief"), Terminal.ofProject()::adapt);
     Main lab = new Main(quiet);
     lab.onResult(
         (result, solution, explained) ->
@@ -61,7 +62,7 @@ final class CourseLessons {
     } else if (Files.exists(last)) {
       Files.writeString(last, report.toString());
     } else {
-      System.out.println(report);
+      System.out.println(Terminal.ofProject().adapt(report.toString()));
     }
     return tests;
   }

@@ -54,7 +54,8 @@ public final class MavenReport implements LessonListener {
   /** The student's own tests have a separate report, so each report keeps a run of each bug. */
   private final Set<List<String>> ownMistakes = new HashSet<>();
 
-  private final TestFailures failures = new TestFailures(Boolean.getBoolean("lab.brief"));
+  private final TestFailures failures =
+      new TestFailures(Boolean.getBoolean("lab.brief"), Terminal.ofProject()::adapt);
 
   /** By lesson that failed: its explanation, which needs the events of its runs. */
   private final Map<String, List<String>> why = new LinkedHashMap<>();
@@ -192,7 +193,7 @@ public final class MavenReport implements LessonListener {
         Files.writeString(last, ""); // Not one half of the report here, and all of it below.
       }
     }
-    out.println(text);
+    out.println(Terminal.ofProject().adapt(text));
   }
 
   /** One recorded run earns no points, so there is no table. */

@@ -1,6 +1,7 @@
 package paxoslab.grade;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
@@ -16,6 +17,7 @@ import paxoslab.solution.StackFrames;
 /** Turns the failed tests of one JUnit run into the exceptions that JUnit reports. */
 public final class TestFailures {
   private final boolean oneLine;
+  private final UnaryOperator<String> adapt;
   private boolean refusalsReported;
 
   /**
@@ -23,9 +25,11 @@ public final class TestFailures {
    *
    * @param oneLine true for Maven, which prints all messages before the report; false for an IDE,
    *     which shows one at a time
+   * @param adapt fits a message to the user's shell and charset
    */
-  public TestFailures(boolean oneLine) {
+  public TestFailures(boolean oneLine, UnaryOperator<String> adapt) {
     this.oneLine = oneLine;
+    this.adapt = adapt;
   }
 
   /** The exception of a failed test. Its frames are the student's lines, then the test's. */
@@ -70,8 +74,8 @@ public final class TestFailures {
     return places.stream().flatMap(place -> StackFrames.at(place, solution).stream());
   }
 
-  private static Throwable failure(String message, Stream<StackTraceElement> frames) {
-    Throwable failure = new AssertionFailedError(message);
+  private Throwable failure(String message, Stream<StackTraceElement> frames) {
+    Throwable failure = new AssertionFailedError(adapt.apply(message));
     failure.setStackTrace(frames.toArray(StackTraceElement[]::new));
     return failure;
   }
