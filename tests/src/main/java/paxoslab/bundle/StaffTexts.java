@@ -17,6 +17,9 @@ import paxoslab.solution.SolutionFinder;
 record StaffTexts(Runs runs, Set<String> types, Set<String> hidden, Set<String> faults, int files) {
   private static final String STAFF = "reference-solution/src";
 
+  /** The tools for mutation testing, below that: they use the JDK as the harness does. */
+  private static final String TOOLS = "mutation";
+
   /** The course's lessons that stay with the staff. */
   private static final String HIDDEN = "lessons/src/hidden";
 
@@ -41,7 +44,7 @@ record StaffTexts(Runs runs, Set<String> types, Set<String> hidden, Set<String> 
     int files = 0;
     for (String folder : List.of(STAFF, "tests/src/test", "visualizer/src/test")) {
       for (String file : ProjectFiles.found(root.resolve(folder))) {
-        if (folder.equals(STAFF) || PEERS.matcher(file).find()) {
+        if (folder.equals(STAFF) ? !file.startsWith(TOOLS + "/") : PEERS.matcher(file).find()) {
           runs.guard(folder + "/" + file, FileTexts.read(root.resolve(folder).resolve(file)));
           files++;
         }
@@ -67,6 +70,7 @@ record StaffTexts(Runs runs, Set<String> types, Set<String> hidden, Set<String> 
       }
     }
     guardFiles(runs, root, HIDDEN);
+    guardFiles(runs, root, STAFF + "/" + TOOLS);
     Set<String> faults = new TreeSet<>();
     for (FaultFile fault : FaultFile.all(root.resolve(STAFF + "/faults"))) {
       faults.add(fault.name());
