@@ -49,7 +49,7 @@ final class Shortcuts {
       return Shortener.mistake(failure).equals(bug(run));
     }
 
-    /** The run as one more case of this failure, without events: they would not show it. */
+    /** The run as one more case of this failure, without events: they prove nothing. */
     SeedRun standFor(SeedRun run) {
       Header header = run.trace().header();
       String text =
@@ -111,10 +111,10 @@ final class Shortcuts {
       return run;
     }
     Proof proof = proofFor(run);
-    if (proof != null && ((quick && effort.hasFailedMuch()) || isLeak(played, proof))) {
-      return in(run).containsKey(Shortcut.EARLY_STOP) || !proof.shows(run)
-          ? proof.standFor(run)
-          : run;
+    if (proof != null && isLeak(played, proof)) {
+      return run;
+    } else if (proof != null && quick && effort.hasFailedMuch()) {
+      return proof.standFor(run);
     }
     SeedRun exact = noted(player.play(Map.of(), true)).run;
     if (exact.passed()) {

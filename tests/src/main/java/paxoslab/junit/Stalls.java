@@ -6,7 +6,8 @@ import paxoslab.sim.World;
 
 /**
  * Watches the waits of one run for stalls: times in which nodes are busy, and the awaited thing
- * gets no nearer. With {@link Shortcut#EARLY_STOP} a long stall ends its wait.
+ * gets no nearer. With {@link Shortcut#EARLY_STOP} a long stall ends its wait. A time in which the
+ * network makes random choices is no stall, because luck may end it.
  */
 final class Stalls {
   /** Within a second a lost message is noticed and sent again. */
@@ -19,6 +20,7 @@ final class Stalls {
   private List<Number> progress = List.of();
   private int sinceEvent;
   private long sinceMicros;
+  private int sinceChoices;
   private int nextLook;
   private int longest;
   private boolean over;
@@ -44,6 +46,8 @@ final class Stalls {
       if (!now.equals(progress)) {
         progress = now;
         recovered();
+      } else if (isRandom()) {
+        restart();
       }
       over = patience > 0 && events() >= patience;
       stopped |= over;
@@ -70,6 +74,11 @@ final class Stalls {
   private void restart() {
     sinceEvent = world.nextEvent();
     sinceMicros = world.now();
+    sinceChoices = world.choices().made().size();
+  }
+
+  private boolean isRandom() {
+    return world.choices().made().size() > sinceChoices;
   }
 
   private int events() {

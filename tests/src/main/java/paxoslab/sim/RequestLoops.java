@@ -78,7 +78,10 @@ public final class RequestLoops {
 
   private final World world;
   private final Map<Call, Loop> loops = new HashMap<>();
-  private @Nullable Send latest;
+
+  /** By node: the latest request of a loop. */
+  private final Map<Integer, Send> latest = new HashMap<>();
+
   private Agenda.@Nullable Rpc answered;
   private int answeredAt;
   private boolean slowed;
@@ -100,8 +103,8 @@ public final class RequestLoops {
   }
 
   /** A request of a node's loop that is still running. */
-  public Optional<Send> running() {
-    return Optional.ofNullable(latest)
+  public Optional<Send> running(int node) {
+    return Optional.ofNullable(latest.get(node))
         .filter(send -> world.now() - send.t() < Header.RPC_TIMEOUT_MICROS);
   }
 
@@ -139,7 +142,7 @@ public final class RequestLoops {
     loop.count(period > 0, reply);
     long calls = 0;
     if (period > 0 && loop.repeats >= REPEATS) {
-      latest = request;
+      latest.put(request.from(), request);
       slowed = slowed || world.choices.take(Shortcut.SLOW_LOOPS);
       long most = Math.max(0, LONGEST_CALL_MICROS - (reply.t() - request.t()));
       calls = slowed ? Math.min(most, (reply.t() - loop.began) / AGE_PER_DELAY) / period : 0;

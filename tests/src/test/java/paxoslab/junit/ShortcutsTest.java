@@ -15,6 +15,8 @@ import paxoslab.host.CarrierPool;
 import paxoslab.host.PeerSource;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
+import paxoslab.sim.Channel;
+import paxoslab.sim.Latency;
 import paxoslab.sim.Shortcut;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
@@ -95,6 +97,18 @@ class ShortcutsTest {
       cluster.peer(0).start(0, "x");
       cluster.awaitDecided(0, 1);
     }
+
+    @Lesson(id = "T05", points = 1, seeds = 1)
+    void decidesWithLuck(@Peers(2) Cluster cluster) {
+      cluster.channel(new Channel(Latency.uniform(1_000, 2_000), List.of()));
+      decides(cluster);
+    }
+
+    @Lesson(id = "T06", points = 1)
+    void endlessForLong(@Peers(2) Cluster cluster) {
+      endless(cluster);
+      cluster.run(ofMinutes(10));
+    }
   }
 
   private static LessonMethod lesson(int index) {
@@ -153,6 +167,15 @@ class ShortcutsTest {
         .contains(Rules.RPC_BUDGET.id());
   }
 
+  @Nightly
+  @Test
+  void endlessLoopStillReachesTheLimitOnEventsAndIsNamed() {
+    Finding failure = runner(CHAINS).run(lesson(6), 1).failure().orElseThrow();
+
+    assertThat(failure.rule()).isEqualTo(HostRules.RUN_LIMITS.id());
+    assertThat(failure.text()).contains("SeqArgs", "p1");
+  }
+
   @Test
   void knownStallEndsEarlyAndCountsAsTheSameBug() {
     LessonRunner runner = runner(STALLS);
@@ -169,6 +192,8 @@ class ShortcutsTest {
 
     LessonResult graded = runner.run(lesson(4), RunOptions.seeds(Map.of("T04", List.of(1L))));
     assertThat(graded.runs().get(0).events()).isEqualTo(first.runs().get(0).events());
+    LessonResult random = runner.run(lesson(5), RunOptions.defaults());
+    assertThat(random.runs().get(0).events()).as("luck may end a stall").isGreaterThan(25_000);
   }
 
   @Test
