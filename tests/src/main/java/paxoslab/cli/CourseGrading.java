@@ -234,11 +234,11 @@ final class CourseGrading implements Closeable {
 
   /** The platforms' assignments, each with the points that it gets. */
   private List<Use> uses(CoursePeople people) throws IOException {
-    Map<String, String> names = new LinkedHashMap<>();
-    labs.forEach((lab, grading) -> names.put(lab.name(), grading.rubric.assignment()));
+    Map<String, CourseRubric> rules = new LinkedHashMap<>();
+    labs.forEach((lab, grading) -> rules.put(lab.name(), grading.rubric));
     BigDecimal most =
         labs.keySet().stream().map(this::weight).reduce(BigDecimal.ZERO, BigDecimal::add);
-    return new CourseTables(people, rubric().assignment(), names, most)
+    return new CourseTables(people, rubric().assignment(), rules, most)
         .uses(memory.worksheets.all());
   }
 

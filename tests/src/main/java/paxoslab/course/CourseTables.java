@@ -1,6 +1,7 @@
 package paxoslab.course;
 
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.course.CourseWorks.Work;
 
 /**
@@ -18,11 +21,11 @@ import paxoslab.course.CourseWorks.Work;
  * numbers of its own; Canvas has a column for each.
  *
  * @param course the course's name in gradebooks
- * @param labs the name of each lab in gradebooks, in the course's order
+ * @param labs the rules of each lab, in the course's order
  * @param most the most points in the total
  */
 public record CourseTables(
-    CoursePeople people, String course, Map<String, String> labs, BigDecimal most) {
+    CoursePeople people, String course, Map<String, CourseRubric> labs, BigDecimal most) {
   /** Words in an assignment's name that don't tell which lab it is. */
   private static final String FILLERS =
       "\\b(lab|part|assignment|project|homework|paxos)\\d*\\b|\\d";
@@ -81,7 +84,9 @@ public record CourseTables(
     }
     int best = Collections.max(here.values());
     List<String> many =
-        labs.keySet().stream().filter(lab -> 2 * here.getOrDefault(lab, 0) > best).toList();
+        withoutEarlier(
+            labs.keySet().stream().filter(lab -> 2 * here.getOrDefault(lab, 0) > best).toList(),
+            sheet);
     List<String> own =
         many.stream()
             .filter(lab -> 2 * here.getOrDefault(lab, 0) > all.getOrDefault(lab, 0))
@@ -89,6 +94,30 @@ public record CourseTables(
     return own.size() == labs.size()
         ? List.of(new Use(sheet, List.of()))
         : List.of(new Use(sheet.withShares(), own.isEmpty() ? many : own));
+  }
+
+  /** Leaves out the labs that only came along, long after their due date, with a later one. */
+  private List<String> withoutEarlier(List<String> some, Worksheet sheet) {
+    List<CourseRubric> rules = some.stream().map(labs::get).toList();
+    List<Instant> times =
+        rules.stream()
+            .limit(1)
+            .flatMap(rubric -> sheet.students(rubric.zone()).stream())
+            .flatMap(row -> Stream.ofNullable(row.student().submitted()))
+            .sorted()
+            .toList();
+    if (times.isEmpty()) {
+      return some;
+    }
+    Instant median = times.get(times.size() / 2);
+    return IntStream.range(0, some.size())
+        .filter(
+            i ->
+                rules.stream()
+                    .skip(i + 1L)
+                    .noneMatch(later -> HandIns.isNearer(later.due(), rules.get(i).due(), median)))
+        .mapToObj(some::get)
+        .toList();
   }
 
   /** How many of some submissions have a result, by lab. */
@@ -104,8 +133,8 @@ public record CourseTables(
   private List<Use> inCanvas(Worksheet sheet) {
     List<Use> uses = new ArrayList<>();
     labs.forEach(
-        (lab, assignment) ->
-            Optional.of(assignment)
+        (lab, rubric) ->
+            Optional.of(rubric.assignment())
                 .filter(own -> !own.equals(course))
                 .flatMap(sheet::called)
                 .or(() -> sheet.only(column -> isNamedAfter(column, lab)))

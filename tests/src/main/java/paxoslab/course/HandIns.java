@@ -72,13 +72,14 @@ public final class HandIns {
 
   /** True if it came nearer to the due date of an earlier lab that it contains. */
   boolean isDraft(Lab lab, Submission submission, Instant time) {
-    return heldBefore(lab, submission).stream().anyMatch(other -> isNearer(other, lab, time));
+    return heldBefore(lab, submission).stream()
+        .anyMatch(other -> isNearer(other.due(), lab.due(), time));
   }
 
   /** True unless it contains a later lab, and its time doesn't speak for this one either. */
   boolean mayBeFor(Lab lab, Submission submission, Instant time) {
     return heldAfter(lab, submission).stream()
-        .allMatch(later -> isNearer(lab, later, time) || isDueWith(lab, later));
+        .allMatch(later -> isNearer(lab.due(), later.due(), time) || isDueWith(lab, later));
   }
 
   /** True if nothing suggests that these people handed it in for another lab. */
@@ -160,9 +161,8 @@ public final class HandIns {
     return one.due() != null && Objects.equals(one.due(), other.due());
   }
 
-  private static boolean isNearer(Lab one, Lab other, Instant time) {
-    Instant its = one.due();
-    Instant others = other.due();
+  /** True if a time is nearer to one due date than to another. */
+  static boolean isNearer(@Nullable Instant its, @Nullable Instant others, Instant time) {
     return its != null
         && others != null
         && Duration.between(its, time).abs().compareTo(Duration.between(others, time).abs()) < 0;

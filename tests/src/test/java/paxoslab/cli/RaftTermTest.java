@@ -328,22 +328,33 @@ class RaftTermTest {
     assertThat(dir.resolve("alone/submissions/ada-one")).exists();
   }
 
-  @Test
-  void unreadableTimeOfANewVersionHoldsTheGrade() throws IOException {
-    String sheet =
+  /** Turns a download into Moodle's, with its worksheet. */
+  private String inMoodle(String name, String time) throws IOException {
+    Files.move(
+        dir.resolve(name + "/ada-" + name),
+        dir.resolve(name + "/Ada Lee_7_assignsubmission_file_"));
+    Files.writeString(
+        dir.resolve(name + ".csv"),
         "Identifier,Full name,Email address,Status,Grade,Maximum grade,Grade can be changed,"
             + "Last modified (submission),Last modified (grade),Feedback comments\n"
-            + "Participant 7,Ada Lee,ada@x,Submitted,,100.00,Yes,%s,-,\n";
+            + "Participant 7,Ada Lee,ada@x,Submitted,,100.00,Yes,%s,-,\n".formatted(time));
+    return name;
+  }
+
+  @Test
+  void worksheetGetsOnlyTheLabThatItIsFor() throws IOException {
+    grade(inMoodle(handIn("one", "", raft(90), kv(60, 60)), "2024-04-30 10:00"));
+    assertThat(dir.resolve("r/labs/kv/moodle.csv")).content().contains("Submitted,60,");
+  }
+
+  @Test
+  void unreadableTimeOfANewVersionHoldsTheGrade() throws IOException {
     List<String> seen = new ArrayList<>();
     for (String version :
         List.of("80 2024-02-20 10:00", "90 3 Ventose 232", "90 2024-03-04 10:00")) {
       String name =
           handIn("v" + seen.size(), "", raft(Integer.parseInt(version.substring(0, 2))), "");
-      Files.move(
-          dir.resolve(name + "/ada-" + name),
-          dir.resolve(name + "/Ada Lee_7_assignsubmission_file_"));
-      Files.writeString(dir.resolve(name + ".csv"), sheet.formatted(version.substring(3)));
-      grade(name);
+      grade(inMoodle(name, version.substring(3)));
       seen.add(points());
     }
     assertThat(seen).containsExactly("80,,", "open,,", "80,,");
