@@ -37,8 +37,8 @@ public final class TestSources {
   }
 
   /**
-   * A source without the bodies of the tests that the course leaves out or hides. The methods stay,
-   * because the rubric names them, and so do all line numbers.
+   * A source without the bodies of the tests that the course leaves out or hides. The methods and
+   * all line numbers stay, so that frames of the jar's classes lead to the right lines.
    */
   static byte[] fitted(byte[] source, Untaught untaught) {
     return METHOD

@@ -44,7 +44,7 @@ final class MavenWarnings {
         ? ""
         : """
 
-        You changed these tests, so Maven's results for them are not your grade:
+        You changed these tests. Your versions earn no points:
         %s
         The grader and ./lab test run the originals. To restore them, run ./lab update
         with the zip that you unpacked.

@@ -9,7 +9,11 @@ public final class RestartSuite {
 
   /** True if a lesson is one of them. */
   public static boolean has(LessonMethod lesson) {
-    return lesson.method().getDeclaringClass().getPackage() == RestartSuite.class.getPackage();
+    return lesson
+        .method()
+        .getDeclaringClass()
+        .getPackageName()
+        .equals(RestartSuite.class.getPackageName());
   }
 
   /** The lessons, by stage and id. */
