@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.StaffPeers;
 
@@ -143,6 +144,15 @@ public record Bundle(
     return contents.keySet().stream()
         .filter(path -> path.startsWith(LabJars.LIB + "lab-") && !path.endsWith("-sources.jar"))
         .filter(path -> path.endsWith(".jar"))
+        .toList();
+  }
+
+  /** Files of labs' folders that students get although git doesn't track them, or ignores them. */
+  public List<String> unversioned(Path root) throws IOException {
+    Set<String> tracked = ProjectFiles.of(root);
+    return contents.keySet().stream()
+        .filter(path -> path.startsWith(Labs.FOLDER + "/") && !tracked.contains(path))
+        .filter(path -> Files.exists(root.resolve(path)))
         .toList();
   }
 

@@ -102,17 +102,14 @@ final class BundleCommand extends ZipCommand {
       return Main.FAILED;
     }
     warnings.forEach(warning -> tell("warning: " + warning));
-    if (!bundle.untracked().isEmpty()) {
-      tell("warning: left out, because git doesn't track it; \"git add\" what students need:");
-      bundle.untracked().forEach(path -> err().println("  " + path));
-    }
+    warn(
+        "left out, because git doesn't track it; \"git add\" what students need",
+        bundle.untracked());
+    warn("handed out with its lab, although git doesn't track it", bundle.unversioned(root()));
     List<String> opaque =
         bundle.unreadable().stream().filter(path -> !MEDIA.matcher(path).find()).toList();
     int media = bundle.unreadable().size() - opaque.size();
-    if (!opaque.isEmpty()) {
-      tell("warning: not text, so not checked for staff material; check it yourself:");
-      opaque.forEach(path -> err().println("  " + path));
-    }
+    warn("not text, so not checked for staff material; check it yourself", opaque);
     byte[] zip = bundle.zip();
     ZipFile.write(file, zip, force);
     out().printf("%s: %d files, %s%n", out, bundle.files().size(), size(zip.length));
@@ -150,6 +147,13 @@ final class BundleCommand extends ZipCommand {
           .toList();
     } finally {
       Files.delete(file);
+    }
+  }
+
+  private void warn(String what, List<String> files) {
+    if (!files.isEmpty()) {
+      tell("warning: " + what + ":");
+      files.forEach(path -> err().println("  " + path));
     }
   }
 

@@ -157,6 +157,22 @@ class BundleTest {
   }
 
   @Test
+  void filesOfALabThatGitDoesNotTrackAreNamed() throws Exception {
+    tree.put("labs/lock/handout.md", "");
+    for (List<String> git : List.of(List.of("git", "init", "-q"), List.of("git", "add", "."))) {
+      assertThat(new ProcessBuilder(git).directory(root.toFile()).start().waitFor()).isZero();
+    }
+    tree.put("labs/lock/exam.md", "");
+    Map<String, byte[]> lab = new TreeMap<>();
+    List.of("handout.md", "exam.md", RulesPage.NAME)
+        .forEach(name -> lab.put("labs/lock/" + name, new byte[0]));
+    LabJars none = new LabJars("lab-1", new TreeMap<>(), new TreeMap<>());
+
+    assertThat(Bundle.of(root, lab, Untaught.NOTHING, none, MADE).unversioned(root))
+        .containsExactly("labs/lock/exam.md");
+  }
+
+  @Test
   void correctedBundleUnpacksBesideTheOldOne() throws IOException {
     Bundle old = bundle();
     tree.put("lab", "#!/bin/sh\n# corrected\n");
