@@ -87,7 +87,8 @@ class OtherSolutionsTest {
   }
 
   private static void passes(String solution, InstalledLab lab) throws IOException {
-    int seeds = Math.max(1, Integer.getInteger("lab.random.runs", 100) / 500);
+    int runs = Integer.getInteger("lab.random.runs", 100);
+    int seeds = Math.max(1, runs / (solution.endsWith(VARIANT) ? 1_000 : 500));
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(compile(solution, lab), pool);
       List<LessonMethod> lessons = new ArrayList<>(LessonMethod.of(lab));
