@@ -41,6 +41,8 @@
          Values that leaked are found by a walk through what a peer holds, the JDK's collections too;
          and a library of the harness's tests would say that it has nowhere to log to. -->
     <lab.jvmArguments>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED</lab.jvmArguments>
+    <!-- A file with more arguments for the JVMs of tests; only Windows needs one. -->
+    <lab.lineFeed></lab.lineFeed>
     <!-- How many random runs each correct peer of the harness's tests plays. -->
     <lab.random.runs>25</lab.random.runs>
     <!-- Whether tests play all that they know, or in minutes what tells most. -->
@@ -128,7 +130,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${lab.jvmArguments}</argLine>
+            <argLine>${lab.lineFeed} ${lab.jvmArguments}</argLine>
             <forkCount>${lab.forks}</forkCount>
             <forkedProcessTimeoutInSeconds>${lab.testSeconds}</forkedProcessTimeoutInSeconds>
             <systemPropertyVariables>
@@ -194,6 +196,17 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>line-feed</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <lab.lineFeed>"@${lab.root}/tests/src/test/line-feed.args"</lab.lineFeed>
+      </properties>
+    </profile>
     <profile>
       <id>javafx-linux</id>
       <activation>

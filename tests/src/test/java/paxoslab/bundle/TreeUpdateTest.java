@@ -156,7 +156,7 @@ class TreeUpdateTest {
 
     TreeUpdate update = TreeUpdate.to(Optional.of(unpacked("new", SECOND)), tree);
     update.apply();
-    assertThat(update.backup()).hasToString(".lab/before-update-1.zip");
+    assertThat(update.backup()).isEqualTo(Path.of(".lab/before-update-1.zip"));
     assertThat(update.paths(Fate.EDIT_REPLACED)).containsExactly("handout.md");
 
     assertThat(TreeUpdate.undo(tree)).isPresent();

@@ -158,8 +158,8 @@ class MainTest {
   @Test
   void aSolutionThatIsNotThereIsRefused() {
     assertRefused(
-        lab.run("test", "--solution", root + "/none"),
-        "lab test: " + root + "/none: no such file or directory");
+        lab.run("test", "--solution", root.resolve("none").toString()),
+        "lab test: " + root.resolve("none") + ": no such file or directory");
   }
 
   @Test

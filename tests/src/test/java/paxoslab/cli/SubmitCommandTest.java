@@ -46,7 +46,7 @@ class SubmitCommandTest {
             "Other.java", "package elsewhere; class Other {}",
             "notes.txt", "remember"));
 
-    assertThat(lab.run("submit")).isZero();
+    assertThat(lab.run("submit")).as(lab::err).isZero();
 
     assertThat(lab.out())
         .containsPattern("\\Atarget/lab/submission.zip: \\d\\.\\d KB\\R")
