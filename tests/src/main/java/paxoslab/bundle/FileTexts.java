@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import paxoslab.intake.DecodedText;
 
 /** The text in a file, however it was saved. */
-final class FileTexts {
+public final class FileTexts {
   /** Control characters that text has no use for; a PDF may lack them and still be unreadable. */
   private static final Pattern BINARY = Pattern.compile("[\\x01-\\x07\\x0e-\\x19]|\\A%PDF-");
 
@@ -31,7 +31,7 @@ final class FileTexts {
         .replace('\r', '\n');
   }
 
-  static String read(Path file) throws IOException {
+  public static String read(Path file) throws IOException {
     return of(Files.readAllBytes(file));
   }
 

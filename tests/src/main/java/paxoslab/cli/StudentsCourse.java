@@ -20,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import paxoslab.bundle.FileTexts;
 import paxoslab.bundle.StudentLabs;
 import paxoslab.bundle.Untaught;
 import paxoslab.bundle.ZipFile;
@@ -94,17 +95,17 @@ record StudentsCourse(CourseFile course, JsonObject json, List<String> bases) {
         .filter(base -> !LabBases.isPart(base))
         .forEach(base -> handedOut.add(0, Labs.find(base, root)));
     Map<String, byte[]> files = new TreeMap<>(StudentLabs.files(handedOut));
-    String paxos = Files.readString(root.resolve(HANDOUT));
+    String paxos = FileTexts.read(root.resolve(HANDOUT));
     String handout = students.handout(paxos, students.about());
     if (!labs.isEmpty() || course.labs().get(0).part() != Part.A) {
       CoursePages pages = new CoursePages(students.title(), course.labs(), root);
       Path own = root.resolve("docs/student");
-      String readme = Files.readString(own.resolve(README));
+      String readme = FileTexts.read(own.resolve(README));
       files.put(README, pages.readme(readme).getBytes(StandardCharsets.UTF_8));
       handout =
           students.hasPaxos()
               ? pages.handout(students.about(), students.handout(paxos, ""))
-              : pages.handout(students.about(), Files.readString(own.resolve(HANDOUT)), paxos);
+              : pages.handout(students.about(), FileTexts.read(own.resolve(HANDOUT)), paxos);
     }
     if (students.json.has("paxos")) {
       files.put(
@@ -128,14 +129,14 @@ record StudentsCourse(CourseFile course, JsonObject json, List<String> bases) {
       for (String editor : EDITORS) {
         Path file = root.resolve(editor);
         if (Files.isRegularFile(file)) {
-          files.put(editor, examples.in(Files.readString(file)).getBytes(StandardCharsets.UTF_8));
+          files.put(editor, examples.in(FileTexts.read(file)).getBytes(StandardCharsets.UTF_8));
         }
       }
     }
     for (String page : PAGES) {
       Path file = root.resolve(page);
       if (Files.isRegularFile(file) && !untaught.has(page)) {
-        String fitted = students.handout(Files.readString(file), "");
+        String fitted = students.handout(FileTexts.read(file), "");
         files.put(page, fitted.getBytes(StandardCharsets.UTF_8));
       }
     }

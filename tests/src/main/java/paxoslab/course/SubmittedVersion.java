@@ -116,7 +116,7 @@ final class SubmittedVersion {
     if (isNamed || isSameFile) {
       return Decision.COUNTS;
     } else if (old == null) {
-      return isDraft() && !isAsked ? Decision.IF_BETTER : Decision.COUNTS;
+      return isDraft() ? Decision.IF_BETTER : Decision.COUNTS;
     }
     boolean isOnlyFor = handIns.isOnlyFor(lab, submission, who, time());
     if (old.status() != Status.GRADED) {

@@ -157,10 +157,12 @@ class RaftTermTest {
   void draftDoesNotKeepOutTheLateSubmission(
       String first, String second, int draft, String before, String after) throws IOException {
     String one = handIn("one", first, raft(90) + snapshots(draft), "");
-    grade(one);
+    grade(one, "--regrade", "ada-one");
     assertThat(points()).isEqualTo(before);
     assertThat(grade(handIn("two", second, raft(100) + snapshots(80), ""))).isZero();
     assertThat(points()).isEqualTo(after);
+    grade("two");
+    assertThat(points()).as("with the same download again").isEqualTo(after);
     grade(one);
     grade(one, "--regrade", "ada-one");
     assertThat(points()).as("with the first download again").isEqualTo(after);
