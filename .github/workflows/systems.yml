@@ -1,4 +1,5 @@
 # Runs the README's two commands where people have them: each system, each long-lived JDK.
+# Its jobs for macOS and Windows have never run.
 name: Systems
 on:
   push:

@@ -77,7 +77,7 @@ class GradeCommandTest {
     try (var files = Files.walk(folder)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         contents.put(
-            folder.relativize(file).toString(),
+            folder.relativize(file).toString().replace('\\', '/'),
             Files.readString(file, StandardCharsets.ISO_8859_1));
       }
     }
@@ -345,7 +345,7 @@ class GradeCommandTest {
         .contains("look at ada: r/submissions/ada/result.json is damaged, ")
         .contains("--regrade ada");
     assertThat(lab.run("grade", "--merge", "r", "--out", "all")).isEqualTo(2);
-    assertThat(lab.err()).contains("ada/result.json is damaged; ");
+    assertThat(lab.err()).contains(Path.of("ada", "result.json") + " is damaged; ");
   }
 
   @Test
@@ -383,7 +383,7 @@ class GradeCommandTest {
       assertThat(grade(way)).isEqualTo(2);
       assertThat(lab.err())
           .hasLineCount(1)
-          .contains("ada/result.json has version 2 of its format")
+          .contains(Path.of("ada", "result.json") + " has version 2 of its format")
           .contains("update the lab");
     }
     assertThat(lab.run("grade", "--merge", "r", "--out", "new")).isEqualTo(2);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX links, permissions and names")
 class DirectoryEntriesTest {
   @TempDir private Path parent;
   private Path dir;
@@ -90,7 +91,6 @@ class DirectoryEntriesTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
   void unreadableFilesAndDirectoriesAreNamed() throws IOException {
     Path file = write("x/PaxosPeer.java");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("---------"));
@@ -131,7 +131,6 @@ class DirectoryEntriesTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows allows no such names")
   void aNameMayBeginLikeADrive() throws IOException {
     write("PaxosPeer.java");
     write("A:B notes.txt");

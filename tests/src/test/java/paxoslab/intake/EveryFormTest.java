@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -371,6 +373,7 @@ class EveryFormTest {
 
   @ParameterizedTest
   @EnumSource
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows allows no such names")
   void namesThatSteerATerminalAreShownByNumber(Form form) throws IOException {
     put("PaxosPeer.java", PEER);
     put("x\u001b[2J\u202e.txt", "");
