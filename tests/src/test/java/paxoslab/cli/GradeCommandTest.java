@@ -606,10 +606,10 @@ class GradeCommandTest {
 
   @Test
   void nameWithACommaCanBeGradedAgain() throws IOException {
-    copy("in/ada", "in/Ada, L.");
+    copy("in/ada", "in/Ada, L");
 
     grade("--out", "r");
-    assertThat(grade("--out", "r", "--regrade", "bob,Ada, L.,carl")).isZero();
+    assertThat(grade("--out", "r", "--regrade", "bob,Ada, L,carl")).isZero();
     assertThat(lab.out()).contains("2 of 5 are already graded");
   }
 
