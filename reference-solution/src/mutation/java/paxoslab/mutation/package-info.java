@@ -7,6 +7,8 @@
  * the Maven profile {@code mutation} only, see docs/mutation-testing.md. Imports {@code
  * paxoslab.faults}, {@code paxoslab.graded}, {@code paxoslab.solution}, {@code paxoslab.trace}.
  *
+ * <p>{@code MutantCostTest} measures what one-line mutants of each lab's sources cost to test.
+ *
  * <pre>{@code
  * Mutants mutants = new Mutants(classes);
  * Solution mutant = mutants.solution(mutants.all().get(0), directory);
