@@ -107,9 +107,11 @@ final class CourseWorks {
         (folder, students) -> {
           Work none = new Work(lab, folder, "", run, List.of(), null, false);
           Work old = works.getOrDefault(List.of(lab, folder), none);
-          List<Integer> by = stated.by(folder, students.get(0).name(), old.by);
+          // Who has left keeps a grade, but has no part in a lab of which there was only a draft.
+          List<Integer> graded = old.place.isEmpty() ? List.of() : old.by;
+          List<Integer> by = stated.by(folder, students.get(0).name(), graded);
           if (by.isEmpty() && listsMembers(old, students)) {
-            by = members(old, students, handedIn);
+            by = members(graded, students, handedIn);
           } else if (by.isEmpty() || keepsItsTeam(old)) {
             by = old.by.isEmpty() ? team(folder) : old.by;
           }
@@ -138,11 +140,12 @@ final class CourseWorks {
   }
 
   /** The lines of a team's members, and of earlier ones who have left the course. */
-  private List<Integer> members(Work old, List<Student> students, List<Student> handedIn) {
+  private List<Integer> members(
+      List<Integer> before, List<Student> students, List<Student> handedIn) {
     List<Integer> by = new ArrayList<>();
     students.forEach(one -> by.add(known.add(PersonLine.handedIn(one))));
     List<Integer> others =
-        old.by.stream()
+        before.stream()
             .filter(line -> !by.contains(line) && !known.lines.get(line).name().isEmpty())
             .toList();
     if (!others.isEmpty()) {

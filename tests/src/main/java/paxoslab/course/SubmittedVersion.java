@@ -183,10 +183,17 @@ final class SubmittedVersion {
     return who.stream()
         .mapToInt(
             one ->
-                daysLate(now(one).submitted(), now(one))
+                daysLate(hasLostItsTime(one) ? Instant.now() : now(one).submitted(), now(one))
                     - daysLate(before(one).submitted(), before(one)))
         .max()
         .orElse(0);
+  }
+
+  /** True if the version has no late days only because its time can't be read, or is left out. */
+  private boolean hasLostItsTime(int person) {
+    Student now = now(person);
+    return now.submitted() == null
+        && (!now.dateNotes().unreadTime().isEmpty() || before(person).submitted() != null);
   }
 
   private boolean isOlder() {
@@ -252,7 +259,7 @@ final class SubmittedVersion {
         best = best.max(share(one, students.dated(person, one.submission(), false)));
       }
       int order = share(result, now(person)).compareTo(best);
-      if (order < 0) {
+      if (order < 0 || (!had.isEmpty() && hasLostItsTime(person))) {
         return false;
       }
       raises |= order > 0;
