@@ -32,7 +32,10 @@ final class LastWord {
       Files.createDirectories(report.getParent());
       // It stays the report if no test runs.
       Files.writeString(report, MavenWarnings.rejection(root));
-      Runtime.getRuntime().addShutdownHook(new Printer(report, MavenWarnings.editedTests(root)));
+      String warnings =
+          MavenWarnings.editedTests(root)
+              + MavenWarnings.selection(System.getProperty("test", ""), root);
+      Runtime.getRuntime().addShutdownHook(new Printer(report, warnings));
     }
   }
 

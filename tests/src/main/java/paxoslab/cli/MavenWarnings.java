@@ -37,6 +37,32 @@ final class MavenWarnings {
     }
   }
 
+  /**
+   * A warning if ids in a selection run no test; else empty. Surefire complains only if nothing at
+   * all runs.
+   *
+   * @param tests the value of {@code -Dtest}
+   */
+  static String selection(String tests, Path root) {
+    List<String> parts = List.of(tests.split(","));
+    List<String> ids = parts.stream().filter(part -> part.matches("[A-Za-z]\\d*")).toList();
+    if (ids.isEmpty()) {
+      return "";
+    } else if (ids.size() < parts.size()) {
+      return "\nNot run: %s. -Dtest takes either ids or classes; run them separately.\n"
+          .formatted(String.join(", ", ids));
+    }
+    StringBuilder warnings = new StringBuilder();
+    for (String id : ids) {
+      try {
+        LessonChoice.of(root, List.of(id));
+      } catch (UserError | SolutionException e) {
+        warnings.append("\nNot run: ").append(e.getMessage()).append('\n');
+      }
+    }
+    return warnings.toString();
+  }
+
   /** A warning if tests in the tree are not the graded ones; else empty. */
   static String editedTests(Path root) throws IOException {
     List<String> edited = TestSources.edited(root);

@@ -21,7 +21,7 @@
       </activation>
       <properties>
         <lab.tests>%regex[.*/(graded|store|restart)/.*Lessons.class]</lab.tests>
-        <lab.ids>[A-Z]\d*(?:,[A-Z]\d*)*</lab.ids>
+        <lab.ids>[A-Za-z]\d*(?:,[A-Za-z]\d*)*</lab.ids>
         <failIfNoTests>true</failIfNoTests>
       </properties>
       <build>
