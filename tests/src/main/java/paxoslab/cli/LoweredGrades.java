@@ -102,7 +102,7 @@ final class LoweredGrades {
   void print() {
     PrintWriter out = surroundings.out();
     if (!lines.isEmpty()) {
-      out.printf("%nThis command lowered or removed these grades:%n");
+      out.printf("%nThis command lowered or removed these grades (in test points):%n");
       lines.forEach(out::println);
     }
   }
