@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class TraceFormatDocTest {
   private static final Pattern KIND_HEADING = Pattern.compile("### `([a-z-]+)`");
   private static final Pattern FIELD_ROW = Pattern.compile("\\| `(\\w+)` \\|.*");
-  private static final Pattern MESSAGE_ROW = Pattern.compile("\\| `(\\w+)` \\| `(\\w+)` \\|.*");
+  private static final Pattern NAME = Pattern.compile("`([\\w-]+)`");
 
   private final List<String> lines = read();
 
@@ -41,20 +41,13 @@ class TraceFormatDocTest {
 
   @Test
   void messageTableListsExactlyTheComponents() {
-    List<String> expected = new ArrayList<>();
+    Map<String, Set<String>> expected = new LinkedHashMap<>();
     for (Record message : Samples.messages()) {
       String name = message.getClass().getSimpleName();
-      Samples.components(message).forEach(field -> expected.add(name + "." + field));
-    }
-    List<String> documented = new ArrayList<>();
-    for (String line : section("## Messages")) {
-      Matcher row = MESSAGE_ROW.matcher(line);
-      if (row.matches()) {
-        documented.add(row.group(1) + "." + row.group(2));
-      }
+      expected.put(name, new LinkedHashSet<>(Samples.components(message)));
     }
 
-    assertThat(documented).containsExactlyInAnyOrderElementsOf(expected);
+    assertThat(firstTable("## Messages")).isEqualTo(expected);
   }
 
   @Test
@@ -106,7 +99,7 @@ class TraceFormatDocTest {
 
   /** Kind to fields, from the tables. */
   private Map<String, Set<String>> documentedFields() {
-    Map<String, Set<String>> result = new LinkedHashMap<>();
+    Map<String, Set<String>> result = firstTable("## Events");
     for (String line : lines) {
       Matcher heading = KIND_HEADING.matcher(line);
       if (heading.matches()) {
@@ -114,6 +107,21 @@ class TraceFormatDocTest {
       }
     }
     return result;
+  }
+
+  /** Each name in the first column of a section's first table, to the names in the second. */
+  private Map<String, Set<String>> firstTable(String heading) {
+    Map<String, Set<String>> result = new LinkedHashMap<>();
+    section(heading).stream()
+        .dropWhile(line -> !line.startsWith("| `"))
+        .takeWhile(line -> line.startsWith("| `"))
+        .map(row -> row.split("\\|"))
+        .forEach(cells -> names(cells[1]).forEach(name -> result.put(name, names(cells[2]))));
+    return result;
+  }
+
+  private static Set<String> names(String cell) {
+    return new LinkedHashSet<>(NAME.matcher(cell).results().map(name -> name.group(1)).toList());
   }
 
   /** Kind to fields, from what the writer makes of every kind of line with everything in it. */
