@@ -2,6 +2,7 @@ package paxoslab.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +81,33 @@ class CourseFilesTest {
           .as(plan.place())
           .isEqualTo(100);
     }
+  }
+
+  @Test
+  void plansNameRunsByTheirTitles() throws IOException {
+    List<String> titles = new ArrayList<>();
+    for (String folder : List.of("docs/gallery", "labs")) {
+      try (Stream<Path> files = Files.walk(PagesTest.ROOT.resolve(folder))) {
+        for (Path run : files.filter(file -> file.toString().endsWith(".jsonl")).toList()) {
+          String header = Files.readAllLines(run).get(0);
+          titles.add(JsonParser.parseString(header).getAsJsonObject().get("title").getAsString());
+        }
+      }
+    }
+
+    assertThat(inTables("syllabus.md", "\"([^\"]+)\"")).isNotEmpty().isSubsetOf(titles);
+    assertThat(inTables("in-class.md", "^\\| \\d+ \\| ([A-Z][^|]*) \\|"))
+        .isNotEmpty()
+        .isSubsetOf(titles);
+  }
+
+  /** What the pattern's group matches in the rows of a page's tables. */
+  private static List<String> inTables(String page, String pattern) throws IOException {
+    return Files.readAllLines(COURSE.resolve(page)).stream()
+        .filter(line -> line.startsWith("|"))
+        .flatMap(row -> Pattern.compile(pattern).matcher(row).results())
+        .map(match -> match.group(1))
+        .toList();
   }
 
   @ParameterizedTest
