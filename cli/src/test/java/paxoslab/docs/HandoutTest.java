@@ -210,19 +210,19 @@ class HandoutTest {
 
   @Test
   void idiomSaysYesWithAMajorityAndNoWithoutOne() {
-    Solution census = census();
+    Solution peer = askingPeer();
 
-    assertThat(logged(census, "0 1 2")).containsExactly("p0: true");
-    assertThat(logged(census, "0 1 | 2")).containsExactly("p0: true");
-    assertThat(logged(census, "0 | 1 | 2")).containsExactly("p0: false");
+    assertThat(logged(peer, "0 1 2")).containsExactly("p0: true");
+    assertThat(logged(peer, "0 1 | 2")).containsExactly("p0: true");
+    assertThat(logged(peer, "0 | 1 | 2")).containsExactly("p0: false");
   }
 
   /** A peer that asks everybody when its application is done. */
-  private Solution census() {
+  private Solution askingPeer() {
     String ask =
         "public void done(int seq) { env.spawn(() -> env.log(\"p%d: %b\", me,"
-            + " census(peers, 2, new SeqArgs(me, seq)))); }\n";
-    return PeerSource.peer(ask + page.block("java", "boolean census(").text());
+            + " enoughReply(peers, 2, new SeqArgs(me, seq)))); }\n";
+    return PeerSource.peer(ask + page.block("java", "boolean enoughReply(").text());
   }
 
   private static List<String> logged(Solution solution, String groups) {
