@@ -11,8 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.Leftovers;
@@ -65,13 +63,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
     mixinStandardHelpOptions = true,
     versionProvider = LabVersion.class,
     subcommands = CommandLine.HelpCommand.class,
-    description = "Test and grade servers, see why they failed, and replay the exact run.",
+    description = "Test and grade distributed-systems labs, and replay any failure exactly.",
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "%nCommands:%n",
     footer = {
       "",
       "Examples:",
-      "  ./lab demo                          see a bug found and explained",
+      "[[  ./lab demo                          see a bug found and explained]]",
       "  ./lab test                          grade your code in lab-skeleton",
       "  ./lab test --only B02 --seeds 100   run one test with 100 seeds",
       "  ./lab help test                     explain a command",
@@ -79,13 +77,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "Exit status: 0 success, 1 something failed, 2 the command could not run."
     })
 public final class Main implements Runnable, RootCommand {
-  /** Commands that need the reference, and those for a whole course. */
-  private static final List<String> FOR_STAFF =
-      List.of("demo", "faults", "new", "bundle", "gallery", "grade", "autograder", "bench");
-
-  /** The words by which an option's description offers the reference. */
-  private static final Pattern REFERENCE = Pattern.compile(", (?:such as )?reference(?=[,.])");
-
   /** Picocli can't write help in fewer columns. */
   private static final int LEAST_HELP = 55;
 
@@ -173,9 +164,7 @@ public final class Main implements Runnable, RootCommand {
     for (Object command : commands) {
       line.addSubcommand(command);
     }
-    if (!Files.exists(surroundings.root().resolve("reference-solution"))) {
-      tellStudents(line);
-    }
+    new StaffHelp(Files.exists(surroundings.root().resolve("reference-solution"))).fit(line);
     addOptions(line);
     CourseHelp help = CourseHelp.in(surroundings.root());
     help.fit(line);
@@ -232,35 +221,6 @@ public final class Main implements Runnable, RootCommand {
         help ->
             course.fitted(String.join("\n", help.commandSpec().usageMessage().footer())) + "\n");
     return sections;
-  }
-
-  /** Commands of the staff's aren't listed, but who calls one learns why it can't run. */
-  private static void tellStudents(CommandLine line) {
-    forgetExamples(
-        line.getCommandSpec(),
-        example -> FOR_STAFF.stream().anyMatch(name -> example.startsWith("  ./lab " + name)));
-    for (CommandLine command : line.getSubcommands().values()) {
-      CommandSpec spec = command.getCommandSpec();
-      if (FOR_STAFF.contains(spec.name())) {
-        spec.usageMessage().hidden(true);
-      }
-      forgetExamples(spec, example -> example.contains("reference"));
-      for (OptionSpec option : List.copyOf(spec.options())) {
-        String text = String.join("", option.description());
-        String told = REFERENCE.matcher(text).replaceAll("");
-        if (text.contains("reference")) {
-          spec.remove(option);
-          boolean hidden = told.contains("reference");
-          spec.addOption(OptionSpec.builder(option).description(told).hidden(hidden).build());
-        }
-      }
-    }
-  }
-
-  private static void forgetExamples(CommandSpec command, Predicate<String> forgotten) {
-    List<String> footer = new ArrayList<>(List.of(command.usageMessage().footer()));
-    footer.removeIf(forgotten);
-    command.usageMessage().footer(footer.toArray(String[]::new));
   }
 
   private List<Object> commands() {
@@ -384,7 +344,7 @@ public final class Main implements Runnable, RootCommand {
     if (debug()) {
       e.printStackTrace(surroundings.err());
     }
-    surroundings.err().println(name + ": " + what);
+    surroundings.tell(name + ": " + what);
   }
 
   private boolean debug() {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 final class NewCommand extends LabCommand {
   @Parameters(
       paramLabel = "NAME",
-      description = "The lab's name, which is a Java package: small letters and digits.")
+      description = "The lab's name, which is a Java package name: lowercase letters and digits.")
   private String name;
 
   @Override

@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.NewLab;
+import picocli.CommandLine;
 
 class CourseHelpTest {
   private static final List<String> COMMANDS =
@@ -71,6 +73,23 @@ class CourseHelpTest {
                 "part B", "part D", "raft", "counter", "--crashes", "docs/");
       }
     }
+  }
+
+  @Test
+  void onlyStaffReadOfTheReferenceAndNobodySeesTheMarks() throws IOException {
+    assertThat(allHelp()).doesNotContain("[[", "reference", "./lab demo");
+    Files.createDirectory(root.resolve("reference-solution"));
+    assertThat(allHelp())
+        .contains("skeleton, reference,", "--fault", "./lab demo", "--base reference")
+        .doesNotContainPattern("\\[\\[[^-]");
+  }
+
+  private String allHelp() {
+    CommandLine line = lab.commandLine();
+    return line.getSubcommands().values().stream()
+        .filter(command -> !command.getCommandSpec().usageMessage().hidden())
+        .map(CommandLine::getUsageMessage)
+        .collect(Collectors.joining("", line.getUsageMessage(), ""));
   }
 
   @Test

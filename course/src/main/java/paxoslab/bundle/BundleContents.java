@@ -28,7 +28,7 @@ record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) 
             Files.find(zip.getPath("/"), 3, (path, any) -> path.endsWith(LabFiles.NAME))) {
       return read(from, lists.findFirst().map(Path::getParent).orElse(zip.getPath("/")));
     } catch (ZipException | ProviderNotFoundException e) {
-      throw new IOException(from + " is no zip file, or it is damaged; download it again", e);
+      throw new IOException(from + " is not a zip file, or it is damaged; download it again", e);
     }
   }
 
@@ -37,7 +37,7 @@ record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) 
     if (lab.sums().isEmpty()) {
       throw new IOException(
           from
-              + " is no bundle of the lab that has a list of its files. If it is an older one that"
+              + " is not a lab bundle, or lacks its list of files. If it is an older one that"
               + " you worked in, run ./lab update --from FOLDER in the new lab");
     }
     SortedMap<String, byte[]> files = new TreeMap<>();
@@ -47,7 +47,7 @@ record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) 
       if (!lab.isUntouched(path, files.get(path))) {
         // Somebody works there, and must not hand work on by an update.
         throw new IOException(
-            "%s isn't as it was handed out: %s was edited; name the zip instead"
+            "%s differs from the bundle: %s was edited; name the zip instead"
                 .formatted(from, path));
       }
     }

@@ -27,7 +27,7 @@ final class ProjectFiles {
     for (String path : paths) {
       if (!Files.isRegularFile(root.resolve(path), LinkOption.NOFOLLOW_LINKS)) {
         throw new IOException(
-            path + " is missing, or no regular file; put it back, or remove it from git");
+            path + " is missing, or not a regular file; put it back, or remove it from git");
       }
     }
     return paths;

@@ -114,7 +114,7 @@ public final class StubCheck {
         };
     if (!untouched) {
       String called = name.equals("<init>") ? "the constructor" : "method " + name;
-      problem(method, called + " is more than the stub's");
+      problem(method, called + " differs from the stub");
     }
   }
 

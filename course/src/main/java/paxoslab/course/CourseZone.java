@@ -30,6 +30,9 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
   private static final DateTimeFormatter TEXT =
       DateTimeFormatter.ofPattern("EEEE d MMMM yyyy, HH:mm", Locale.ENGLISH);
 
+  private static final DateTimeFormatter DAY =
+      DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH);
+
   /** How times are read, for the staff; empty if the rubric says it. */
   public String notice() {
     if (named != null) {
@@ -67,7 +70,7 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
 
   /** The day for people, such as {@code 8 October 2026}. */
   public String day(Instant moment) {
-    return TEXT.format(at(moment)).replaceFirst("^\\S+ (.*),.*$", "$1");
+    return DAY.format(at(moment));
   }
 
   /** The time that the course's clocks show at a moment. */

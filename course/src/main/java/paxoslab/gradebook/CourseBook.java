@@ -136,7 +136,7 @@ public record CourseBook(
       table.row(title + "<small>" + Html.text(how(row, lab)) + "</small>", cell(row, lab));
     }
     boolean isWhole = row.isFinal() && row.grades().stream().noneMatch(this::isLater);
-    String sum = isWhole ? CourseTotal.plain(total.total(row)) : "Not yet all";
+    String sum = isWhole ? CourseTotal.plain(total.total(row)) : "Incomplete";
     BigDecimal most = total.most(row);
     String soFar = isWhole && most.compareTo(total.most()) < 0 ? " so far" : "";
     String name = row.student().name();
@@ -157,7 +157,7 @@ public record CourseBook(
     if (grade == null) {
       return total.counts(row, lab) ? NOTHING : "due on " + total.labs().get(lab).due();
     } else if (!grade.isFinal()) {
-      return "open until the staff have looked at it";
+      return "open until the staff have reviewed it";
     }
     return isLater(grade)
         ? "its points are shown later"

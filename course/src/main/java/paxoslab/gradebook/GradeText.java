@@ -17,7 +17,7 @@ import paxoslab.report.PricedMistake;
 final class GradeText {
   /** The note on mistakes that messages don't show. */
   static final String ATTESTED =
-      "Only the peers' own process can observe this; the grader can't verify it.";
+      "This was reported by the process that runs the submission; the grader can't verify it.";
 
   private GradeText() {}
 
@@ -39,7 +39,7 @@ final class GradeText {
         graded.on() != null ? graded.on() : graded.isOther() ? "consensus protocol" : "Paxos";
     String base =
         graded.isOnOtherPeers()
-            ? "the reference %s, so bugs in the submission's own cost nothing here"
+            ? "the reference %s, so bugs in that layer of the submission cost nothing here"
             : "the submission's own %s";
     String better =
         Base.BETTER.toString().equals(result.basis().base())

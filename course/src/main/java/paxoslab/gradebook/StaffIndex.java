@@ -37,7 +37,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
             + section("Distribution", distribution())
             + "<div class=\"pair\">"
             + section("Hardest tests", hardest())
-            + section("Broken rules", rules())
+            + section("Violated rules", rules())
             + "</div>\n"
             + section("Submissions", submissions());
     String assignment = rubric.assignment();
@@ -70,9 +70,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
             .flatMap(grade -> grade.result().sandboxWarning().stream())
             .distinct()
             .collect(Collectors.joining("; "));
-    return reasons.isEmpty()
-        ? ""
-        : state("Not sandboxed, or not wholly", "<p>" + Html.text(reasons) + ".</p>");
+    return reasons.isEmpty() ? "" : state("Sandbox warning", "<p>" + Html.text(reasons) + ".</p>");
   }
 
   private String attention() {
@@ -160,7 +158,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
         }
       }
     }
-    HtmlTable table = new HtmlTable("bars", "rule", "broken by", "submissions");
+    HtmlTable table = new HtmlTable("bars", "rule", "violated by", "submissions");
     broken.entrySet().stream()
         .sorted(Comparator.comparingInt(rule -> -rule.getValue().size()))
         .forEach(
@@ -180,7 +178,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
   }
 
   private String submissions() {
-    HtmlTable table = new HtmlTable("submissions", "submission", "how it went", "score");
+    HtmlTable table = new HtmlTable("submissions", "submission", "result", "score");
     for (Grade grade : grades) {
       String name = grade.student().name().equals(grade.name()) ? "" : grade.student().name();
       List<Grade> members =

@@ -114,7 +114,7 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
     try {
       return new BigDecimal(cell.replace(',', '.'));
     } catch (NumberFormatException e) {
-      throw new CourseException("%s:%d: '%s' is no number".formatted(file, row.line(), cell));
+      throw new CourseException("%s:%d: '%s' is not a number".formatted(file, row.line(), cell));
     }
   }
 }

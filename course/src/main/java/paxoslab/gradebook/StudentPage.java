@@ -81,11 +81,11 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
 
   private static String open(List<Grade> members) {
     if (members.stream().anyMatch(member -> !member.unreadDates().isEmpty())) {
-      return "<p><b>This is no grade yet: the staff must first check its dates.</b></p>\n";
+      return "<p><b>This is not a grade yet: the staff must first check its dates.</b></p>\n";
     }
     return members.stream().allMatch(member -> member.student().doubt().isEmpty())
         ? ""
-        : "<p><b>This is no grade yet: the staff must first decide for whom it counts.</b></p>\n";
+        : "<p><b>This is not a grade yet: the staff must first confirm whose submission it is.</b></p>\n";
   }
 
   /** Says that this is not the whole grade yet, and no more: not even how much is to come. */
@@ -97,7 +97,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
             .anyMatch(when -> when == Visibility.AFTER_DUE_DATE && !audience.sees(when));
     return more && closes != null
         ? Html.note(
-            "More is shown after " + rubric.zone().text(closes) + ", when nobody can hand in.")
+            "More is shown after " + rubric.zone().text(closes) + ", when submissions close.")
         : "";
   }
 
@@ -149,7 +149,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     String sandbox = grade.result().sandbox();
     // How well the grader's machine is protected is no student's business.
     if (sandbox != null && audience.staff()) {
-      out.append(" While it was graded ").append(Html.text(sandbox)).append(".");
+      out.append(" Sandbox: ").append(Html.text(sandbox)).append(".");
     }
     return out.append("</footer>\n").toString();
   }
@@ -184,8 +184,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
         failed ? "<p class=\"note\">To rerun a failed test: <code>" + again + "</code></p>\n" : "";
     int attested = points(result.parts().stream().filter(PartResult::attested).toList());
     String note =
-        "attested: these %d points can't be verified from messages; they rely on what the peers'"
-            + " own process reports.";
+        "attested: these %d points can't be verified from messages; they rely on reports from the process that runs the submission.";
     return play + table.html() + (attested == 0 ? "" : Html.note(note.formatted(attested)));
   }
 

@@ -326,10 +326,10 @@ class BundleTest {
         .containsExactly(
             StaffTree.STUB + ":3: field max has a value" + remedy,
             StaffTree.STUB + ":4: the stub has fields and methods only" + remedy,
-            StaffTree.STUB + ":5: the constructor is more than the stub's" + remedy,
-            StaffTree.STUB + ":6: method max is more than the stub's" + remedy,
-            StaffTree.STUB + ":9: method min is more than the stub's" + remedy,
-            StaffTree.STUB + ":10: method kill is more than the stub's" + remedy);
+            StaffTree.STUB + ":5: the constructor differs from the stub" + remedy,
+            StaffTree.STUB + ":6: method max differs from the stub" + remedy,
+            StaffTree.STUB + ":9: method min differs from the stub" + remedy,
+            StaffTree.STUB + ":10: method kill differs from the stub" + remedy);
   }
 
   @Test

@@ -234,7 +234,7 @@ class PagesOfGradesTest {
 
     String link =
         "<a href=\"staff/ada%20%26%20%22%3Cb%3E%22.html\">ada &amp; &quot;&lt;b&gt;&quot;</a>";
-    assertThat(index).containsSubsequence("Broken rules", "promise-kept", link);
+    assertThat(index).containsSubsequence("Violated rules", "promise-kept", link);
     assertThat(index).containsSubsequence("Hardest tests", "B05", "1 of 1");
     assertThat(index).containsSubsequence("Not graded in full", "bob", "could not be used");
     assertThat(index).contains("<p>2 submissions · median");

@@ -84,7 +84,7 @@ class StageSumTest {
 
     Files.writeString(grades, "name,email,score,points\nAda,,ten,245\n");
     assertThatThrownBy(() -> sum(new ResultFolder(edited), List.of(edited)))
-        .hasMessageEndingWith("grades.csv:2: 'ten' is no number");
+        .hasMessageEndingWith("grades.csv:2: 'ten' is not a number");
   }
 
   @Test

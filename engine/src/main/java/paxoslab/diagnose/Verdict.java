@@ -5,7 +5,6 @@ import static java.util.function.Predicate.not;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
@@ -177,8 +176,7 @@ public final class Verdict {
   public static String detail(Finding finding, Trace trace) {
     return finding
         .summary()
-        .withoutAsides(finding.text())
-        .replaceFirst("^" + Pattern.quote(inFull(finding, trace)) + "([:;.] (So )?|\\.?$)", "")
+        .after(inFull(finding, trace), finding.text())
         .replaceFirst(FULL_STOP, "");
   }
 

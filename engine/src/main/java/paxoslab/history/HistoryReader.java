@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import paxoslab.trace.JsonLines;
 import paxoslab.trace.JsonValue;
 import paxoslab.trace.TraceFormatException;
@@ -141,10 +140,10 @@ public final class HistoryReader {
         return one;
       }
     }
+    List<String> names = all.stream().map(one -> '"' + name.apply(one) + '"').toList();
+    int last = names.size() - 1;
     String expected =
-        all.stream().map(one -> '"' + name.apply(one) + '"').collect(Collectors.joining(", "));
-    throw line.error(
-        "op",
-        "expected %s, found \"%s\"".formatted(expected.replaceFirst(", ([^,]*)$", " or $1"), op));
+        (last > 0 ? String.join(", ", names.subList(0, last)) + " or " : "") + names.get(last);
+    throw line.error("op", "expected %s, found \"%s\"".formatted(expected, op));
   }
 }

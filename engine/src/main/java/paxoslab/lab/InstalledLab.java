@@ -11,8 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -189,22 +187,14 @@ public record InstalledLab(
   }
 
   /**
-   * A page for students as it reads in their course: "your Paxos" and "the reference Paxos" name
-   * the protocol that is this lab's base there.
+   * A page for students as it reads in their course, where this lab may have another base.
    *
    * @param protocols those that the page may name
    */
   public String inCourse(String page, List<ConsensusProtocol> protocols) {
-    if (!kit.needsPeers()) {
-      return page;
-    }
-    String titles =
-        protocols.stream().map(one -> Pattern.quote(one.title())).collect(Collectors.joining("|"));
-    String names =
-        protocols.stream().map(one -> Pattern.quote(one.name())).collect(Collectors.joining("|"));
-    String base = Matcher.quoteReplacement(ConsensusProtocol.below(this).title());
-    return page.replaceAll("\\b(your|reference|staff's)(\\s+)(" + titles + ")\\b", "$1$2" + base)
-        .replaceAll("--(" + names + ")\\b", "--base");
+    return kit.needsPeers()
+        ? new BaseNames(protocols, ConsensusProtocol.below(this)).in(page)
+        : page;
   }
 
   /** A source file of this lab as it reads in the course: its roles name the base there. */

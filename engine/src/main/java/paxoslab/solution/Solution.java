@@ -55,9 +55,6 @@ public record Solution(
     LabKit kit,
     @Nullable SteppableSolution form,
     Queue<PeerClassLoader> idle) {
-  /** In the name of a solution whose servers stand on another one's peers. */
-  public static final String ON_PEERS = " on the peers of ";
-
   /** Copies all but the idle classes. */
   public Solution {
     refusals = List.copyOf(refusals);

@@ -21,7 +21,7 @@ final class StoreOnOtherPeers {
           "%s and %s are both in package %s; choose peers of another package, such as --base reference"
               .formatted(store.name(), peers.name(), packageOf(store)));
     }
-    return of(store, peers, store.name() + Solution.ON_PEERS + peers.name(), false);
+    return of(store, peers, new SolutionName(store.name(), peers.name()).stored(), false);
   }
 
   /**

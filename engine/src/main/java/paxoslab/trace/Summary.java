@@ -1,6 +1,7 @@
 package paxoslab.trace;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +42,14 @@ public record Summary(
   /** The finding's text, or that of a step, without the asides. */
   public String withoutAsides(String text) {
     return asides.stream().reduce(text, (rest, aside) -> rest.replace(aside, ""));
+  }
+
+  /**
+   * The finding's text without the asides, and without a part that is already shown, if that is its
+   * first clause or sentence.
+   */
+  public String after(String shown, String text) {
+    return withoutAsides(text).replaceFirst("^" + Pattern.quote(shown) + "([:;.] |\\.?$)", "");
   }
 
   Summary headed(String full, String shorter) {

@@ -32,8 +32,8 @@ import picocli.CommandLine.Parameters;
       "  ./lab autograder auto.zip --rubric rubric.json --secret-file secret.txt",
       "  ./lab autograder --force autograder.zip --only A,B    the first two topics",
       "",
-      "Upload the file unchanged under \"Configure Autograder\". It grades one lab. Of",
-      "the solutions it has only the classes of the reference base, if this lab is",
+      "Upload the file under \"Configure Autograder\". It grades one lab. It contains no",
+      "solution code, except the compiled reference protocol if the lab is",
       "graded on it. With --secret-file it contains the secret, so don't share it. The",
       "defaults suit Gradescope's smallest container (768 MB, half a processor) and its",
       "time limit of ten minutes. The same build always gives the same bytes.",
@@ -82,7 +82,8 @@ public final class AutograderCommand extends ZipCommand {
     if (job.peers() != null) {
       String base = options.base();
       if (base != null && Base.named(base).isEmpty()) {
-        throw new UserError(base + ": an autograder can't hold that solution; use reference");
+        throw new UserError(
+            base + ": an autograder can't include that solution; use --base reference");
       }
       autograder = autograder.withReferenceBelow(options.assignment().lab(), root());
     }
@@ -109,12 +110,12 @@ public final class AutograderCommand extends ZipCommand {
 
   private static String secret(Path file) throws IOException {
     if (!Files.isRegularFile(file)) {
-      throw new UserError(file + ": no such file; give one with the secret in its one line");
+      throw new UserError(file + ": no such file; name a file whose only line is the secret");
     }
     List<String> lines = DecodedText.of(Files.readAllBytes(file)).text().strip().lines().toList();
     if (lines.size() != 1) {
       throw new UserError(
-          "%s has %d lines; write the secret, a long random string, in one"
+          "%s has %d lines; the secret must be one line with a long random string"
               .formatted(file, lines.size()));
     }
     return lines.get(0);

@@ -72,7 +72,7 @@ public final class BundleCommand extends ZipCommand {
     Path file = zip(out);
     if (isPackaged()) {
       throw new UserError(
-          "a bundle is made of the project's sources; run this in a checkout of its repository");
+          "a bundle is built from the project's sources; run this in a checkout of its repository");
     }
     FaultsCommand.sources(root());
     if (staff) {
@@ -133,7 +133,8 @@ public final class BundleCommand extends ZipCommand {
     }
     out()
         .printf(
-            "checked   no text file has a passage of the %d staff files%n", bundle.comparedWith());
+            "checked   no text file contains a passage from the %d staff files%n",
+            bundle.comparedWith());
     out().printf("          the stubs are untouched, and test %s runs%n", lesson);
     if (media > 0) {
       out().printf("unchecked %d images and fonts%n", media);
@@ -193,7 +194,7 @@ public final class BundleCommand extends ZipCommand {
   }
 
   private void tell(List<Problem> problems) {
-    tell("not written, because this must not be handed out:");
+    tell("not written, because it would contain staff material:");
     problems.stream().limit(MOST_TOLD).forEach(problem -> err().println("  " + problem));
     if (problems.size() > MOST_TOLD) {
       err().println("  and " + (problems.size() - MOST_TOLD) + " more");

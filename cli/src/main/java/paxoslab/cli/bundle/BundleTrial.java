@@ -53,7 +53,8 @@ record BundleTrial(Path folder, Bundle bundle) {
           Stream.concat(course.own().stream(), course.taught(first).stream())
               .findFirst()
               .map(LessonMethod::id)
-              .orElseThrow(() -> new UserError("course.json leaves no test of " + first.name()));
+              .orElseThrow(
+                  () -> new UserError("course.json leaves out every test of " + first.name()));
       Path solution = writeReference(first, root, folder.resolve("solution"));
       List<String> options = new ArrayList<>(List.of("--only", lesson, "--seeds", "1"));
       if (first.lab() != null) {

@@ -10,10 +10,10 @@ import paxoslab.cli.common.CourseExamples;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.LabPrerequisites;
+import paxoslab.diagnose.Names;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
-import paxoslab.solution.SolutionRole;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
@@ -26,51 +26,63 @@ import paxoslab.store.Part;
 record CoursePages(String title, List<Assignment> labs, Path root) {
   private static final String PAXOS = "handout.md";
 
-  /** Where README goes on with what holds for each lab. */
-  private static final String FOR_ALL = "Every command has `--help`";
-
-  /** A command that grades or packs whatever the course begins with. */
+  /** A command that names neither a lab nor a test, with the padding that a name may take up. */
   private static final Pattern OF_FIRST =
-      Pattern.compile("(?m)(\\./lab (?:test|submit))(?: {8}|(?=`|$| --test {4}))");
+      Pattern.compile("(\\./lab (?:test|submit))\\b(?![^`#\\n]*--(?:only|lab|part))(?: {8}(?= ))?");
 
   private static final Pattern SECTION = Pattern.compile("(?m)^(?=#{2,3} )");
 
-  /** The page that a reader sees first, made from that of a course on Paxos. */
+  private static final Pattern NUMBER = Pattern.compile("#+ (\\d+(?:\\.\\d+)*)");
+
+  private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```\\n");
+
+  private static final String README =
+      """
+      # {title}
+
+      {labs}
+      The simulator in this folder runs your code on a network that loses, delays, duplicates and reorders
+      messages. It reports the first violated invariant, with a line of your code to look at. You can watch
+      every run, and replay it exactly, also in a debugger. You need a JDK, 17 or newer. Type these commands
+      in a terminal, in this folder:
+
+      ```sh
+      ./lab test                                      # grade the lab that you have begun
+      ./lab why 1                                     # your first bug in detail
+      ./lab test --only {test} --seeds 100               # one test with 100 seeds
+      ./lab view target/lab/{test}-1.jsonl               # watch a failed run
+      ./lab vars target/lab/{test}-1.jsonl               # your lines and variables in that run
+      ./lab replay target/lab/{test}-1.jsonl --debug     # replay that run in a debugger
+      ./lab submit                                    # check and pack the lab that you have begun
+      ```
+      """;
+
+  /**
+   * The page that a reader sees first.
+   *
+   * @param ofPaxos that of a course on Paxos; what follows its first code block holds for all labs
+   */
   String readme(String ofPaxos) {
-    String commands =
-        ofPaxos
-            .substring(ofPaxos.indexOf("```sh"), ofPaxos.indexOf(FOR_ALL))
-            .replace("grade your peer", "grade the lab that you have begun")
-            .replace("your submission", "the lab that you have begun");
-    return "# "
-        + title
-        + "\n\n"
-        + order(true)
-        + """
-
-        The simulator in this folder runs your code on a network that loses, delays, duplicates and reorders
-        messages. It reports the first violated invariant, with a line of your code to look at. You can watch
-        every run, and replay it exactly, also in a debugger. You need a JDK, 17 or newer. Type these commands
-        in a terminal, in this folder:
-
-        """
-        + CourseExamples.of(labs.get(0)).in(commands)
-        + ofPaxos.substring(ofPaxos.indexOf(FOR_ALL));
+    String[] parts = CODE_BLOCK.split(ofPaxos, 2);
+    return README
+            .replace("{test}", CourseExamples.of(labs.get(0)).lesson())
+            .replace("{labs}", order(true))
+            .replace("{title}", title)
+        + parts[parts.length - 1];
   }
 
   /**
    * The handout of a course with Paxos: the way through the course, and then the pages on Paxos.
    *
-   * @param about the dates of the course
+   * @param dates the dates of the course
    */
-  String handout(String about, String ofPaxos) {
+  String handout(String dates, String ofPaxos) {
     if (labs.get(0).part() != null) {
-      return way(about) + ofPaxos;
+      return way(dates) + ofPaxos;
     }
-    // Without a name the commands mean the lab that was begun. The name takes as many blanks, if
-    // there are.
+    // Without a name the commands would mean the lab that was begun.
     boolean handedIn = labs.stream().anyMatch(one -> one.part() != null);
-    return way(about)
+    return way(dates)
         + OF_FIRST
             .matcher(ofPaxos)
             .replaceAll(
@@ -81,33 +93,37 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
    * The handout of another course: the way through it, and then what holds for each lab. Sections
    * keep their numbers, since other pages name them.
    *
-   * @param general the page on that; where it has only a section's heading, the text is that of the
-   *     handout on Paxos
+   * @param general the page on that; a heading without text includes the section with the same
+   *     number from the handout on Paxos
    */
-  String handout(String about, String general, String ofPaxos) {
+  String handout(String dates, String general, String ofPaxos) {
     Map<String, String> known =
         SECTION
             .splitAsStream(ofPaxos)
-            .collect(Collectors.toMap(CoursePages::heading, section -> section, (a, b) -> a));
+            .collect(Collectors.toMap(CoursePages::number, section -> section, (a, b) -> a));
     String sections =
         SECTION
             .splitAsStream(general.substring(general.indexOf('\n') + 2))
             .map(
                 section ->
                     section.strip().equals(heading(section))
-                        ? known.getOrDefault(heading(section), section)
+                        ? known.getOrDefault(number(section), section)
                         : section)
             .collect(Collectors.joining());
-    return way(about) + CourseExamples.of(labs.get(0)).in(sections);
+    return way(dates) + CourseExamples.of(labs.get(0)).in(sections);
   }
 
   private static String heading(String section) {
     return section.lines().findFirst().orElse("");
   }
 
-  private String way(String about) {
-    // Without a date, the name there would only repeat the title.
-    String dates = about.replace("**" + title + "**.", "").strip();
+  /** Such as {@code 8.2}; the whole heading if it has no number. */
+  private static String number(String section) {
+    Matcher number = NUMBER.matcher(section);
+    return number.lookingAt() ? number.group(1) : heading(section);
+  }
+
+  private String way(String dates) {
     return "# " + title + "\n\n" + (dates.isEmpty() ? "" : dates + "\n\n") + order(false) + "\n";
   }
 
@@ -154,11 +170,8 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
   }
 
   private static String lab(InstalledLab lab) {
-    String classes =
-        lab.kit().roles().stream()
-            .map(SolutionRole::simpleName)
-            .map(name -> '`' + name + '`')
-            .collect(Collectors.joining(", "));
+    List<String> classes =
+        lab.kit().roles().stream().map(role -> '`' + role.simpleName() + '`').toList();
     return """
     **%s.** Read [its handout](%s/%s/handout.md), %s %s in
        `lab-skeleton/src/main/java/paxoslab/student/%s`, grade them with
@@ -169,7 +182,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
             Labs.FOLDER,
             lab.name(),
             lab.origin().equals(lab.folder()) ? "write" : "extend",
-            classes.replaceFirst(", ([^,]*)$", Matcher.quoteReplacement(" and ") + "$1"),
+            Names.listed(classes),
             lab.kit().origin(),
             lab.name(),
             lab.name());

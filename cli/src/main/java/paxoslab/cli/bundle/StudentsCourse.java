@@ -106,16 +106,18 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
         .forEach(base -> handedOut.add(0, Labs.find(base, root)));
     Map<String, byte[]> files = new TreeMap<>(StudentLabs.files(handedOut, root));
     String paxos = FileTexts.read(root.resolve(HANDOUT));
-    String handout = students.handout(paxos, students.about());
+    String handout = students.handout(paxos, students.about(true) + "\n");
     if (!labs.isEmpty() || course.labs().get(0).part() != Part.A) {
       CoursePages pages = new CoursePages(students.title(), course.labs(), root);
       Path own = root.resolve("docs/templates");
       String readme = FileTexts.read(own.resolve("student-" + README));
       files.put(README, pages.readme(readme).getBytes(StandardCharsets.UTF_8));
+      // Without a due date, the name would only repeat the title above it.
+      String dates = students.about(students.json().has("due"));
       handout =
           students.hasPaxos()
-              ? pages.handout(students.about(), students.handout(paxos, ""))
-              : pages.handout(students.about(), FileTexts.read(own.resolve(HANDOUT)), paxos);
+              ? pages.handout(dates, students.handout(paxos, ""))
+              : pages.handout(dates, FileTexts.read(own.resolve(HANDOUT)), paxos);
     }
     for (ConsensusProtocol protocol : Labs.handedOut(root.resolve(CourseFile.NAME), root)) {
       if (protocol.isPaxos()) {
@@ -276,9 +278,9 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
         .orElse(Part.A);
   }
 
-  private String about() {
+  private String about(boolean named) {
     CourseRubric rubric = course.rubric().orElseThrow();
-    StringBuilder about = new StringBuilder("**" + title() + "**" + due(json) + ".");
+    StringBuilder about = new StringBuilder(named ? "**" + title() + "**" + due(json) + "." : "");
     if (json.get("stages") instanceof JsonArray stages) {
       for (JsonElement one : stages) {
         JsonObject stage = one.getAsJsonObject();
@@ -300,7 +302,7 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
         }
       }
     }
-    return (about + " " + rubric.late().inWords()).strip() + "\n";
+    return (about + " " + rubric.late().inWords()).strip();
   }
 
   /** The date as grade pages tell it. */

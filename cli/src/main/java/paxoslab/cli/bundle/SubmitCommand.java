@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
       "  ./lab submit                     write target/lab/submission.zip",
       "  ./lab submit --test              grade it first and print the score",
       "  ./lab submit --test --part B     the same, but grade only part B",
-      "  ./lab submit --lab counter       pack your solution of one lab of several",
+      "  ./lab submit --lab counter       pack your solution to this lab",
       "  ./lab submit --out ada.zip       choose the file's name",
       "",
       "The archive holds the sources of the lab's package: the classes that you were",
@@ -59,8 +59,7 @@ public final class SubmitCommand extends ZipCommand {
       names = "--out",
       paramLabel = "FILE.zip",
       description =
-          "The file to write; default: target/lab/submission.zip, and for a later lab of a course"
-              + " submission-LAB.zip.")
+          "Default: target/lab/submission.zip; the later labs of a course add their name.")
   private @Nullable Path out;
 
   @Option(names = "--test", description = "Grade it first and print the score.")
@@ -70,10 +69,8 @@ public final class SubmitCommand extends ZipCommand {
       names = {"--lab", "--part"},
       paramLabel = "LAB",
       description =
-          "What --test grades. A: Paxos; B: the store on top of it; AB: both; D: crash recovery."
-              + " Default: A, and B too once you have changed KvServer.java or KvStoreClient.java. Or a"
-              + " lab in the folder labs, to pack your solution of that one. In a course with several"
-              + " labs the default is the one that you have begun.")
+          "The lab to pack, and to grade with --test. A: Paxos; B: the store on top of it; AB: both; D: crash recovery."
+              + " Default: A, and B too once you have changed KvServer.java or KvStoreClient.java. Or the name of a lab in the folder labs. In a course with several labs, the default is the one that you have begun.")
   private @Nullable String lab;
 
   private boolean hasOwnBase = true;
@@ -92,7 +89,7 @@ public final class SubmitCommand extends ZipCommand {
     Parts part = paxos ? parts() : null;
     // In a course with other labs, the part also says that Paxos is to be packed.
     if (part != null && !test && !course.hasOtherLabs()) {
-      throw new UserError("--part says what --test grades; add --test");
+      throw new UserError("--part selects the tests that --test runs; add --test");
     }
     Assignment asked =
         part != null

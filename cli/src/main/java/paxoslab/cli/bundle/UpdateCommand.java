@@ -23,10 +23,10 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Examples:",
-      "  ./lab update                         to the latest lab beside this folder",
+      "  ./lab update                         use the newest zip next to this folder",
       "  ./lab update ../paxos-lab-0.1.0-3f2a9c1.zip",
       "  ./lab update --from ../old-lab       in the new lab: copy your work from there",
-      "  ./lab update --undo                  go back to how it was",
+      "  ./lab update --undo                  revert the last update",
       "",
       "Your solution and your own tests stay as they are. If you changed another",
       "file of the lab, the new one replaces it; --undo brings yours back. An update",
@@ -56,7 +56,7 @@ public final class UpdateCommand extends LabCommand {
   @Override
   public Integer call() throws IOException {
     if ((undo ? 1 : 0) + (older == null ? 0 : 1) + (bundle == null ? 0 : 1) > 1) {
-      throw new UserError("give one of NEW, --from and --undo");
+      throw new UserError("use only one of NEW, --from and --undo");
     }
     Path root = root();
     if (Files.exists(root.resolve("reference-solution"))) {
@@ -67,14 +67,14 @@ public final class UpdateCommand extends LabCommand {
       return undone(root);
     }
     if (older != null && !Files.isDirectory(file(older))) {
-      throw new UserError(older + " is no folder; name that of the older lab");
+      throw new UserError(older + " is not a folder; name the folder of the older lab");
     }
     TreeUpdate update =
         older != null
             ? TreeUpdate.from(file(older), root)
             : TreeUpdate.to(Optional.ofNullable(bundle).map(this::file), root);
     if (update.isEmpty()) {
-      out().println("Nothing to do: this lab has all that is in " + source(update) + ".");
+      out().println("Nothing to do: this lab is up to date with " + source(update) + ".");
       listLeft(update);
       return ExitStatus.PASSED;
     }

@@ -52,7 +52,7 @@ public final class FileTrouble {
     } else if (e instanceof NotDirectoryException) {
       return file + " is not a directory";
     } else if (message.contains("Read-only file system")) {
-      return "can't write to " + folder(file) + ": it can only be read; use your own folder";
+      return "can't write to " + folder(file) + ": read-only file system; use your own folder";
     }
     return message;
   }

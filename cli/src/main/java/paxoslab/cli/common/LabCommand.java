@@ -14,9 +14,7 @@ import picocli.CommandLine.Spec;
 public abstract class LabCommand implements Callable<Integer> {
   /** The help of the option {@code --hints}. */
   protected static final String HINTS =
-      "How much to say about a failure: none (what broke), rule (also the rule and the line),"
-          + " steps (the same, and one step more with each \"./lab why\") or full (also the run and"
-          + " a question). Default: full, or the course's choice.";
+      "How much a failure report reveals: none (only what went wrong), rule (also the violated rule and your line), steps (like rule, but each \"./lab why\" reveals more) or full (also the run and a question). Default: the course's setting, or full.";
 
   /** A pipe gets reports that fit a usual terminal. */
   private static final int REPORT_COLUMNS = 80;
@@ -86,6 +84,6 @@ public abstract class LabCommand implements Callable<Integer> {
 
   /** Prints a line about this command that is no result. */
   protected final void tell(Object line) {
-    err().println(spec.qualifiedName() + ": " + line);
+    surroundings().tell(spec.qualifiedName() + ": " + line);
   }
 }

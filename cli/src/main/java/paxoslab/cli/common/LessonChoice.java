@@ -74,7 +74,7 @@ public final class LessonChoice {
     for (LessonMethod other : chosen) {
       if (!labOf(other).equals(labOf(first))) {
         throw new UserError(
-            "%s is about the lab %s, and %s about %s; choose one of them, as with --lab %4$s"
+            "%s belongs to the lab %s, and %s to %s; choose one lab, as with --lab %4$s"
                 .formatted(first.id(), labOf(first), other.id(), labOf(other)));
       }
     }

@@ -85,6 +85,13 @@ final class NarrowWriter extends Writer {
     return String.join("\n", fitted);
   }
 
+  /** A notice with a hanging indent. Its further lines, such as code, stay as they are. */
+  static String notice(String text, int columns) {
+    String[] lines = text.split("\n", 2);
+    lines[0] = String.join("\n", sentence(lines[0], 2, columns));
+    return String.join("\n", lines);
+  }
+
   private static List<String> fit(List<String> table, int columns) {
     int widest = table.stream().mapToInt(NarrowWriter::width).max().orElse(0);
     if (widest <= columns) {
@@ -199,7 +206,10 @@ final class NarrowWriter extends Writer {
   }
 
   private static List<String> sentence(String line, int columns) {
-    int indent = indent(line.replaceAll(COLOUR, ""), columns);
+    return sentence(line, indent(line.replaceAll(COLOUR, ""), columns), columns);
+  }
+
+  private static List<String> sentence(String line, int indent, int columns) {
     List<String> lines = new ArrayList<>();
     List<String> rest = cells(line);
     while (rest.size() > columns) {
@@ -207,7 +217,14 @@ final class NarrowWriter extends Writer {
       while (cut > indent && !isBlank(rest.get(cut))) {
         cut--;
       }
+      // A word that is wider than the terminal, such as a path, gets a line of its own.
       if (cut == indent) {
+        cut = columns;
+        while (cut < rest.size() && !isBlank(rest.get(cut))) {
+          cut++;
+        }
+      }
+      if (cut == rest.size()) {
         break;
       }
       lines.add(String.join("", rest.subList(0, cut)).stripTrailing());

@@ -24,6 +24,8 @@ public record Surroundings(
   /** A terminal that says that it is narrower doesn't know its width. */
   private static final int LEAST_COLUMNS = 20;
 
+  private static final int USUAL_COLUMNS = 80;
+
   /** Those of this process; the launcher sets properties for facts that Java can't find out. */
   public static Surroundings ofProcess() {
     // As in a child: else numbers that a peer writes would depend on its user's language.
@@ -47,6 +49,15 @@ public record Surroundings(
   public static int columns() {
     int told = Integer.getInteger("lab.columns", 0);
     return told < LEAST_COLUMNS ? Integer.MAX_VALUE : told;
+  }
+
+  /**
+   * Prints a notice or an error. On a terminal it is wrapped between words; in a pipe or a log it
+   * stays one line, so that it can be searched for.
+   */
+  public void tell(String line) {
+    int width = columns() < Integer.MAX_VALUE ? columns() : USUAL_COLUMNS;
+    err.println(errTerminal ? NarrowWriter.notice(line, width) : line);
   }
 
   /** Colours for {@code out}: on a terminal that has them, unless NO_COLOR is set. */

@@ -57,8 +57,8 @@ import picocli.CommandLine.ParseResult;
     footer = {
       "",
       "Tests part A. Several peers start the same instance, each with its own value.",
-      "Each seed gives one schedule: a few long delays, a random walk, partitions,",
-      "clogged links, or priorities. Then the network heals, and all peers must learn",
+      "Each seed gives one schedule, with long delays, random delivery, partitions,",
+      "stalled links or random priorities. Then the network heals, and all must learn",
       "the decision. The first run that violates a rule is shrunk, explained, and",
       "written to target/lab/explore-SEED.jsonl.",
       "With --exhaustive, it tries every order in which prepares, accepts and",
@@ -73,7 +73,7 @@ import picocli.CommandLine.ParseResult;
       "                                           as many orders as fit in a minute",
       "  ./lab explore --budget 1000000 --shard 2/8 --json",
       "                                           one eighth of a long search",
-      "  ./lab explore --lab counter              a swarm test of another lab",
+      "  ./lab explore --lab counter              random runs of another lab",
       "  ./lab explore --lab lock --crashes       the same while its servers crash",
       "  ./lab explore --merge part1.json part2.json",
       "                                           combine the results of all shards",
@@ -92,15 +92,15 @@ public final class ExploreCommand extends LabCommand {
   @Option(
       names = "--solution",
       paramLabel = "WHICH",
-      description = "skeleton, reference, a directory or an archive; default: ${DEFAULT-VALUE}.")
+      description =
+          "skeleton[[, reference]], a directory or an archive; default: ${DEFAULT-VALUE}.")
   private String solution = "skeleton";
 
   @Option(
       names = "--lab",
       paramLabel = "LAB",
       description =
-          "A lab in the folder labs: each seed draws its own operations and faults. Only --solution,"
-              + " --budget, --seed, --crashes and --hints go with it.")
+          "Search this lab instead of part A, with random operations and faults. Combines only with --solution, --budget, --seed, --crashes and --hints.")
   private @Nullable String lab;
 
   @Option(
@@ -132,7 +132,7 @@ public final class ExploreCommand extends LabCommand {
       converter = SearchBudget.Reader.class,
       description =
           "A time or a number of runs, such as 30s, 2m or 20000; default: 5000 runs, with --lab"
-              + " at most 90 s, or all with --exhaustive. Shortening a failing run comes on top.")
+              + " at most 90 s, or all with --exhaustive. Shrinking a failing run takes extra time.")
   private @Nullable SearchBudget budget;
 
   @Option(
@@ -172,8 +172,7 @@ public final class ExploreCommand extends LabCommand {
       names = "--shard",
       paramLabel = "I/N",
       description =
-          "Run only every N-th seed, starting with the I-th. A budget in runs counts"
-              + " for all shards together.")
+          "Run only every N-th seed, starting with the I-th. A budget in runs is the total of all shards.")
   private @Nullable String shard;
 
   @Option(
@@ -199,7 +198,7 @@ public final class ExploreCommand extends LabCommand {
     }
     Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard);
     if (exhaustive && shard != null) {
-      throw new UserError("--shard divides seeds, and --exhaustive has none; leave one out");
+      throw new UserError("--shard splits seeds, but --exhaustive uses none; leave one out");
     }
     Scope scope = scope();
     if (exhaustive) {
@@ -286,8 +285,7 @@ public final class ExploreCommand extends LabCommand {
     Set<String> crashing = AnyOperations.crashing(its, runner);
     if (crashing.isEmpty()) {
       throw new UserError(
-          ("--crashes crashes the servers that tests crash, but no test of lab %s restarted one of"
-                  + " this solution; see \"./lab test --lab %1$s\", or leave --crashes out")
+          ("--crashes affects only servers that the tests restart, and the tests of lab %s restarted none; see \"./lab test --lab %1$s\", or leave --crashes out")
               .formatted(its.name()));
     }
     return AnyOperations.withCrashes(its.crashing(crashing));

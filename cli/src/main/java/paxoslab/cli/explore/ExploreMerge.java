@@ -48,7 +48,7 @@ record ExploreMerge(ExploreResult result, ShardData one) {
       try {
         return LongStream.of(shard.hashes());
       } catch (IllegalArgumentException e) {
-        throw new UserError(file + ": its states are damaged; run it again");
+        throw new UserError(file + ": the file is damaged; run that shard again");
       }
     }
   }

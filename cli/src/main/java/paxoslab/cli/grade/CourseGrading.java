@@ -133,7 +133,7 @@ final class CourseGrading implements Closeable {
     Path changes = results.root().resolve(ResultFolder.CHANGES);
     if (Files.exists(changes)) {
       throw new CourseException(
-          "%s doesn't count, because each lab has its own; move its rows into %s/LAB/%s"
+          "%s is ignored, because each lab has its own file; move its rows into %s/LAB/%s"
               .formatted(changes, LABS, ResultFolder.CHANGES));
     }
     CoursePeople people = people(results);
@@ -147,7 +147,7 @@ final class CourseGrading implements Closeable {
       LabPlan plan = each.getValue();
       if (!plan.trials().isEmpty()) {
         settings.print(
-            "\n" + title(each.getKey()) + ": versions that count only if they earn more");
+            "\n" + title(each.getKey()) + ": resubmissions, which count only if they earn more");
         if (!grading.gradeTrials(plan.trials(), again)) {
           return ExitStatus.INTERRUPTED;
         }

@@ -39,13 +39,13 @@ public final class CourseOptions {
   @Option(
       names = "--rubric",
       paramLabel = "FILE",
-      description = "A rubric.json with points, seeds, bounds, dates, visibility and hints.")
+      description = "A JSON file with points, seeds, limits, due dates, visibility and hints.")
   private @Nullable Path rubric;
 
   @Option(
       names = "--stage",
       paramLabel = "NAME",
-      description = "Only the tests of this stage in the rubric, by its due date.")
+      description = "Grade only this stage (milestone) of the rubric, with its own due date.")
   private @Nullable String stage;
 
   @Option(
@@ -60,9 +60,7 @@ public final class CourseOptions {
       names = {"--base", "--paxos", "--raft"},
       paramLabel = "WHICH",
       description =
-          "For a lab that builds on a consensus protocol: grade on the submission's own (own), on the"
-              + " reference (reference), on whichever earns more (better), or on another solution."
-              + " The results folder remembers the choice. Default: \"base\" in course.json.")
+          "For a lab built on Paxos or another consensus protocol: whose implementation of it to grade on. One of own, reference, better (whichever of the two earns more), or a solution's path. Later runs into the same results folder keep this choice. Default: \"base\" in course.json.")
   private @Nullable String paxos;
 
   @Option(
@@ -76,7 +74,8 @@ public final class CourseOptions {
       names = "--time-limit",
       paramLabel = "SECONDS",
       converter = Numbers.Count.class,
-      description = "The time limit for one submission, in real time; default: ${DEFAULT-VALUE}.")
+      description =
+          "The time limit for one submission, in wall-clock time; default: ${DEFAULT-VALUE}.")
   private int timeLimit;
 
   @Option(

@@ -80,7 +80,7 @@ final class CourseSubmissions {
     if (!stubs.isEmpty()) {
       surroundings
           .out()
-          .printf("%nnot graded, because no lab is begun in them: %s%n", GradeProgress.some(stubs));
+          .printf("%nnot graded, because they contain only stubs: %s%n", GradeProgress.some(stubs));
     }
     unclear.forEach(line -> surroundings.out().println(GradeProgress.line(line)));
     return !unclear.isEmpty();

@@ -58,7 +58,7 @@ import picocli.CommandLine.Parameters;
       "  ./lab grade --in submissions --out part2 --shard 2/3",
       "  ./lab grade --merge part1 part2 part3 --out results",
       "",
-      "Everybody on the machine can see a command line, so you can put the secret seed",
+      "Other users of the machine can see a command line, so you can put the secret",
       "into LAB_SECRET_SEED instead. Formats: gradescope, classroom, autolab, junit,",
       "csv, canvas, moodle, html. See docs/instructor/grading.md.",
       "Exit status: 0 all submissions are graded, 1 some need review, 2 the command",
@@ -83,7 +83,7 @@ public final class GradeCommand extends LabCommand {
       names = "--out",
       required = true,
       paramLabel = "RESULTS",
-      description = "The folder for results; it may hold earlier results of the same part.")
+      description = "The folder for results; it may hold earlier results of the same lab.")
   @SuppressWarnings("NullAway.Init") // required, so picocli sets it
   private Path out;
 
@@ -112,7 +112,7 @@ public final class GradeCommand extends LabCommand {
       paramLabel = "FILE",
       description =
           "Students' names and submission times: a .csv file, which may be Moodle's grading"
-              + " worksheet or Canvas's gradebook export. These are filled in.")
+              + " worksheet or Canvas's gradebook export. You get a copy of those with the grades filled in.")
   private @Nullable Path roster;
 
   @Option(
@@ -120,8 +120,7 @@ public final class GradeCommand extends LabCommand {
       paramLabel = "NAME",
       split = ",",
       description =
-          "Grade these again even if they already have results. Of several submissions of one"
-              + " student, the one named here counts.")
+          "Grade these again even if they already have results. If a student has several submissions, the one named here counts.")
   private List<String> regrade = List.of();
 
   @Option(
@@ -143,12 +142,13 @@ public final class GradeCommand extends LabCommand {
       names = "--after",
       paramLabel = "RESULTS",
       split = ",",
-      description = "The result folders of earlier stages: sum.csv adds their scores up.")
+      description = "Result folders of earlier stages, which sum.csv then includes in the total.")
   private List<Path> after = List.of();
 
   @Option(
       names = "--publish",
-      description = "Also show students what is hidden until the due date or publication.")
+      description =
+          "Show students the results that the rubric hides until the due date or publication.")
   private boolean publish;
 
   @Mixin private CourseOptions options = new CourseOptions();
@@ -174,7 +174,7 @@ public final class GradeCommand extends LabCommand {
 
   private int grade(LabGrading.Settings settings) throws IOException, InterruptedException {
     if (merge && (paths.isEmpty() || !in.isEmpty() || shard != null || !regrade.isEmpty())) {
-      throw new CourseException("--merge takes folders of results, and grades nothing");
+      throw new CourseException("--merge only combines result folders; it grades nothing");
     }
     ResultFolder results = new ResultFolder(file(out));
     boolean isNamed = options.hasRubric();
@@ -220,7 +220,8 @@ public final class GradeCommand extends LabCommand {
   private int gradeCourse(LabGrading.Settings settings, ResultFolder results)
       throws IOException, InterruptedException {
     if (!after.isEmpty()) {
-      throw new UserError("--after is for folders of one lab; this one has the course's total");
+      throw new UserError(
+          "--after is for the results of a single lab; this folder has a whole course");
     }
     Path old = compare == null ? null : file(compare);
     try (CourseGrading course =
@@ -317,7 +318,7 @@ public final class GradeCommand extends LabCommand {
               .orElseThrow(
                   () ->
                       new UserError(
-                          "no form '" + name + "'; choose from " + ExportFormat.names())));
+                          "no format '" + name + "'; choose from " + ExportFormat.names())));
     }
     return forms;
   }

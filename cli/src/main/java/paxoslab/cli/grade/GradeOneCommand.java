@@ -52,7 +52,10 @@ public final class GradeOneCommand extends LabCommand {
   @SuppressWarnings("NullAway.Init") // required, so picocli sets it
   private Path out;
 
-  @Option(names = "--secret-seed", paramLabel = "S", description = "The course's secret.")
+  @Option(
+      names = "--secret-seed",
+      paramLabel = "S",
+      description = "Also run with secret seeds, derived from this string.")
   private @Nullable String secret;
 
   @Option(

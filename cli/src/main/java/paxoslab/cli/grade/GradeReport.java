@@ -154,7 +154,7 @@ record GradeReport(
         note("  Excel garbles names such as Zo\u00eb in it; --format excel writes a table for it");
       }
       if (path.toString().endsWith(Gradebook.CHANGED)) {
-        note("  with your changes; to change points for good, write rows into changes.csv");
+        note("  with your changes; to change points permanently, write rows into changes.csv");
       }
     }
     replaced
@@ -272,7 +272,7 @@ record GradeReport(
     if (others.isEmpty()) {
       return;
     }
-    note("the files below also have " + Numbers.counted(others.size(), "earlier result"));
+    note("the files below also include " + Numbers.counted(others.size(), "earlier result"));
     if (!graded.isEmpty()) {
       ResultInputs now = graded.get(0).basis();
       others.stream()
@@ -307,7 +307,7 @@ record GradeReport(
       surroundings
           .out()
           .printf(
-              "%n%s changed, as other times of submission or due dates are known now:%n",
+              "%n%s changed because of new submission times or due dates:%n",
               Numbers.counted(late.size(), "earlier grade"));
       list(late);
     }

@@ -47,7 +47,7 @@ record GradeWarnings(
   }
 
   private void warn(String line, Object... values) {
-    surroundings.err().println("lab grade: " + line.formatted(values));
+    surroundings.tell("lab grade: " + line.formatted(values));
   }
 
   /** Warns of students in the roster whose submission isn't there. */
@@ -93,7 +93,7 @@ record GradeWarnings(
             .toList();
     if (!above.isEmpty()) {
       warn(
-          "%s takes no more than its maximum, but pages and totals count the whole bonus of %s",
+          "%s caps grades at its maximum, but feedback pages and totals include the whole bonus of %s",
           platform, GradeProgress.some(above));
     }
     int compared = sheet.hasShares() ? 0 : sheet.maximum().compareTo(BigDecimal.valueOf(points));
@@ -134,7 +134,7 @@ record GradeWarnings(
     if (hidden > 0 && forms.contains(ExportFormat.CANVAS)) {
       warn(
           "canvas.csv has no grade for %d of %d students, whose names Canvas hides until their"
-              + " grades are posted. canvas-feedback.zip finds them all the same: re-upload it, and"
+              + " grades are posted. canvas-feedback.zip still reaches them: re-upload it, and"
               + " enter the scores in SpeedGrader",
           hidden, grades.size());
     }
@@ -190,7 +190,7 @@ record GradeWarnings(
       warn("the rubric has a late policy but no due date, so nobody counts as late; add \"due\"");
     } else if (!without.isEmpty()) {
       warn(
-          "no submission time is known of %d of %d, who don't count as late (%s); give %s as --roster",
+          "%d of %d students have no submission time, so they count as on time (%s); give %s as --roster",
           without.size(),
           grades.size(),
           GradeProgress.some(without.stream().map(Student::name).toList()),
@@ -214,7 +214,7 @@ record GradeWarnings(
     if (early
         && !publish
         && (forms.contains(ExportFormat.CANVAS) || forms.contains(ExportFormat.MOODLE))) {
-      warn("scores for Canvas and Moodle count parts that students can't see yet");
+      warn("scores for Canvas and Moodle include results that students can't see yet");
     }
   }
 

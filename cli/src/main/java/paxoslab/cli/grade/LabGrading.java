@@ -187,7 +187,7 @@ final class LabGrading implements Closeable {
       throws IOException, InterruptedException {
     replaced = new Repricing(job(), rubric(memory.rubric()), false).in(results);
     replaced.ifPresent(
-        folder -> settings.print("the rubric changes points alone, so the verdicts stay"));
+        folder -> settings.print("the rubric changes only points, so no test is run again"));
     keepChoices();
     return round(results, submissions, again);
   }

@@ -72,7 +72,7 @@ final class LoweredGrades {
       case BY_HAND ->
           "correct %s, and grade again."
               .formatted(surroundings.named(results.root().resolve(ResultFolder.CHANGES)));
-      case OPEN -> "settle what is reported above, and grade again.";
+      case OPEN -> "resolve the problems above, and grade again.";
       case REMOVED -> "grade the student's submission again, with a roster that names them.";
     };
   }

@@ -38,7 +38,7 @@ final class PeopleReport {
     List<String> mixedUp = people.mixedUp();
     print(
         surroundings.out(),
-        "Some students were taken for one person, so a result may have been another's."
+        "Some students were treated as one person, so their results may be mixed up."
             + System.lineSeparator()
             + "They have no grade until you grade their submissions again:",
         mixedUp);

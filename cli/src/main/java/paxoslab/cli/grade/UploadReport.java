@@ -69,8 +69,8 @@ record UploadReport(
     if (!missing.isEmpty()) {
       note(
           (platform == Platform.MOODLE
-                  ? "no worksheet of Moodle's for %s; name it with --roster to have it filled in"
-                  : "no column of Canvas's for %s; write its name as \"assignment\" into course.json")
+                  ? "no Moodle worksheet for %s; name it with --roster to have it filled in"
+                  : "no Canvas column for %s; write its name as \"assignment\" into course.json")
               .formatted(String.join(", ", missing)));
     }
   }

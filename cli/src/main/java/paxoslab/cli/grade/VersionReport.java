@@ -25,10 +25,10 @@ final class VersionReport {
     print(
         out,
         plan.forLaterLab,
-        "%s for a later lab changed this one too late, so earlier grades stay");
-    print(out, plan.late, "%s came again after the due date, so earlier grades stay");
+        "%s for a later lab changed this lab after its due date; earlier grades stay");
+    print(out, plan.late, "%s arrived again after the due date, so earlier grades stay");
     if (!plan.late.isEmpty()) {
-      out.println("  --regrade NAME takes a new version; one without a time counts as late here");
+      out.println("  --regrade NAME accepts a new version; one without a time is treated as late");
     }
   }
 

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "check",
     description = {
-      "Check a recorded run or a history.",
+      "Check a trace against its rules, or a history for linearizability.",
       "Checks a trace against the rules of its lab, or a history of clients' operations for"
           + " linearizability. The file's first line says which it is."
     },
@@ -59,7 +59,7 @@ public final class CheckCommand extends LabCommand {
       paramLabel = "N",
       converter = Numbers.Count.class,
       description =
-          "For histories: how many configurations to try for each key before the verdict is"
+          "For histories: how many search states to try for each key before the verdict is"
               + " 'unknown'; default: 1000000.")
   private @Nullable Integer configurations;
 

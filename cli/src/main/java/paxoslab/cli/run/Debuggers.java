@@ -21,6 +21,7 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SolutionName;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Header;
@@ -67,20 +68,20 @@ public final class Debuggers {
       throw new DebugException(
           Kind.NO_CODE, "The trace doesn't name its code. Name it with --solution.");
     }
-    String[] recorded = String.valueOf(header.solution()).split(Solution.ON_PEERS, 2);
-    String[] named =
-        options.solution == null ? recorded : options.solution.split(Solution.ON_PEERS, 2);
+    SolutionName recorded = SolutionName.parse(String.valueOf(header.solution()));
+    SolutionName named = options.solution == null ? recorded : SolutionName.parse(options.solution);
     String below =
         options.below != null
             ? options.below
-            : named.length > 1 ? named[1] : recorded.length > 1 ? recorded[1] : null;
-    boolean belowIsNamed = options.below != null || (options.solution != null && named.length > 1);
+            : named.base() != null ? named.base() : recorded.base();
+    boolean belowIsNamed =
+        options.below != null || (options.solution != null && named.base() != null);
     try {
       Assignment assignment = Assignment.of(header, root);
       String own =
           options.solution == null && isSkeleton(header, assignment, below == null, root)
               ? SKELETON
-              : named[0];
+              : named.servers();
       boolean sandboxed =
           options.child
               || (options.solution == null && !OWN.contains(own))
@@ -133,7 +134,7 @@ public final class Debuggers {
     DebugException closed =
         new DebugException(
             Kind.REFERENCE,
-            "The reference solution is closed, so its lines and variables are not shown.");
+            "The reference solution's code is private, so its lines and variables are not shown.");
     try {
       Sources sources = assignment.sources(solution, withPeers, root);
       if (sources.files().isEmpty()) {

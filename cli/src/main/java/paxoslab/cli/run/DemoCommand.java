@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "demo",
-    description = "Grade a correct Paxos peer, then find the bug in another one.",
+    description = "Grade a correct Paxos peer, then a buggy one.",
     footer = {
       "",
       "Examples:",

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "faults",
-    description = "Apply each seeded bug to the reference, and see which rule detects it.",
+    description = "Check that the tests detect each seeded bug (mutation testing).",
     footer = {
       "",
       "Examples:",
@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
       "  ./lab faults --only acceptor           all bugs whose names start with it",
       "  ./lab faults --only proposer,learner --all",
       "  ./lab faults --lab counter             the bugs of another lab",
-      "  ./lab faults --list                    only their names and what is wrong",
+      "  ./lab faults --list                    list the bugs without running them",
       "",
       "Exit status: 0 every bug is detected by its rule, 1 some bug is not, 2 some",
       "bug no longer applies to the reference's sources."
@@ -295,7 +295,8 @@ public final class FaultsCommand extends LabCommand {
     return switch (verdict.noticed()) {
       case BY_ITS_RULE -> "";
       case BY_ANOTHER_RULE -> rule + " should have detected it; another rule did";
-      case BY_A_BOUND_ONLY -> rule + " should have detected it; only a bound was missed";
+      case BY_A_BOUND_ONLY ->
+          rule + " should have detected it; only a time or message limit was exceeded";
       case NO -> rule + " should have detected it";
     };
   }

@@ -55,8 +55,8 @@ record HistoryText(History history, HistoryVerdict verdict) {
     List<Operation> few = failure.subHistory();
     out.append('\n').append(INDENT).append(failure.text()).append('\n').append(INDENT);
     if (few.size() > 1) {
-      out.append(few.size()).append(" operations can't be linearized, whatever the others did");
-      out.append(failure.minimal() ? ":\n" : "; perhaps fewer would do:\n").append(INDENT);
+      out.append(few.size()).append(" operations can't be linearized, regardless of the others");
+      out.append(failure.minimal() ? ":\n" : "; the set may not be minimal:\n").append(INDENT);
     }
     int width = few.stream().mapToInt(one -> times(one).length()).max().orElse(0);
     for (Operation one : few) {

@@ -31,6 +31,7 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
+import paxoslab.solution.SolutionName;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -64,7 +65,8 @@ public final class ReplayCommand extends LabCommand {
   @Option(
       names = "--solution",
       paramLabel = "WHICH",
-      description = "skeleton, reference, a directory or an archive; default: the one recorded.")
+      description =
+          "skeleton[[, reference]], a directory or an archive; default: the one recorded.")
   private @Nullable String solution;
 
   @Option(
@@ -75,15 +77,14 @@ public final class ReplayCommand extends LabCommand {
   @Option(
       names = {"--base", "--paxos", "--raft"},
       paramLabel = "WHICH",
-      description =
-          "Run the servers on the consensus protocol of this solution, as in the grading.")
+      description = "Run the servers on this solution's consensus protocol, if grading did.")
   private @Nullable String paxos;
 
   @Option(
       names = "--peer",
       paramLabel = "PEER",
       description =
-          "Run this peer in a separate process, where a debugger sees no other. Default with"
+          "Run this peer in a separate process, so that a debugger stops only in this peer. Default with"
               + " --debug: the peer that violated the rule.")
   private @Nullable String peer;
 
@@ -225,11 +226,12 @@ public final class ReplayCommand extends LabCommand {
       return assignment.solution(solution, paxos, root());
     }
     String recorded = header.solution() == null ? "skeleton" : header.solution();
-    if (recorded.contains(Solution.ON_PEERS)) {
+    SolutionName both = SolutionName.parse(recorded);
+    if (both.base() != null) {
       throw new UserError(
-          ("this run was %s; name both to replay it, as in --solution submissions/ada --base"
+          ("this run used %s on the base of %s; name both to replay it, as in --solution submissions/ada --base"
                   + " reference, or watch it with ./lab view")
-              .formatted(recorded));
+              .formatted(both.servers(), both.base()));
     }
     try {
       return assignment.solution(recorded, paxos, root());

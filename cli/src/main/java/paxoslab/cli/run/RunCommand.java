@@ -57,7 +57,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  ./lab run                        three servers of your store",
-      "  ./lab run --servers 5 --solution reference",
+      "[[  ./lab run --servers 5 --solution reference]]",
       "  ./lab run kill s2",
       "  ./lab run cut \"s0 | s1 s2\"",
       "  ./lab run restart s2 --without-memory",
@@ -85,15 +85,14 @@ public final class RunCommand extends LabCommand {
   @Option(
       names = "--solution",
       paramLabel = "WHICH",
-      description = "skeleton, reference, a directory or an archive; default: skeleton.")
+      description = "skeleton[[, reference]], a directory or an archive; default: skeleton.")
   private String which = "skeleton";
 
   @Option(
       names = "--port",
       paramLabel = "PORT",
       description =
-          "The first server's port, the others have the next ones; default: 8000. Before a command"
-              + " for a second terminal: which run it is for, if there are several.")
+          "The first server's port; the others use the following ones. Default: 8000. Before a COMMAND, it selects one of several active runs.")
   private @Nullable Integer port;
 
   @Option(
@@ -105,7 +104,7 @@ public final class RunCommand extends LabCommand {
 
   @Option(
       names = "--maelstrom",
-      description = "Be one node of Maelstrom, for its workload lin-kv: the handout says how.")
+      description = "Run as a Maelstrom node for the lin-kv workload (handout, section 14).")
   private boolean maelstrom;
 
   @Override
@@ -172,7 +171,7 @@ public final class RunCommand extends LabCommand {
         fault
             .map(f -> f.where() == null ? f.text() : f.text() + " (" + f.where() + ")")
             .map(text -> "the server has stopped: " + text)
-            .orElse("Maelstrom sent nothing; it starts this command itself: handout 14"));
+            .orElse("Maelstrom sent nothing; it starts this command itself (handout, section 14)"));
     return ExitStatus.FAILED;
   }
 
@@ -309,7 +308,7 @@ public final class RunCommand extends LabCommand {
                 """
 
                 %s restarted without its state (event %d), and could not keep what it had
-                promised. Paxos assumes that no server does that: handout 14.
+                promised. Paxos assumes that no server does that (handout, section 14).
                 """
                     .formatted(trace.header().nodes().get(event.peer()).name(), event.id()))
         .orElse("");
@@ -339,7 +338,7 @@ public final class RunCommand extends LabCommand {
       @Parameters(paramLabel = "TIME", description = "Such as 200ms or 2s.") String time)
       throws IOException {
     if (!time.matches("\\d{1,5}ms|\\d{1,2}s")) {
-      throw new UserError("'" + time + "' is no time such as 200ms or 2s");
+      throw new UserError("'" + time + "' is not a duration such as 200ms or 2s");
     }
     String millis = time.endsWith("ms") ? time.replace("ms", "") : time.replace("s", "000");
     return ask("slow " + server + " " + millis);

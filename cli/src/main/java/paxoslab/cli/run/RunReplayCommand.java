@@ -60,8 +60,8 @@ final class RunReplayCommand extends LabCommand {
     Replay.Outcome again = Replay.of(folder, node);
     String done =
         again.same()
-            ? "%s again, with the code of that run: %,d turns, each with the same effects"
-            : "%s did something else in its turn %,d: its code isn't deterministic";
+            ? "%s replayed with the code of that run: %,d steps, each with the same effects"
+            : "%s behaved differently in step %,d, so its code isn't deterministic";
     out().println(String.format(Locale.ROOT, done, server, again.turns()));
     return again.same() ? ExitStatus.PASSED : ExitStatus.FAILED;
   }

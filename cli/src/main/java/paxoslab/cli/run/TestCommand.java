@@ -64,8 +64,8 @@ import picocli.CommandLine.Option;
       "  ./lab test --only B02 --seeds 1000     run one test with 1000 seeds",
       "  ./lab test --solution ada.zip          grade a submission",
       "  ./lab test --hints rule                show only the violated rule, and where",
-      "  ./lab test --part B                    grade the store of part B on your peers",
-      "  ./lab test --part B --base reference   the same on the reference Paxos",
+      "  ./lab test --part B                    grade part B, the store on your Paxos",
+      "[[  ./lab test --part B --base reference   the same on the reference Paxos]]",
       "",
       "Only .java files of package paxoslab.student are graded. The report lists every",
       "other file of a submission, with the reason.",
@@ -81,7 +81,7 @@ public final class TestCommand extends LabCommand {
       names = "--solution",
       paramLabel = "WHICH",
       description =
-          "skeleton, reference, a directory or an archive (zip, tar, tar.gz); default:"
+          "skeleton[[, reference]], a directory or an archive (zip or tar); default:"
               + " ${DEFAULT-VALUE}.")
   private String solution = STUDENTS;
 
@@ -89,8 +89,8 @@ public final class TestCommand extends LabCommand {
       names = "--fault",
       paramLabel = "NAME",
       description =
-          "Grade the reference with this seeded bug, to see whether a test detects it;"
-              + " \"./lab faults --list\" names them.")
+          "[[Grade the reference with this seeded bug, to see whether a test detects it;"
+              + " \"./lab faults --list\" names them.]]")
   private @Nullable String fault;
 
   @Option(
@@ -106,16 +106,16 @@ public final class TestCommand extends LabCommand {
       paramLabel = "LAB",
       description =
           "A: Paxos; B: the store on top of it; D: crash recovery; or the name of a lab in the"
-              + " folder labs. Default: A, or the part that --only names.")
+              + " folder labs. Default: A, or the lab of the tests in --only.")
   private @Nullable String lab;
 
   @Option(
       names = {"--base", "--paxos", "--raft"},
       paramLabel = "WHICH",
       description =
-          "For a lab that builds on a consensus protocol: run on that of this solution, such"
-              + " as reference, so that a bug there doesn't cost points twice. Default: on the"
-              + " solution's own (own), unless the course grades on the reference.")
+          "[[For a lab built on Paxos or another consensus protocol: whose implementation of"
+              + " it to run on. With reference, a bug in that layer costs no points here."
+              + " Default: own, unless the course grades on the reference.]]")
   private @Nullable String paxos;
 
   @Option(
@@ -123,7 +123,7 @@ public final class TestCommand extends LabCommand {
       paramLabel = "N",
       converter = Numbers.Count.class,
       description =
-          "Run each test with seeds 1 to N; default: each test's own number. A randomized test"
+          "Run each test with seeds 1 to N; the default N depends on the test. A randomized test"
               + " stops at its first failing seed.")
   private @Nullable Integer seeds;
 
@@ -293,7 +293,7 @@ public final class TestCommand extends LabCommand {
     }
     Solution played = found.onPeersOf(Assignment.peers(paxos, lessons.get(0).lab(), root()));
     tell(
-        "the servers run on the %s from '%s', not on the solution's own"
+        "the servers run on the %s from '%s'"
             .formatted(ConsensusProtocol.below(lessons.get(0).lab()).title(), paxos));
     return played;
   }

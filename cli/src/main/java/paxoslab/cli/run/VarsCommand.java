@@ -47,7 +47,7 @@ public final class VarsCommand extends LabCommand {
       index = "1",
       arity = "0..1",
       paramLabel = "NAME",
-      description = "A field or a part of one, such as log[2].term; or FILE:LINE.")
+      description = "FILE:LINE, or a field or a part of one, such as log[2].term.")
   private @Nullable String name;
 
   @Option(
@@ -56,21 +56,24 @@ public final class VarsCommand extends LabCommand {
       description = "The event's number. Default: the failing step; with NAME, the end of the run.")
   private @Nullable Integer at;
 
-  @Option(names = "--peer", paramLabel = "NODE", description = "Default: the node of the event.")
+  @Option(
+      names = "--peer",
+      paramLabel = "NODE",
+      description = "The node to inspect. Default: the one at which the event happened.")
   private @Nullable String peer;
 
   @Option(
       names = "--solution",
       paramLabel = "WHICH",
       description =
-          "skeleton, reference, a directory or an archive. Default: the one recorded, which runs as with --child if it is a path.")
+          "skeleton[[, reference]], a directory or an archive. Default: the one recorded; if that is a path, --child is implied.")
   private @Nullable String solution;
 
   @Option(
       names = {"--base", "--paxos", "--raft"},
       paramLabel = "WHICH",
       description =
-          "Run the servers on the consensus protocol of this solution, whose code stays closed. Default: as recorded.")
+          "Run the servers on this solution's consensus protocol, without showing its code. Default: as recorded.")
   private @Nullable String below;
 
   @Option(
@@ -84,8 +87,7 @@ public final class VarsCommand extends LabCommand {
   @Option(
       names = "--hints",
       paramLabel = "LEVEL",
-      description =
-          "With none, the failing step is not chosen for you. Default: the course's level.")
+      description = "With none, you must choose the event yourself. Default: the course's setting.")
   private @Nullable Hints hints;
 
   @Override

@@ -218,7 +218,7 @@ final class VarsReport {
   String executions(Position until, Place place) throws DebugException {
     if (text.code(place).isEmpty()) {
       throw new UserError(
-          "%s is no line of code; the files are %s"
+          "%s is not a line of code; the files are %s"
               .formatted(place, String.join(", ", debugger.sources().keySet())));
     }
     List<Line> lines =

@@ -15,8 +15,8 @@ import paxoslab.diagnose.Hints;
 import paxoslab.report.WhyFile;
 import paxoslab.runner.AnyOperations;
 import paxoslab.runner.LessonMethod;
-import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
+import paxoslab.solution.SolutionName;
 import paxoslab.solution.SourceLine;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
@@ -90,9 +90,10 @@ public final class WhyCommand extends LabCommand {
       if (failure == null || failure.origin().source() == null) {
         return failure == null;
       }
-      String[] solution = String.valueOf(trace.header().solution()).split(Solution.ON_PEERS, 2);
+      SolutionName solution = SolutionName.parse(String.valueOf(trace.header().solution()));
       Sources now =
-          Assignment.of(trace.header(), root()).sources(solution[0], solution.length == 1, root());
+          Assignment.of(trace.header(), root())
+              .sources(solution.servers(), solution.base() == null, root());
       return !failure.isCause(
           SourceLine.at(String.valueOf(failure.line()), now.quoted()).orElse(null));
     } catch (IOException | SolutionException gone) {

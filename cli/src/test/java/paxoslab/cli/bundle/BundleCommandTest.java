@@ -113,7 +113,7 @@ class BundleCommandTest {
     assertThat(lab.err())
         .isEqualTo(
             """
-            lab bundle: not written, because this must not be handed out:
+            lab bundle: not written, because it would contain staff material:
               handout.md:1: acceptor-lies is the name of a seeded bug
             """);
     assertThat(root.resolve("out.zip")).doesNotExist();

@@ -142,7 +142,7 @@ class SubmitCommandTest {
 
   @Test
   void aPartWithoutATestIsRefused() {
-    assertRefused("--part says what --test grades; add --test", "submit", "--part", "B");
+    assertRefused("--part selects the tests that --test runs; add --test", "submit", "--part", "B");
   }
 
   /** A course with the lab "lock", then Paxos; the student has the stubs of lock. */

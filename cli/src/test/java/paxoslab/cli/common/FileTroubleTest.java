@@ -37,7 +37,7 @@ class FileTroubleTest {
     assertThat(FileTrouble.inWords(new FileAlreadyExistsException(file)))
         .isEqualTo("can't write " + file + ": another file has this name; rename or delete that");
     assertThat(FileTrouble.inWords(new FileSystemException(file, null, "Read-only file system")))
-        .isEqualTo("can't write to " + root + ": it can only be read; use your own folder");
+        .isEqualTo("can't write to " + root + ": read-only file system; use your own folder");
   }
 
   @Test

@@ -3,6 +3,7 @@ package paxoslab.cli.common;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -31,6 +32,26 @@ class SurroundingsTest {
     } finally {
       Locale.setDefault(users);
     }
+  }
+
+  private static String told(boolean terminal, String notice) {
+    StringWriter err = new StringWriter();
+    PrintWriter both = new PrintWriter(err, true);
+    new Surroundings(Path.of(""), Path.of(""), both, both, false, terminal, Map.of()).tell(notice);
+    return err.toString();
+  }
+
+  @Test
+  void aLongNoticeIsWrappedBetweenWordsOnATerminalOnly() {
+    String path = "/folder".repeat(13);
+    String notice = "lab test: " + path + " holds" + " many words".repeat(12);
+
+    assertThat(told(false, notice).lines()).containsExactly(notice);
+    assertThat(told(true, notice)).isEqualToNormalizingWhitespace(notice);
+    assertThat(told(true, notice).lines().skip(1))
+        .allMatch(line -> line.startsWith("  "))
+        .filteredOn(line -> line.length() > 80)
+        .containsExactly("  " + path);
   }
 
   @Test

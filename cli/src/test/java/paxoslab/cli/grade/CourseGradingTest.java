@@ -144,7 +144,7 @@ class CourseGradingTest {
         .contains("Bob Roe,bob@x,60,40,100\n");
     answer("maybe");
     assertThat(lab.run("grade", "--in", "two", "--out", "r")).isEqualTo(2);
-    assertThat(lab.err()).contains("people.csv:2: 'maybe' is no answer; write yes or no");
+    assertThat(lab.err()).contains("people.csv:2: 'maybe' is not an answer; write yes or no");
   }
 
   /** Such a folder has a roster for each lab, and no list of people. */
@@ -235,7 +235,7 @@ class CourseGradingTest {
             + "Participant 38,Bob Roe,,,100.00,Yes,-,-,\n");
     assertThat(lab.run("grade", "--in", "two", "--roster", "total.csv", "--out", "r")).isZero();
 
-    assertThat(lab.out()).contains("no worksheet of Moodle's for B; name it with --roster");
+    assertThat(lab.out()).contains("no Moodle worksheet for B; name it with --roster");
     assertThat(text("r/moodle.csv")).contains("37,Ada Lee,,88,100.00");
     assertThat(text("r/labs/A/moodle.csv")).contains("17,Ada Lee,Submitted,8,10.00");
   }
@@ -275,7 +275,7 @@ class CourseGradingTest {
 
     assertThat(lab.out())
         .contains("r/labs/B/canvas.csv, for the column Store (2)", "r/labs/B/canvas-feedback.zip")
-        .contains("no column of Canvas's for A, the total;");
+        .contains("no Canvas column for A, the total;");
     assertThat(text("r/labs/B/canvas.csv")).endsWith("\"Lee, Ada\",17,One,5\n");
     assertThat(root.resolve("r/canvas.csv")).doesNotExist();
   }
@@ -346,7 +346,7 @@ class CourseGradingTest {
     assertThat(lab.out())
         .contains("with --regrade and the name", "Ada Lee (ada@x): first or second");
 
-    assertThat(text("r/labs/A/html/students/first.html")).contains("This is no grade yet");
+    assertThat(text("r/labs/A/html/students/first.html")).contains("This is not a grade yet");
 
     assertThat(lab.run("grade", "--in", "in", "--out", "r", "--regrade", "second")).isZero();
     assertThat(lab.run("grade", "--in", "in", "--out", "r")).isZero();
@@ -440,7 +440,7 @@ class CourseGradingTest {
 
     assertThat(text("r/grades.csv")).contains("ada,,60,,60\n");
     assertThat(text("r/html/students/ada/total.html"))
-        .contains("Not yet all of 100 points", "its points are shown later")
+        .contains("Incomplete of 100 points", "its points are shown later")
         .doesNotContain("60 of 60", "15 of 15");
   }
 

@@ -280,7 +280,7 @@ class GradeCommandTest {
     assertThat(lab.out())
         .contains("using the rubric of the last run")
         .contains("1 submission: 1 graded; median 5 of 15 points")
-        .contains("  the files below also have 3 earlier results");
+        .contains("  the files below also include 3 earlier results");
     Path changed = root.resolve("r/canvas-changed.csv");
     assertThat(changed).as("nobody's work is lost").hasContent("an earlier one");
     Files.delete(changed);
@@ -559,7 +559,7 @@ class GradeCommandTest {
     Files.writeString(root.resolve("in/ada.zip"), "");
     assertRefused("two submissions are called ada", "--out", "r");
     Files.delete(root.resolve("in/ada.zip"));
-    assertRefused("no form 'pdf'; choose from gradescope, ", "--out", "r", "--format", "pdf");
+    assertRefused("no format 'pdf'; choose from gradescope, ", "--out", "r", "--format", "pdf");
     assertRefused("no submission aad; did you mean ada?", "--out", "r", "--regrade", "aad");
     assertRefused("'3/2' is no shard", "--out", "r", "--shard", "3/2");
     assertRefused("nope.json: no such rubric", "--out", "r", "--rubric", "nope.json");

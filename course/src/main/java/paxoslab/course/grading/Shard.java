@@ -27,7 +27,7 @@ public record Shard(int index, int of) {
       }
     }
     throw new CourseException(
-        "'" + text + "' is no shard; write I/N with I from 1 to N, such as 2/3");
+        "'" + text + "' is not a shard; write I/N with I from 1 to N, such as 2/3");
   }
 
   /** The size of this share, out of this many things. */

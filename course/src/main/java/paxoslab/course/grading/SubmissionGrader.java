@@ -195,7 +195,7 @@ public record SubmissionGrader(
         }
         return null;
       } catch (TimeUp e) {
-        return "after %d s %s had not begun; %d of %d parts were run"
+        return "the time limit of %d s ended before %s; %d of %d test runs finished"
             .formatted(job.limitSeconds(), e.getMessage(), played.size(), plans.size());
       } catch (UncheckedIOException e) {
         throw e.getCause();

@@ -46,7 +46,7 @@ final class PeopleFile {
       String number =
           row.cells().get(header.indexOf(COLUMNS.get(3))).strip().replaceFirst("[.,]0+$", "");
       if (!answer.isEmpty() && !ANSWERS.containsKey(answer)) {
-        throw new CourseException(place + "'" + answer + "' is no answer; write yes or no");
+        throw new CourseException(place + "'" + answer + "' is not an answer; write yes or no");
       } else if (!number.matches("\\d{1,6}")
           || Integer.parseInt(number) > questions.size()
           || number.equals("0")) {

@@ -87,7 +87,7 @@ public record GradeResult(
     String told =
         switch (status) {
           case OUT_OF_TIME ->
-              whole ? null : "%d of %d parts were run".formatted(played, some.size());
+              whole ? null : "%d of %d test runs finished".formatted(played, some.size());
           case CRASHED -> null;
           default -> reason;
         };

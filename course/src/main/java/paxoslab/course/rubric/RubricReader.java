@@ -316,7 +316,7 @@ public final class RubricReader {
               .formatted(share, (rest * 100 + all - 1) / all);
       said.wrong(
           said.has("share") ? "share" : "lessons",
-          "%s have %d of %d points, and only the peers' own process can check them; %s"
+          "%s have %d of %d points, and only the submission's own process can check them; %s"
               .formatted(String.join(", ", ids), rest, all, mend));
     }
   }
@@ -336,8 +336,7 @@ public final class RubricReader {
       String id = lesson.only(LESSON).with("id").text("id");
       if (id != null && !known.contains(id)) {
         lesson.wrong(
-            "id",
-            "there is no test " + id + ", neither in section 7 of handout.md nor in lessons/src");
+            "id", "there is no test " + id + " in section 7 of handout.md or in lessons/src");
       } else if (id != null && lessons.put(id, terms(lesson, id)) != null) {
         lesson.wrong("id", "test " + id + " appears twice; remove one");
       }

@@ -152,7 +152,7 @@ public record Grade(
     }
     double percent =
         middle(grades, g -> 100 * g.score().doubleValue() / Math.max(1, g.result().points()));
-    return Optional.of("%s %% of their points, which differ".formatted(number(percent)));
+    return Optional.of("%s %% of the possible points".formatted(number(percent)));
   }
 
   private static double middle(List<Grade> grades, ToDoubleFunction<Grade> what) {

@@ -127,7 +127,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
           place
               + (called.isEmpty()
                       ? "there is no submission or student %s; write a name, an address or a login"
-                      : "%s has handed in nothing; to give points all the same, grade an empty folder with their name")
+                      : "%s has handed in nothing; to give points anyway, grade an empty folder with their name")
                   .formatted(named));
     }
     boolean isOneWork = found.stream().map(Student::submission).distinct().count() == 1;
@@ -139,7 +139,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
             || found.stream().filter(one -> called.contains(one.person())).count() > 1)) {
       List<String> all = found.stream().map(Student::inFull).toList();
       throw new CourseException(
-          "%s%s may be %s; write what tells them apart"
+          "%s%s may be %s; write an id or address that is unique"
               .formatted(place, named, String.join(" or ", all)));
     }
     return found;

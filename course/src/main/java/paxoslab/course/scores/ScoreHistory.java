@@ -106,7 +106,7 @@ public record ScoreHistory(
       followed.add(old);
       if (old != null && old.isGone() && score.score().equals(before) && !before.isEmpty()) {
         String name = grade.student().name();
-        table.row(List.of(time, by, grade.name(), name, "", before, "the result is back"));
+        table.row(List.of(time, by, grade.name(), name, "", before, "the result was restored"));
       } else if (!score.score().equals(before)) {
         String why = old == null || before.isEmpty() ? "first grade" : why(score, old);
         String name = grade.student().name();

@@ -120,7 +120,7 @@ record WrittenScore(
     }
     List<String> reasons = new ArrayList<>();
     if (score.isEmpty()) {
-      reasons.add("open until the staff have looked at it");
+      reasons.add("open until the staff have reviewed it");
     }
     // Another result that has earned the same, and is no later, is no reason.
     if (earned != before.earned || cause(before) == Cause.VERSION) {
@@ -138,6 +138,6 @@ record WrittenScore(
     } else if (byHand.size() < before.byHand.size()) {
       reasons.add("a change by hand was undone");
     }
-    return reasons.isEmpty() ? "other rules for late work" : String.join("; ", reasons);
+    return reasons.isEmpty() ? "the late policy changed" : String.join("; ", reasons);
   }
 }

@@ -259,7 +259,8 @@ class SubmissionGraderTest {
     GradeResult result = grade(HandedIn.correct(folder, "ada"), null, "out", clock);
 
     assertThat(result.status()).isEqualTo(Status.OUT_OF_TIME);
-    assertThat(result.reason()).isEqualTo("after 600 s B05 had not begun; 1 of 2 parts were run");
+    assertThat(result.reason())
+        .isEqualTo("the time limit of 600 s ended before B05; 1 of 2 test runs finished");
     assertThat(result.earned()).isEqualTo(5);
     assertThat(part(result, "B05").played()).isFalse();
   }

@@ -230,8 +230,7 @@ class CourseRubricTest {
         """;
     assertThatThrownBy(() -> read(text))
         .hasMessage(
-            "rubric.json:1:2: F08, F14, F19, F22, G07 have 130 of 860 points, and only the peers'"
-                + " own process can check them; make it no more than 10 %, or say \"attested\":"
+            "rubric.json:1:2: F08, F14, F19, F22, G07 have 130 of 860 points, and only the submission's own process can check them; make it no more than 10 %, or say \"attested\":"
                 + " {\"share\": 16}");
     String raised = text.strip().replaceFirst("}$", ",\n\"attested\": {\"share\": %d}}");
     assertThat(read(raised.formatted(16)).attestedShare()).isEqualTo(16);

@@ -91,7 +91,7 @@ class ScoresKeptTest {
         .isEqualTo("a new version was submitted; changed by hand: a fault");
     assertThat(written(10, "2").why(first)).isEqualTo("a change by hand was undone");
     assertThat(written(12, "1", "+5 talked").why(first)).isEqualTo("graded again");
-    assertThat(written(10, "1", "+5 talked").why(first)).isEqualTo("other rules for late work");
+    assertThat(written(10, "1", "+5 talked").why(first)).isEqualTo("the late policy changed");
   }
 
   @Test

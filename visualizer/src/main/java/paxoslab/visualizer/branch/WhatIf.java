@@ -13,6 +13,7 @@ import paxoslab.explore.LiveStep;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SolutionName;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Finding;
@@ -59,9 +60,9 @@ public final class WhatIf {
     }
     try {
       // Servers may have run on another solution's base.
-      String[] both = wanted.split(Solution.ON_PEERS, 2);
-      String below = both.length > 1 ? both[1] : null;
-      return of(trace, Assignment.of(trace.header(), root).solution(both[0], below, root));
+      SolutionName both = SolutionName.parse(wanted);
+      return of(
+          trace, Assignment.of(trace.header(), root).solution(both.servers(), both.base(), root));
     } catch (SolutionException e) {
       throw new NoWhatIfException(
           "No what-if: the solution is not at hand (" + e.getMessage() + ")" + REMEDY);

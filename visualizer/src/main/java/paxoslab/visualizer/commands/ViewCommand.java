@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  ./lab view target/lab/A07-42.jsonl --at 11",
       "  ./lab view appeal.jsonl.gz --solution submissions/ada.zip",
-      "  ./lab view --live --peers 5 --solution reference",
+      "[[  ./lab view --live --peers 5 --solution reference]]",
       "  ./lab view --live --without promise-kept"
     })
 final class ViewCommand implements Callable<Integer> {
@@ -67,7 +67,7 @@ final class ViewCommand implements Callable<Integer> {
       names = "--solution",
       paramLabel = "WHICH",
       description =
-          "The solution that the debugger, \"what if\" and --live run: skeleton, reference, a"
+          "The solution that the debugger, \"what if\" and --live run: skeleton[[, reference]], a"
               + " directory or an archive; default: the recorded one, or skeleton with --live.")
   private @Nullable String solution;
 

@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
-import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SolutionName;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Header;
@@ -50,11 +50,11 @@ public record Code(Map<String, List<String>> files, boolean changed, boolean sta
     Sources sources;
     try {
       // Of servers on another solution's peers, only the servers are the student's.
-      String[] both = wanted.split(Solution.ON_PEERS, 2);
+      SolutionName both = SolutionName.parse(wanted);
       sources =
           header.lab().isEmpty()
-              ? SolutionFinder.sources(both[0], root)
-              : Assignment.of(header, root).sources(both[0], both.length == 1, root);
+              ? SolutionFinder.sources(both.servers(), root)
+              : Assignment.of(header, root).sources(both.servers(), both.base() == null, root);
     } catch (SolutionException e) {
       // A run can be watched without them.
       return NONE;

@@ -79,15 +79,20 @@ public sealed class ServerLog permits SlotLog {
     snapshots.set(index, lane, count);
   }
 
-  /** The same in words, such as {@code x (term 2)}; one item stands for all in its snapshot. */
-  public List<String> inWords(int index, int lane) {
+  /** The same in words, such as {@code x (term 2)}; one item stands for its whole snapshot. */
+  public String inWords(int index, int lane) {
     List<String> words = new ArrayList<>();
     int dropped = inSnapshot(index, lane);
-    for (Entry entry : at(index, lane).stream().skip(Math.max(0, dropped - 1)).toList()) {
-      String since = entry.number() < 0 ? "" : " (" + time + "\u00a0" + entry.number() + ")";
+    List<Entry> entries = at(index, lane).stream().skip(Math.max(0, dropped - 1)).toList();
+    for (int i = 0; i < entries.size(); i++) {
+      Entry entry = entries.get(i);
+      // Entries of one term name it once, after the last of them.
+      boolean more = i + 1 < entries.size() && entries.get(i + 1).number() == entry.number();
+      String since =
+          more || entry.number() < 0 ? "" : " (" + time + "\u00a0" + entry.number() + ")";
       words.add((dropped > 0 && words.isEmpty() ? "snapshot " + dropped : entry.text()) + since);
     }
-    return words;
+    return String.join(", ", words);
   }
 
   /**

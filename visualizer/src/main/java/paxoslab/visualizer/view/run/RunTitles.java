@@ -15,15 +15,15 @@ public final class RunTitles {
     return named ? (header.scenario() + " " + header.title()).strip() : header.title();
   }
 
-  /** The id of its lesson says nothing here. */
-  public static String plain(String title) {
-    return title.replaceFirst("^[A-Z]\\d+ ", "");
+  /** The same without the id. */
+  public static String plain(Header header) {
+    return header.title().isBlank() ? header.scenario() : header.title();
   }
 
   /** The title that the trace gives itself; its name if it can't be read. */
   public static String of(Path trace) {
     try {
-      return plain(withId(TraceFile.header(trace)));
+      return plain(TraceFile.header(trace));
     } catch (IOException e) {
       return trace.getFileName().toString();
     }

@@ -17,7 +17,12 @@ import java.util.Set;
  *
  * @param lesson its id and title
  */
-record Mistake(String lesson, String text, Path trace) {
+record Mistake(String id, String title, String text, Path trace) {
+  /** The test, with its id. */
+  String lesson() {
+    return id + " " + title;
+  }
+
   /** Reads results, in the order of the lessons; what can't be read holds no mistakes. */
   static List<Mistake> in(Path results) {
     List<Mistake> mistakes = new ArrayList<>();
@@ -33,8 +38,9 @@ record Mistake(String lesson, String text, Path trace) {
         Path name = Path.of(failure.get("trace").getAsString()).getFileName();
         Path trace = results.resolveSibling(name.toString());
         if (Files.isRegularFile(trace) && rules.add(failure.get("rule").getAsString())) {
-          String title = lesson.get("id").getAsString() + " " + lesson.get("title").getAsString();
-          mistakes.add(new Mistake(title, failure.get("text").getAsString(), trace));
+          String id = lesson.get("id").getAsString();
+          String title = lesson.get("title").getAsString();
+          mistakes.add(new Mistake(id, title, failure.get("text").getAsString(), trace));
         }
       }
       return mistakes;

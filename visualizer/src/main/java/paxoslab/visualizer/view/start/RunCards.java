@@ -71,7 +71,7 @@ record RunCards(Consumer<Path> open, Executor background) {
   Node of(Mistake mistake) {
     CanvasView picture = new CanvasView("A diagram of " + mistake.lesson());
     Label verdict = Styles.text(mistake.text(), "verdict");
-    String test = "In the test \"" + RunTitles.plain(mistake.lesson()) + '"';
+    String test = "In the test \"" + mistake.title() + '"';
     VBox words = new VBox(verdict, Styles.text(test, "second"));
     words.setMaxHeight(Region.USE_PREF_SIZE);
     Label go = Styles.label("See why ▸", "primary");

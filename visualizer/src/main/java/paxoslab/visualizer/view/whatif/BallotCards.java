@@ -80,7 +80,9 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
 
   /** A sign for each peer, which is filled if its yes counts, and struck out if it has refused. */
   private HBox votes(Ballot ballot, Phase phase, String deed) {
-    HBox row = Styles.styled(new HBox(Styles.label(deed)), deed.split(" ")[0]);
+    HBox row =
+        Styles.styled(
+            new HBox(Styles.label(deed)), phase == Phase.PREPARE ? "promises" : "accepted");
     Styles.toggle(row, "many", shown.timeline().peerLanes().size() > 7);
     Map<Integer, String> votes = new HashMap<>();
     // A value is chosen whether its proposer hears of that or not; a promise counts once it has.

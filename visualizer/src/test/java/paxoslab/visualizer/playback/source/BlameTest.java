@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import paxoslab.rules.Severity;
-import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionName;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.playback.Timeline;
@@ -64,7 +64,7 @@ class BlameTest {
   @Test
   void serversOnOtherPeersHaveTheirCode() {
     List<Header.Node> nodes = List.of(new Header.Node("s0", Header.Node.SERVER));
-    String solution = "skeleton" + Solution.ON_PEERS + "reference";
+    String solution = new SolutionName("skeleton", "reference").stored();
     Header header =
         new Header("J06", "", 1, Map.of("lab", "kv", "on", "raft"), nodes, solution, null, 1);
 

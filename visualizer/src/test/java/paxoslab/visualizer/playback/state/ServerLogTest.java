@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
 
 class ServerLogTest {
@@ -27,6 +29,18 @@ class ServerLogTest {
     assertThat(log.update(2, 0).words()).isEqualTo("\"x\" replaces \"b\"");
   }
 
+  private record Entry(int term, String word) {}
+
+  @Test
+  void entriesOfOneTermSayItOnce() {
+    List<Value> entries =
+        Stream.of(new Entry(1, "a"), new Entry(1, "a"), new Entry(2, "b"))
+            .map(Encoder::encode)
+            .toList();
+    log.put(1, 0, 0, 0, entries);
+    assertThat(log.inWords(1, 0)).isEqualTo("a, a (term\u00a01), b (term\u00a02)");
+  }
+
   @Test
   void aSnapshotIsOneEntryAndTheLogGoesOnAfterIt() {
     log.put(1, 0, 0, 0, entries("a", "b"));
@@ -34,7 +48,7 @@ class ServerLogTest {
     log.snapshot(3, 1, 2);
     log.put(4, 1, 0, 2, entries("c"));
     log.crash(5, 1, List.of());
-    assertThat(log.inWords(4, 1)).containsExactly("snapshot 2", "c");
+    assertThat(log.inWords(4, 1)).isEqualTo("snapshot 2, c");
     assertThat(log.update(3, 1).words()).isEqualTo("snapshot up to 2");
     assertThat(texts(5, 1)).containsExactly("a", "b");
   }

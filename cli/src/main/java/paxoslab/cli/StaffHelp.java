@@ -1,0 +1,52 @@
+package paxoslab.cli;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * The parts of the help that only staff see. A command marks them {@code [[like this]]}, in the
+ * description of an option or in a line of its footer. For students, an option or a line with
+ * nothing else disappears.
+ *
+ * @param shown true in a tree that has the reference solution
+ */
+record StaffHelp(boolean shown) {
+  /** Commands that need the reference, and those for a whole course. */
+  private static final List<String> COMMANDS =
+      List.of("demo", "faults", "new", "bundle", "gallery", "grade", "autograder", "bench");
+
+  private static final Pattern MARKED = Pattern.compile("\\[\\[(.*?)]]");
+
+  /** Hidden commands stay, so that a student who calls one learns why it can't run. */
+  void fit(CommandLine line) {
+    CommandSpec command = line.getCommandSpec();
+    if (!shown && COMMANDS.contains(command.name())) {
+      command.usageMessage().hidden(true);
+    }
+    command
+        .usageMessage()
+        .footer(
+            Stream.of(command.usageMessage().footer())
+                .filter(text -> text.isEmpty() || !fitted(text).isEmpty())
+                .map(this::fitted)
+                .toArray(String[]::new));
+    for (OptionSpec option : List.copyOf(command.options())) {
+      String text = String.join("", option.description());
+      if (MARKED.matcher(text).find()) {
+        String left = fitted(text);
+        command.remove(option);
+        command.addOption(
+            OptionSpec.builder(option).description(left).hidden(left.isEmpty()).build());
+      }
+    }
+    line.getSubcommands().values().forEach(this::fit);
+  }
+
+  private String fitted(String text) {
+    return MARKED.matcher(text).replaceAll(shown ? "$1" : "");
+  }
+}

@@ -1,0 +1,38 @@
+package paxoslab.cli.bundle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import paxoslab.config.ProjectRoot;
+import paxoslab.store.Assignment;
+
+/** An instructor may reword the pages from which those of a course are made. */
+class CoursePagesTest {
+  private final Path root = ProjectRoot.ofProcess();
+  private final CoursePages pages =
+      new CoursePages("Systems", List.of(Assignment.of("counter", root)), root);
+
+  @Test
+  void readmeKeepsWhatFollowsTheFirstCodeBlock() {
+    assertThat(pages.readme("# Old\n\n```\nold\n```\n\nFragen?\n\n```\nmore\n```\n"))
+        .startsWith("# Systems\n")
+        .endsWith("```\n\nFragen?\n\n```\nmore\n```\n")
+        .doesNotContain("Old", "\nold", "{");
+  }
+
+  @Test
+  void sectionsAreIncludedByNumber() {
+    String paxos = "# Paxos\n\n## 6. Das Netz\n\nsix\n\n### 6.1 Mehr\n\nno\n";
+
+    assertThat(pages.handout("", "# All\n\n## 6. The network\n", paxos))
+        .endsWith("## 6. Das Netz\n\nsix\n\n");
+  }
+
+  @Test
+  void commandsOfThePaxosHandoutNameTheirLabUnlessTheyNameATest() {
+    assertThat(pages.handout("", "./lab test --seeds 9 # all\n./lab test --seed 1 --only A01\n"))
+        .endsWith("./lab test --lab A --seeds 9 # all\n./lab test --seed 1 --only A01\n");
+  }
+}
