@@ -7,7 +7,7 @@ import paxoslab.visualizer.sample.HandRun;
 /**
  * What the page on the checks says of a rule beside the rule itself.
  *
- * @param meaning two or three sentences for a student
+ * @param meaning what the rule's own sentence leaves out: why it holds, or which bugs to look for
  * @param example how it is broken; empty where neither a picture nor a few lines can show it
  */
 record Entry(RuleEntry rule, String meaning, Optional<Example> example) {

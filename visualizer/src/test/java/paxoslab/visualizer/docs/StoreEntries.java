@@ -23,9 +23,7 @@ final class StoreEntries {
     return List.of(
         drawn(
             StoreRules.KV_ANSWERED,
-            "Only a server can tell a client that its operation took effect. After RETRY, or no"
-                + " reply, the client can't know: it must retry, at the same server or another one,"
-                + " until one says DONE.",
+            "After RETRY or a timeout the outcome is unknown, so the client must retry.",
             "s0 says RETRY, but c0 treats its operation as complete.",
             HandRun.store(2, 1)
                 .asks(C0, "append", "k", "a")
@@ -33,11 +31,7 @@ final class StoreEntries {
                 .completes(C0, "append", null)),
         drawn(
             StoreRules.KV_ONCE,
-            "A client that gets no reply can't know whether its operation took effect, and must"
-                + " retry, perhaps at another server. So every server must recognise a repeated"
-                + " operation by its client and its number, and apply it only in the first instance"
-                + " in which it was chosen. If the values that the servers propose show it, the"
-                + " report names all instances in which the operation was chosen.",
+            "Every server must recognize a duplicate by its `clientId` and `opId`, and apply it only in the first instance in which it was chosen.",
             "s0 executes c0's append, but its reply is lost; c0 retries at s1, which"
                 + " executes it again.",
             HandRun.store(2, 1)
@@ -50,10 +44,7 @@ final class StoreEntries {
                 .completes(C0, "get", "aa")),
         drawn(
             StoreRules.KV_LINEARIZABLE,
-            "To all clients together, the store must look like one machine that does one thing at"
-                + " a time. The usual bug is to serve a get from what this server has applied so far:"
-                + " another server may have applied more. A get needs its own instance, like any other"
-                + " operation.",
+            "Look for a get that is served from local state, although another server may have applied more.",
             "c0's append is complete before c1 reads the key, but s1 returns an empty string.",
             HandRun.store(2, 2)
                 .asks(C0, "append", "k", "a")
@@ -64,12 +55,7 @@ final class StoreEntries {
                 .completes(C1, "get", "")),
         drawn(
             StoreRules.KV_PROGRESS,
-            "This is liveness: as long as a client can reach a server that reaches a majority,"
-                + " its operation must complete. Usually the client asks only one server, or a"
-                + " server proposes an operation only once and gives up when another one wins the"
-                + " instance, or an undecided instance stays a hole forever. The report says what"
-                + " the run shows about the cause: which servers the client asked, and what became"
-                + " of the instance that the server started last.",
+            "Look for a client that tries only one server, a server that gives up when another operation is chosen, or an instance that nobody completes.",
             "s0 says RETRY, and c0 never retries.",
             HandRun.store(2, 1)
                 .asks(C0, "append", "k", "a")

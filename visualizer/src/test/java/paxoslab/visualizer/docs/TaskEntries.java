@@ -15,8 +15,7 @@ final class TaskEntries {
     return List.of(
         coded(
             HostRules.NOT_IMPLEMENTED,
-            "The stub's methods throw this exception until you write them; nothing else is wrong"
-                + " yet.",
+            "The stub's methods throw this exception until you write them.",
             """
             public void start(int seq, Object value) {
               throw new UnsupportedOperationException("not implemented yet: start");
@@ -24,8 +23,7 @@ final class TaskEntries {
             """),
         coded(
             HostRules.REFUSED,
-            "The same seed must give the same run. The message names what to use instead. The"
-                + " simulator finds most of these calls in the class file, before anything runs.",
+            "Otherwise runs could not be replayed.",
             """
             public void start(int seq, Object value) {
               long began = System.nanoTime();
@@ -33,9 +31,7 @@ final class TaskEntries {
             """),
         coded(
             HostRules.UNSENDABLE_VALUE,
-            "The simulator copies each message and rebuilds it at the receiver, so it must"
-                + " know the types in it. null is never proposed, and CHOSEN always comes with a"
-                + " value.",
+            "The simulator copies each message, so it must know the types in it.",
             """
             public void start(int seq, Object value) {
               env.call(peers.get(1), new ChooseArgs(seq, new HashMap<String, String>()));
@@ -43,9 +39,7 @@ final class TaskEntries {
             """),
         coded(
             HostRules.EXCEPTION_ESCAPED,
-            "If no reply comes, join and get throw an exception, while await returns an empty"
-                + " Optional. The report names the line that threw the exception. A call to a peer"
-                + " that doesn't exist, or with a ballot below 0, counts as an exception too.",
+            "On a timeout, join and get throw, while await returns an empty Optional. A call to an unknown peer, or with a negative ballot, counts as an exception too.",
             """
             Optional<Integer> promised = Optional.empty();
 
@@ -59,8 +53,7 @@ final class TaskEntries {
             """),
         coded(
             HostRules.START_RETURNS,
-            "The application doesn't wait for the decision, so put anything that takes time into"
-                + " a separate task. An endless loop in start is a [busy-loop](#busy-loop).",
+            "Put anything that waits into a separate task.",
             """
             public void start(int seq, Object value) {
               env.call(peers.get(1), new PrepareArgs(seq, 1)).await();
@@ -68,8 +61,7 @@ final class TaskEntries {
             """),
         coded(
             HostRules.STATUS_LOCAL,
-            "The application may ask at any time and as often as it likes. The same rule holds"
-                + " for min and max. A task that status spawns must not send anything either.",
+            "The same holds for min and max, and for any task that they spawn.",
             """
             public Status status(int seq) {
               env.call(peers.get(1), new PrepareArgs(seq, 1));
@@ -78,8 +70,7 @@ final class TaskEntries {
             """),
         coded(
             HostRules.HANDLER_DEADLOCK,
-            "A handler may call other peers and wait for them, but not for the reply that it is"
-                + " about to give itself.",
+            "A handler may wait for other peers, but not for its own reply.",
             """
             public PrepareReply prepare(PrepareArgs args) {
               return env.call(peers.get(me), args).join();
@@ -91,8 +82,7 @@ final class TaskEntries {
             """),
         coded(
             HostRules.LOCK_HELD_WHILE_WAITING,
-            "Any other task that needs the lock would be blocked as long as this one waits. You"
-                + " need no locks: between two waits, no other task of the peer runs.",
+            "It would block every other task that needs the lock.",
             """
             public void start(int seq, Object value) {
               env.spawn(() -> ask(seq));
@@ -104,8 +94,7 @@ final class TaskEntries {
             """),
         coded(
             HostRules.WAIT_REFUSED,
-            "While a callback waits, the event loop is blocked, so whatever it waits for can't"
-                + " happen. Spawn a task instead.",
+            "Nothing else can run meanwhile, so the wait would never end.",
             """
             public void start(int seq, Object value) {
               env.call(peers.get(1), new PrepareArgs(seq, 1))
@@ -114,8 +103,7 @@ final class TaskEntries {
             """),
         coded(
             HostRules.STUCK,
-            "No message or timer is left, but the task still waits: for a future that nobody"
-                + " completes, or for more replies than there are peers.",
+            "Look for a future that nobody completes, or a wait for more replies than can arrive.",
             """
             public void start(int seq, Object value) {
               env.spawn(() -> new CompletableFuture<Integer>().join());
@@ -123,8 +111,7 @@ final class TaskEntries {
             """),
         coded(
             HostRules.BUSY_LOOP,
-            "Virtual time doesn't advance while a task runs, so a loop that only checks a"
-                + " variable never sees it change. Wait for a future, or sleep.",
+            "No other task runs until this one waits, so a loop that only checks a variable never sees it change.",
             """
             boolean decided;
             int turns;
@@ -139,7 +126,7 @@ final class TaskEntries {
             """),
         coded(
             HostRules.DEEP_RECURSION,
-            "Begin the next round in a loop or in a new task; don't let the method call itself.",
+            "Start the next round in a loop or in a new task.",
             """
             public void start(int seq, Object value) {
               round(seq, 1);
@@ -149,16 +136,10 @@ final class TaskEntries {
               return 1 + round(seq, n + 1);
             }
             """),
-        said(
-            HostRules.TASK_LEAK,
-            "The usual bug is a task for each instance that keeps checking whether there is"
-                + " something to do: it never ends. The message names the line at which most of these"
-                + " tasks wait."),
+        said(HostRules.TASK_LEAK, "Look for a task per instance that polls forever."),
         coded(
             HostRules.RUN_LIMITS,
-            "The handout lists the limits; no correct peer comes near them. The usual cause is a"
-                + " loop that logs, prints, sends or just wakes up without a pause. The trace holds"
-                + " the beginning of such a run.",
+            "Look for a loop that logs, prints, sends or wakes up without a pause.",
             """
             public void start(int seq, Object value) {
               for (int i = 0; i < 90_000; i++) {
@@ -168,34 +149,22 @@ final class TaskEntries {
             """),
         said(
             HostRules.MESSAGE_FROZEN,
-            "The simulator guarantees this by copying each message when it is sent, so you may"
-                + " change a list after sending it."),
+            "You can't violate this, because the simulator copies each message when it is sent."),
         said(
             HostRules.DETERMINISTIC,
-            "`./lab replay` replays a recorded run and names the first event that differs. One"
-                + " cause that the simulator can't reject in advance is the order of a `HashMap`"
-                + " whose keys don't define `hashCode`."),
+            "Look for iteration over a `HashMap` whose keys don't define `hashCode`."),
         said(
             HostRules.SOLO_REPLAY,
-            "In grading, the grader picks some peers from some runs and replays each of them"
-                + " alone, with the same input, in a process without the other peers. The behaviour of"
-                + " a correct peer depends only on its calls, messages, timers and `Env`. A peer that"
-                + " also uses shared memory, a clock or its own randomness will behave differently"
-                + " there. The message names the first event that differs."),
+            "Grading replays some peers alone, in a process without the others. A peer that uses shared memory, a clock or its own randomness behaves differently there."),
         said(
             HostRules.PEER_PROCESS,
-            "Grading runs the peers in a separate process, which knows neither seeds nor"
-                + " verdicts. If that process ends, runs out of memory, computes endlessly or"
-                + " writes something that isn't a valid reply, this test fails with the reason,"
-                + " and the next test gets a new process."));
+            "Grading runs the peers in a separate process. If it exits, runs out of memory, hangs or sends an invalid reply, this test fails, and the next gets a new process."));
   }
 
   static List<Entry> lessons() {
     return List.of(
         said(
             Rules.LESSON,
-            "A test can expect something that isn't a rule for every run, such as a certain"
-                + " value being decided, or a certain peer knowing it. The message says what was"
-                + " expected; the rule's id contains the test's, as in `lesson-A11`."));
+            "A test can have its own expectations, such as which value is decided. The rule's id then includes the test's, as in `lesson-A11`."));
   }
 }
