@@ -8,9 +8,7 @@ import backup.api.DepositReply;
 import java.util.List;
 import paxoslab.api.Env;
 
-/**
- * Your bank server: the view service tells each of them whether it is the primary or the backup.
- */
+/** Your bank server: the view service tells it whether it is the primary, the backup or idle. */
 public class BankServer implements Bank {
   private final List<String> servers;
   private final int me;
@@ -20,8 +18,8 @@ public class BankServer implements Bank {
    * Creates a server without accounts. It may call {@code env.spawn} here, for the task that pings
    * the view service.
    *
-   * @param servers the addresses of all servers: the first is the view service, the others are the
-   *     bank's
+   * @param servers the addresses of all servers: the first is the view service, the others are bank
+   *     servers
    * @param me this server's index among them
    * @param env time, tasks and the network
    */

@@ -8,14 +8,14 @@ import backup.api.ViewService;
 import java.util.List;
 import paxoslab.api.Env;
 
-/** Your view service: there is one. */
+/** Your view service: it monitors the bank servers, and decides which is the primary. */
 public class ViewServer implements ViewService {
   private final Env env;
 
   /**
    * Creates a view service that knows no bank server yet.
    *
-   * @param servers the addresses of all servers: the first is this one, the others are the bank's
+   * @param servers the addresses of all servers: the first is this one, the others are bank servers
    * @param me its index among them
    * @param env time, tasks and the network
    */

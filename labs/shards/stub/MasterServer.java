@@ -11,7 +11,7 @@ import shards.api.MoveArgs;
 import shards.api.QueryArgs;
 import shards.api.QueryReply;
 
-/** Your master: one of its three servers. */
+/** One of the three replicas of your master, which assigns shards to groups. */
 public class MasterServer implements MasterService {
   private final List<String> servers;
   private final Group replicas;
@@ -20,9 +20,10 @@ public class MasterServer implements MasterService {
   /**
    * Creates a replica of the master, with the initial configuration.
    *
-   * @param servers the addresses of all servers: three of the master, three of group 1, and so on
+   * @param servers the addresses of all servers: the master's three, then group 1's three, and so
+   *     on
    * @param me this server's index among them
-   * @param replicas this server and the two others of the master: call its {@code replicate} here
+   * @param replicas the master's three replicas: call its {@code replicate} here
    * @param env time, tasks and the network
    */
   public MasterServer(List<String> servers, int me, Group replicas, Env env) {

@@ -4,7 +4,7 @@ import java.util.List;
 import paxoslab.api.Env;
 import shards.api.ShardedStore;
 
-/** Your client. */
+/** Your client: it sends each operation to the group that owns the key. */
 public class ShardClient implements ShardedStore {
   private final List<String> servers;
   private final int me;
@@ -13,7 +13,8 @@ public class ShardClient implements ShardedStore {
   /**
    * Creates a client.
    *
-   * @param servers the addresses of all servers: three of the master, three of group 1, and so on
+   * @param servers the addresses of all servers: the master's three, then group 1's three, and so
+   *     on
    * @param me this client's number
    * @param env time and the network
    */

@@ -9,7 +9,7 @@ import shards.api.PutArgs;
 import shards.api.ShardService;
 import shards.api.StoreReply;
 
-/** Your server of a group that owns shards: one of three. */
+/** One of the three replicas of a group. It serves the shards that the group owns. */
 public class ShardServer implements ShardService {
   private final List<String> servers;
   private final int me;
@@ -19,9 +19,10 @@ public class ShardServer implements ShardService {
   /**
    * Creates a server with an empty store.
    *
-   * @param servers the addresses of all servers: three of the master, three of group 1, and so on
+   * @param servers the addresses of all servers: the master's three, then group 1's three, and so
+   *     on
    * @param me this server's index among them
-   * @param replicas this server and the two others of the group: call its {@code replicate} here
+   * @param replicas this group's three replicas: call its {@code replicate} here
    * @param env time, tasks and the network
    */
   public ShardServer(List<String> servers, int me, Group replicas, Env env) {

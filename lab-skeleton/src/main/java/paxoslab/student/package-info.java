@@ -1,5 +1,5 @@
 /**
- * The student's peer: the one place that a student edits. Classes may be added beside {@link
+ * Your solution; you need to edit no other package. Classes may be added beside {@link
  * paxoslab.student.PaxosPeer}. Imports {@code paxoslab.api} and the JDK.
  *
  * <pre>{@code
