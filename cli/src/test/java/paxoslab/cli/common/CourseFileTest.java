@@ -283,7 +283,7 @@ class CourseFileTest {
             "## 5. `Env` and tasks",
             "## 11. What may be used",
             "## 12. Points, honesty, handing in")
-        .contains("when too few peers answer", "./lab why H03", "--lab lock --budget")
+        .contains("wait for a quorum", "./lab why H03", "--lab lock --budget")
         .doesNotContain("## 4.", "## 10.", "section 7", "section 10", "Paxos peer");
   }
 
