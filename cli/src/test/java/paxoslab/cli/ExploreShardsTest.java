@@ -119,9 +119,9 @@ class ExploreShardsTest {
     for (String file : List.of("whole.json", "torn.json", "empty.json")) {
       assertRefused("not the whole output of a shard", "--merge", file);
     }
-    assertRefused("its states are damaged", "--merge", "bad.json");
+    assertRefused("is damaged", "--merge", "bad.json");
     assertRefused("nope.json: no such file", "--merge", "nope.json");
-    assertRefused("'3/2' is no shard", "--shard", "3/2");
+    assertRefused("'3/2' is not a shard", "--shard", "3/2");
     assertRefused("--exhaustive has none", "--shard", "1/2", "--exhaustive");
     assertRefused("--merge runs nothing", "--merge", "1.json", "--shard", "1/2");
   }

@@ -308,10 +308,10 @@ class PagesOfGradesTest {
     Grade some = Graded.grade(Graded.result(NAME), rubric, null);
     Grade other = Graded.grade(Graded.attested("eve"), rubric, null);
     assertThat(Grade.median(List.of(some))).contains("5 of 20 points");
-    assertThat(Grade.median(List.of(some, other))).contains("12.5 % of their points, which differ");
+    assertThat(Grade.median(List.of(some, other))).contains("12.5 % of the possible points");
     new Gradebook(results, rubric, before(), false, null, List.of())
         .write(Set.of(ExportFormat.HTML), List.of(some, other));
     assertThat(Files.readString(root.resolve("html/index.html")))
-        .contains("median 12.5 % of their points, which differ");
+        .contains("median 12.5 % of the possible points");
   }
 }

@@ -53,7 +53,7 @@ class CourseLabsTest {
 
     assertThatThrownBy(() -> LessonChoice.of(root, List.of("X")))
         .hasMessage(
-            "X01 is about the lab A, and X02 about lock; choose one of them, as with --lab lock");
+            "X01 belongs to the lab A, and X02 to lock; choose one lab, as with --lab lock");
     assertThat(LessonChoice.of(lock, root, List.of("X")))
         .extracting(LessonMethod::id)
         .containsExactly("X02");

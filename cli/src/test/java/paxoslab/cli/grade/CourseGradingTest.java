@@ -458,7 +458,7 @@ class CourseGradingTest {
             "\"lab\": \"A\", \"lessons\": [{\"id\": \"A01\", \"points\": 30}],"));
     lab.run("grade", "--in", "one", "--out", "r");
 
-    assertThat(lab.out()).contains("the verdicts stay", "2 of 2 are already graded");
+    assertThat(lab.out()).contains("no test is run again", "2 of 2 are already graded");
     assertThat(text("r/grades.csv")).contains("bob,,45,,45\n");
   }
 }

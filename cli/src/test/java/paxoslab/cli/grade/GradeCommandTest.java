@@ -561,7 +561,7 @@ class GradeCommandTest {
     Files.delete(root.resolve("in/ada.zip"));
     assertRefused("no format 'pdf'; choose from gradescope, ", "--out", "r", "--format", "pdf");
     assertRefused("no submission aad; did you mean ada?", "--out", "r", "--regrade", "aad");
-    assertRefused("'3/2' is no shard", "--out", "r", "--shard", "3/2");
+    assertRefused("'3/2' is not a shard", "--out", "r", "--shard", "3/2");
     assertRefused("nope.json: no such rubric", "--out", "r", "--rubric", "nope.json");
     assertRefused("no such roster", "--out", "r", "--roster", "nope.csv");
     assertRefused("no results to compare with", "--out", "r", "--compare", "nope");

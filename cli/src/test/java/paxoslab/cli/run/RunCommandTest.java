@@ -128,7 +128,7 @@ class RunCommandTest {
     assertThat(lab.run("run", "heal")).isEqualTo(ExitStatus.CANNOT_RUN);
     assertThat(lab.err()).isEqualTo("lab run heal: no run is active; ./lab run starts one\n");
     assertThat(lab.run("run", "replay", "s0")).isZero();
-    assertThat(lab.out()).startsWith("s0 again, ").endsWith("each with the same effects\n");
+    assertThat(lab.out()).startsWith("s0 replayed ").endsWith("each with the same effects\n");
   }
 
   @Nightly

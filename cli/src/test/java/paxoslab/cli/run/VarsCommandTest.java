@@ -195,10 +195,10 @@ class VarsCommandTest {
 
     assertThat(lab.run("vars", trace, "--peer", "s0", "--all")).as(lab.err()).isZero();
     assertThat(lab.out())
-        .contains("KvServer.java", "<Paxos>", "closed")
+        .contains("KvServer.java", "<Paxos>", "private")
         .doesNotContain("has changed", "PaxosPeer", "Proposer", "Acceptor", "instances");
     assertThat(lab.run("vars", trace, "instances", "--peer", "s0")).isEqualTo(2);
     assertThat(lab.run("vars", trace, "--solution", "reference")).isEqualTo(2);
-    assertThat(lab.err()).contains("closed");
+    assertThat(lab.err()).contains("private");
   }
 }
