@@ -52,7 +52,7 @@ final class BackupLaws {
             (now, copy, answer) -> {
               if (answer.ok()) {
                 String sentence =
-                    "{p} accepted state from %s, the primary of view {new}, but knew of view {old}.";
+                    "{p} accepted state from %s, the primary of view {new}, but had been told of view {old}.";
                 now.cause("{p} accepts {other}'s state of view %d", copy.view())
                     .label("accepts view %d", copy.view())
                     .at(".view()")
@@ -134,7 +134,7 @@ final class BackupLaws {
                 .label("begins view %d too early", view.number())
                 .at("new View")
                 .breaks(
-                    "%s began view %d, and %s had not been ready for view %d."
+                    "%s began view %d, although %s had not reported that it was ready for view %d."
                         .formatted(now.node(), view.number(), primary, last.view().number()),
                     last.step());
           }

@@ -14,13 +14,10 @@ import paxoslab.lab.Moment;
  */
 final class LaterCopy {
   /** A server's earlier state, and the copy that it may have ignored because of its version. */
-  private record Ignored(Copy had, Copy copy, boolean changedItself) {}
+  private record Ignored(Copy had, Copy copy) {}
 
   /** By server: the copy with the highest version that it has sent or taken. */
   private final Map<String, Copy> own = new HashMap<>();
-
-  /** By server: the latest copy that it must have taken. */
-  private final Map<String, Copy> followed = new HashMap<>();
 
   private final Map<String, Ignored> ignored = new HashMap<>();
 
@@ -53,20 +50,13 @@ final class LaterCopy {
   private void takes(Copy copy) {
     String server = copy.since().node();
     Copy had = own.get(server);
-    Copy before = followed.get(server);
+
     int view = copy.args().view();
     if (had == null || copy.args().version() > had.args().version()) {
       own.put(server, copy);
       ignored.remove(server);
     } else if (view > had.args().view()) {
-      boolean changedItself =
-          before != null
-              && before.args().view() > had.args().view()
-              && had.since().follows(before.since());
-      ignored.put(server, new Ignored(had, copy, changedItself));
-    }
-    if (!ignored.containsKey(server) || before == null || view > before.args().view()) {
-      followed.put(server, copy);
+      ignored.put(server, new Ignored(had, copy));
     }
   }
 
@@ -76,22 +66,21 @@ final class LaterCopy {
     if (balance != had.least(deposit) || balance == copy.least(deposit)) {
       return;
     }
-    String cause =
-        its.changedItself()
-            ? "%s took a deposit as the primary of view %d, although it had got %s's state of view %d"
-            : "%s kept its own accounts of view %d, because %s's state of view %d had no higher version";
+
     copy.since()
         .cause("{p} gets {other}'s state of view %d", copy.args().view())
-        .label("ignores the state")
+        .label("gets the state")
         .at(".version()")
         .explains(
             now.step("{p} returns %d instead of %d", balance, copy.least(deposit)),
-            "%s: so it returned %d instead of %d."
+            "%s returned %d instead of %d: that fits its own accounts of view %d, but it had since acknowledged %s's state of view %d, whose version was no higher."
                 .formatted(
-                    cause.formatted(
-                        now.node(), had.args().view(), copy.since().other(), copy.args().view()),
+                    now.node(),
                     balance,
-                    copy.least(deposit)),
+                    copy.least(deposit),
+                    had.args().view(),
+                    copy.since().other(),
+                    copy.args().view()),
             had.since().step("{p} has accounts of view %d", had.args().view()));
   }
 }

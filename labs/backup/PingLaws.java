@@ -52,7 +52,7 @@ final class PingLaws {
                         sent.get(sent.size() - 1)
                             .explains(
                                 now,
-                                "%s sent only %d pings in 2 s, so %s declared it dead and began view %d without a backup. Then %s died, and nobody could take over."
+                                "%s sent only %d pings in 2 s, and %s began view %d without a backup. Then the primary %s stopped pinging."
                                     .formatted(
                                         server,
                                         sent.size(),

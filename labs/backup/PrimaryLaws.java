@@ -87,17 +87,17 @@ final class PrimaryLaws {
                 .sent()
                 .step("{p} sends a ping")
                 .breaks(
-                    "%s went back to view %d when a late reply to its ping arrived: it knew view %d, but answered %s's %s without its backup."
+                    "%s answered %s's %s without its backup, although it had been told of view %d. A late reply to its ping had just brought the older view %d."
                         .formatted(
                             now.node(),
-                            late.view().number(),
-                            known.view().number(),
                             now.other(),
-                            kind(deposit)),
+                            kind(deposit),
+                            known.view().number(),
+                            late.view().number()),
                     known.since().step("{p} learns of view %d", known.view().number()),
                     late.since()
                         .cause("The late reply to that ping brings view %d", late.view().number())
-                        .label("takes the old view")
+                        .label("gets an old view")
                         .at(".view()"),
                     now.step("{p} replies to {other} without its backup"));
           }
@@ -141,7 +141,7 @@ final class PrimaryLaws {
                             now.cause("{p} still replies to {other}")
                                 .decidedAt(".primary()")
                                 .breaks(
-                                    "%s answered %s's %s, but knew that %s."
+                                    "%s answered %s's %s, but had been told that %s."
                                         .formatted(
                                             now.node(),
                                             now.other(),
@@ -287,7 +287,7 @@ final class PrimaryLaws {
                         ping.step("{p} says that it is ready, although %s lacks that deposit", next)
                             .label("is ready too early")
                             .breaks(
-                                "%s said that it was ready for view %d, but its backup %s had not acknowledged %s's deposit. So %3$s became the primary of view %5$d without it."
+                                "%s said that it was ready for view %d, but its backup %s had not acknowledged %s's deposit. Then %3$s became the primary of view %5$d without it."
                                     .formatted(
                                         old,
                                         last.view().number(),

@@ -48,7 +48,7 @@ final class SentCopies {
                 copy.since()
                     .explains(
                         now,
-                        "%s changed its accounts, and sent them with version %d again: so %s may have kept the older ones, and returned %d."
+                        "%s sent changed accounts with version %d, which is no higher than before. Later its backup %s returned %d."
                             .formatted(
                                 copy.since().node(),
                                 copy.args().version(),

@@ -49,12 +49,12 @@ final class KvLaws {
               int number = its.operation().opId();
               if (number == asked.opId()) {
                 now.cause(
-                        "{p} gives %s the same number, so servers treat it as a duplicate",
+                        "{p} gives %s the same number, so it looks like a duplicate",
                         now.operation())
                     .label("same number")
                     .at("new Operation")
                     .breaks(
-                        "%s gave %s the number %d, which an earlier operation had: servers treat it as a duplicate."
+                        "%s gave %s the number %d, which an earlier operation had: servers can't tell it from a duplicate."
                             .formatted(now.node(), now.operation(), number),
                         its.sent()
                             .step("{p} sends %s as operation %d", its.sent().operation(), number));

@@ -9,7 +9,7 @@ import paxoslab.junit.Topic;
 import shards.api.ShardedStore;
 
 /** Servers that come back have only their disks, so the log below them must be on disk too. */
-@Topic(value = "Crashes, for more", stage = 5)
+@Topic(value = "Crashes, for more", title = "Crash recovery", stage = 5)
 class CrashLessons {
   @Lesson(id = "W17", points = 3, seeds = 3, title = "Servers crash and restart one by one")
   void oneByOne(@Servers(value = 3, clients = 2) Service<ShardedStore> store) {

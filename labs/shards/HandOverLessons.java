@@ -17,7 +17,7 @@ import shards.api.FetchArgs;
 import shards.api.GiveArgs;
 import shards.api.ShardedStore;
 
-@Topic(value = "Groups that hand over", stage = 2)
+@Topic(value = "Groups that hand over", title = "Shard migration", stage = 2)
 class HandOverLessons {
   /** Of five shards. */
   private static final List<String> KEYS = List.of("a", "c", "e", "g", "i");

@@ -18,7 +18,7 @@ import shards.api.JoinArgs;
 import shards.api.ShardedStore;
 
 /** These need no ShardServer: clients ask the master alone. */
-@Topic(value = "The master alone", stage = 1)
+@Topic(value = "The master alone", title = "The shard master", stage = 1)
 class MasterLessons {
   @Lesson(id = "W01", points = 2, seeds = 2, title = "Groups join and leave")
   void joinAndLeave(@Servers(value = 4, clients = 2) Service<ShardedStore> store) {

@@ -179,7 +179,7 @@ final class ShardLaws {
                     && isAfter(write, news);
             String text =
                 kept
-                    ? "g%d handed over shard %d without its duplicate table: g%d isn't told that %s is done, and would execute it again if c%d retried."
+                    ? "g%d handed over shard %d with an incomplete duplicate table: g%d isn't told that %s is done, so it can't detect a retry by c%d."
                         .formatted(groupOf(now), shard.number(), to, write.text(), client)
                     : knew
                         ? "%s handed over a stale copy of shard %d: it lacks %s. %s still answered %s, though it knew that configuration %d gives the shard to g%d."
@@ -233,7 +233,7 @@ final class ShardLaws {
     HandOver before = owners.get(shard);
     return before == null || before.config() != config
         ? ""
-        : " g%d had already got the latest one from %s.".formatted(before.to(), before.giver());
+        : " g%d had already got that shard from %s.".formatted(before.to(), before.giver());
   }
 
   private Law formerOwner() {

@@ -14,7 +14,7 @@ import shards.api.Config;
 import shards.api.PartArgs;
 import shards.api.ShardedStore;
 
-@Topic(value = "Swap, for more", stage = 4)
+@Topic(value = "Swap, for more", title = "Cross-shard swap", stage = 4)
 class SwapLessons {
   private static final String WITHOUT_C0 = "m0 m1 m2 g1a g1b g1c g2a g2b g2c c1 c2 | c0";
 

@@ -93,7 +93,7 @@ final class TakeOverLaws {
     if (!took.node().equals(now.node())) {
       took.explains(
           now,
-          "%s took shard %d without replicating it: only %1$s has it, and %s keeps rejecting %s's %s."
+          "%s acknowledged shard %d, but %s, in the same group, still rejects %s's %s."
               .formatted(
                   took.node(),
                   all.get(0).shard().number(),
@@ -154,7 +154,7 @@ final class TakeOverLaws {
         .ifPresent(
             got ->
                 now.breaks(
-                    "g%d took shard %d but not its keys: g%d sent %s = \"%s\", and %s handed the shard on without it."
+                    "g%d acknowledged shard %d, but lacks one of its values: g%d sent %s = \"%s\", and %s handed the shard on without it."
                         .formatted(
                             its.give().to(),
                             shard.number(),
@@ -189,7 +189,7 @@ final class TakeOverLaws {
       its.moment()
           .explains(
               now,
-              "g%d took shard %d but not its keys: g%d sent %s = \"%s\", and %s's get(%4$s) returned \"%s\"."
+              "g%d acknowledged shard %d, but lacks one of its values: g%d sent %s = \"%s\", and %s's get(%4$s) returned \"%s\"."
                   .formatted(
                       its.give().to(),
                       its.shard().number(),
@@ -212,7 +212,7 @@ final class TakeOverLaws {
         && !uncertain.contains(get.key())) {
       now.explains(
           now,
-          "g%d served shard %d before it had the keys: g%d had %s's %s, %s hadn't got the shard yet, and %s's get(%s) returned \"%s\"."
+          "g%d served shard %d before it had the keys: g%d had %s's %s, %s hadn't acknowledged the shard yet, and %s's get(%s) returned \"%s\"."
               .formatted(
                   ShardLaws.groupOf(now),
                   shard,
@@ -243,7 +243,7 @@ final class TakeOverLaws {
         last.moment()
             .explains(
                 now,
-                "%s replaced shard %d with a stale copy: %s wrote to %s, %1$s got the copy again, and %s's get(%4$s) returned \"%s\"."
+                "%s got shard %d again, and a write was lost: %s wrote to %s, %1$s got the copy again, and %s's get(%4$s) returned \"%s\"."
                     .formatted(
                         last.moment().node(),
                         last.shard().number(),

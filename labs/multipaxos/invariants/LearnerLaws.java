@@ -58,7 +58,7 @@ final class LearnerLaws {
     for (Entry entry : args.chosen()) {
       if (votes.learned(now, entry.slot(), entry.command()::equals).isEmpty()) {
         now.breaksByItself(
-            "{p} announced %s as chosen in slot %d, but no majority had accepted it there."
+            "{p} announced %s as chosen in slot %d, but no majority had acknowledged it there."
                 .formatted(Votes.name(entry.command()), entry.slot()));
       }
     }
@@ -68,7 +68,7 @@ final class LearnerLaws {
   private void checkResult(Moment now, SubmitArgs args, SubmitReply reply) {
     if (reply.ok() && !args.text().isEmpty() && !votes.learnedAnywhere(now, args.text())) {
       now.breaksByItself(
-          "{p} told %s that %s was executed, but no majority had accepted it."
+          "{p} told %s that %s was executed, but no majority had acknowledged it."
               .formatted(now.other(), Votes.name(args.command())));
     }
   }

@@ -10,7 +10,7 @@ import paxoslab.junit.Topic;
 /** All faults together. */
 @Topic(value = "All together", stage = 6)
 class SwarmLessons {
-  @Lesson(id = "H21", points = 7, seeds = 9, title = "Random faults, then a bare majority")
+  @Lesson(id = "H21", points = 7, seeds = 9, title = "A majority alone recovers from random faults")
   void swarm(
       @Servers(
               value = 3,

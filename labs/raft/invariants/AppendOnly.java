@@ -48,6 +48,6 @@ final class AppendOnly {
     now.mustStay(
         List.of(now.node(), lives.getOrDefault(now.node(), 0), term, place.index()),
         place,
-        "{p} gave one of its entries another term: it spoke of {old}, and then of {new}.");
+        "{p} reported two terms for one entry of its log: first {old}, then {new}.");
   }
 }

@@ -223,18 +223,16 @@ final class AppliedEntries {
         sent(its.again())
             .step("{p} adds \"%s\" again, as entry %d", entry.word(), its.again().index())
             .label("adds \"%s\" again", entry.word());
-    String cause =
-        next.isPresent()
-            ? "took a late duplicate of a client's earlier operation for a new one"
-            : "doesn't notice an operation that is in its log again";
+    String between =
+        next.isPresent() ? "; a later operation of the same client lies between them" : "";
     now.cause("{p} applies both entries, so its reply has \"%s\" twice", entry.word())
         .label("has \"%s\" twice", entry.word())
         .at(".opId()", ".word()")
         .explains(
             now,
-            "%s %s: it executed \"%s\" twice, as entries %d and %d."
+            "%s executed \"%s\" twice, as entries %d and %d%s."
                 .formatted(
-                    now.node(), cause, entry.word(), its.first().index(), its.again().index()),
+                    now.node(), entry.word(), its.first().index(), its.again().index(), between),
             first,
             next.map(this::added).orElse(first),
             again);
@@ -244,12 +242,14 @@ final class AppliedEntries {
     now.step("{p}'s reply to {other} lacks that entry")
         .explains(
             now,
-            "%s didn't apply entry %d of its log%s: its state lacks %s."
+            "%s's reply lacks %s, which is entry %d of its log.%s"
                 .formatted(
                     now.node(),
+                    CommitLaws.word(place, entries),
                     place.index(),
-                    now.crashedSince(sent(place)) ? " after a crash" : "",
-                    CommitLaws.word(place, entries)),
+                    now.crashedSince(sent(place))
+                        ? " It had crashed since that entry was sent."
+                        : ""),
             added(place));
   }
 
@@ -305,22 +305,23 @@ final class AppliedEntries {
     if (message == null) {
       return unasked(now, own, word);
     }
-    String leader = message.since().other();
-    int committed = message.args().leaderCommit();
     String text =
-        message.end() < index
-            ? "%s committed an entry that %s's message didn't cover: %2$s had committed up to entry %d, but its message ended with entry %d, and %1$s applied its own %s as entry %d."
-                .formatted(server, leader, committed, message.end(), word, index)
-            : "%s committed before it had compared its log with %s's: %2$s had committed up to entry %d, and %1$s applied its own %s as entry %d."
-                .formatted(server, leader, committed, word, index);
+        "%s applied an uncommitted entry: its own %s, as entry %d. %s had sent it commit index %d, in a message that ended with entry %d."
+            .formatted(
+                server,
+                word,
+                index,
+                message.since().other(),
+                message.args().leaderCommit(),
+                message.end());
     return Optional.of(
         new Deed(
             message
                 .since()
                 .cause(
-                    "{p} hears that {other} has committed entry %d, and applies its own %s",
+                    "{p} hears that {other} has committed entry %d, where {p} had its own %s",
                     index, word)
-                .label("commits its own %s", word)
+                .label("had its own %s", word)
                 .at(".leaderCommit()"),
             text));
   }
@@ -329,13 +330,13 @@ final class AppliedEntries {
   private Optional<Deed> unasked(Moment now, Place own, String word) {
     Moment had = sent(own);
     boolean replaced = logs.replaced(now.node(), own).isPresent();
-    String when = now.crashedSince(had) ? "after a crash" : "as a follower";
+    String crash = now.crashedSince(had) ? " It had crashed since that entry was sent." : "";
     return !replaced || (had.node().equals(now.node()) && !now.crashedSince(had))
         ? Optional.empty()
         : Optional.of(
             new Deed(
                 now,
-                "%s applied %s, entry %d, %s, although no leader had committed it: later it was replaced."
-                    .formatted(now.node(), word, own.index(), when)));
+                "%s applied %s, entry %d, although no leader had committed it: another entry replaced it.%s"
+                    .formatted(now.node(), word, own.index(), crash)));
   }
 }

@@ -83,7 +83,7 @@ final class CommitLaws {
                   now.step("{p} replies to {other} as if its own entry were committed")
                       .label("answers without %s", word(leaders))
                       .breaks(
-                          "%s kept an entry that conflicts with its leader's: %s instead of %s's %s. So %1$s answered %5$s as if %2$s were committed."
+                          "%s kept an entry that conflicts with its leader's: %s instead of %s's %s. Then %1$s answered %5$s as if %2$s were committed."
                               .formatted(
                                   now.node(),
                                   own.word().isEmpty() ? "its read" : word(own),
@@ -138,13 +138,13 @@ final class CommitLaws {
                             .map(latest -> word(requireNonNull(entries.get(latest))))
                             .orElse("another entry");
                     String text =
-                        "%s told %s that its %s was done, although that entry had been replaced: entry %d was committed, but it was %s."
+                        "%s told %s that its %s was done, although that entry had been replaced: entry %d of a later leader is %s."
                             .formatted(now.node(), now.other(), word(write), place.index(), other);
                     logs.replaced(now.node(), place)
                         .ifPresent(
                             since ->
                                 now.cause(
-                                        "Entry %d is committed, and {p} takes it for {other}'s %s",
+                                        "Entry %d was replaced, but {p} confirms {other}'s %s",
                                         place.index(), word(write))
                                     .label("says that %s is done", word(write))
                                     .at("new WriteReply")
@@ -213,7 +213,7 @@ final class CommitLaws {
                             .orElse("a later entry"))
                     .label("announces the commit")
                     .breaks(
-                        "%s committed %s, an entry from an earlier term: as leader of term %d it counted replicas, but %s replace it."
+                        "%s committed %s, an entry from an earlier term: no entry of its own term %d was on a majority, and %s replace it."
                             .formatted(now.node(), word(place, entries), args.term(), other),
                         proof.stream().filter(at -> !now.crashedSince(at)).toList());
               }

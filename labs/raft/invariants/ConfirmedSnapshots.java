@@ -72,13 +72,13 @@ final class ConfirmedSnapshots {
                 now.step("{other} keeps rejecting what follows entry %d", its.own())
                     .label("is rejected again")
                     .breaks(
-                        "%s takes %s to have all entries up to %d, although %2$s confirmed a snapshot up to entry %d."
+                        "%s keeps sending %s prevLogIndex %d, although %2$s confirmed a snapshot only up to entry %d."
                             .formatted(now.node(), now.other(), its.own(), its.sent()),
                         its.since()
                             .cause(
-                                "{other} confirms the snapshot up to entry %d, and {p} counts it up to %d",
+                                "{other} confirms the snapshot up to entry %d, when {p} has one up to %d",
                                 its.sent(), its.own())
-                            .label("counts entry %d", its.own())
+                            .label("has entry %d", its.own())
                             .at(".lastIncludedIndex()"));
               }
             });

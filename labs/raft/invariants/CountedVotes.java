@@ -121,10 +121,10 @@ final class CountedVotes {
               .step("{p} asks {other} for its vote in term %d", last.term())
               .label("runs in term %d", last.term()));
       proof.add(
-          last.since().cause("{p} counts {other}'s late vote of term %d", last.term()).at(".ok()"));
+          last.since().cause("{p} gets {other}'s late vote of term %d", last.term()).at(".ok()"));
       deed.breaks(
-          "%s counted a vote of term %d in term %d: it %s, and a majority is %d."
-              .formatted(now.node(), last.term(), term, leads, now.majority()),
+          "%s %s: a majority is %d. It had just received a late vote for term %d."
+              .formatted(now.node(), leads, now.majority(), last.term()),
           proof);
       return;
     }

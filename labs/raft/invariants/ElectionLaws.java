@@ -107,10 +107,10 @@ final class ElectionLaws {
             now.node(),
             own,
             before != null && now.crashedSince(before)
-                ? "{p} forgot term {old} in a crash: afterwards it replied in term {new}."
+                ? "{p} replied in term {old} before a crash, and in term {new} after it."
                 : own == asked
                     ? "{p} replied with the request's term {new}, although its own was {old}."
-                    : "{p}'s term fell from {old} to {new}.");
+                    : "The term in {p}'s replies fell from {old} to {new}.");
     if (own < asked) {
       now.cause("{p} must be in term %d now, but replies in term %d", asked, own)
           .label("replies in term %d", own)
@@ -200,7 +200,7 @@ final class ElectionLaws {
       String second = node.equals(candidate) ? "itself" : candidate;
       String how =
           now.crashedSince(before.since())
-              ? "it voted for %s, forgot that in a crash, and voted for %s"
+              ? "first for %s, and after a crash for %s"
               : "first for %s, then for %s";
       now.cause("{p} voted again in term %d, for %s", term, second)
           .decidedAt(".candidateId()")
@@ -241,15 +241,13 @@ final class ElectionLaws {
               if (before != null && now.time().minus(before.time()).compareTo(ONE_BY_ONE) > 0) {
                 now.step("{p} asks {other} only %d ms later", now.millisSince(before))
                     .breaks(
-                        "%s asked %s for its vote %d ms after %s, which had not replied: it asks one server after the other."
+                        "%s asked %s for its vote only %d ms after it had asked %s."
                             .formatted(
                                 now.node(),
                                 now.other(),
                                 now.time().minus(before.time()).toMillis(),
                                 before.other()),
-                        before
-                            .cause("{p} asks {other} for its vote, and waits")
-                            .label("waits for {other}"));
+                        before.cause("{p} asks {other} for its vote").label("asks {other}"));
               }
             });
   }
@@ -275,7 +273,7 @@ final class ElectionLaws {
                     .label("rejects its leader")
                     .decidedAt()
                     .breaks(
-                        "%s, a candidate, rejected %s, which had won the same term %d: that message needed no previous entry."
+                        "%s rejected %s, the leader of term %d, although prevLogIndex was 0. %1$s had been a candidate in that term."
                             .formatted(now.node(), now.other(), args.term()),
                         own.step("{p} starts an election in term %d", args.term()));
               }

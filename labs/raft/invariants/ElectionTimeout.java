@@ -28,7 +28,7 @@ final class ElectionTimeout {
     ElectionTimeout timeout = new ElectionTimeout();
     return Law.of(
             "election-timeout",
-            "A server waits 300 ms or longer after it has heard its leader, voted or started"
+            "A server waits 300 ms or longer after it has heard from its leader, voted or started"
                 + " an election, before it starts one.")
         .from("Raft, figure 2, Followers bullet 2 and Candidates bullet 1")
         .asks("Which messages reset {p}'s election timer?")
@@ -37,7 +37,7 @@ final class ElectionTimeout {
             (now, args, reply) -> {
               if (reply.term() == args.term()) {
                 String deed =
-                    reply.ok() ? "heard its leader, " : "rejected entries of its leader, ";
+                    reply.ok() ? "heard from its leader " : "rejected entries of its leader ";
                 timeout.calms(now, deed + args.leaderId());
               }
             })
@@ -71,11 +71,11 @@ final class ElectionTimeout {
                 waited.toMillis(), SHORTEST.toMillis())
             .label("asks for votes after only %d ms", waited.toMillis())
             .breaks(
-                "%s asked for votes only %d ms after it had %s: that must reset its timer."
-                    .formatted(now.node(), waited.toMillis(), its.reason()),
+                "%s asked for votes only %d ms after it had %s: it must wait at least %d ms."
+                    .formatted(now.node(), waited.toMillis(), its.reason(), SHORTEST.toMillis()),
                 its.since()
                     .cause("{p} has %s: that must reset its timer", its.reason())
-                    .label("doesn't reset its timer"));
+                    .label("must reset its timer"));
       }
     }
     calms(now, "started an election");

@@ -15,6 +15,7 @@ import paxoslab.lab.ServerLogs;
 import paxoslab.lab.ServerLogs.Place;
 import raft.api.EntriesArgs;
 import raft.api.WriteArgs;
+import raft.api.WriteReply;
 
 /**
  * The rule for a read without an entry in the log (read index). A leader that can't know that a
@@ -91,7 +92,7 @@ final class FreshReads {
             WriteArgs.class,
             (now, write, reply) -> {
               if (reply.ok() && write.word().isEmpty()) {
-                all.reads(now, RaftLaws.operation(write));
+                all.reads(now, RaftLaws.operation(write), reply);
               }
             });
   }
@@ -117,7 +118,7 @@ final class FreshReads {
         .ifPresent(place -> latest = new Done(place, write.word(), now));
   }
 
-  private void reads(Moment now, List<Integer> read) {
+  private void reads(Moment now, List<Integer> read, WriteReply reply) {
     Done word = owed.get(read);
     Led own = led.get(now.node());
     if (word == null
@@ -127,16 +128,23 @@ final class FreshReads {
         || passedOn.contains(List.of(now.node(), read))) {
       return;
     }
-    String lacks =
-        "its reply lacks \"%s\", which %s had told %s was done"
-            .formatted(word.word(), word.since().other(), word.since().node());
+    // Another lab's state machine replies with a result, which needn't show any write.
+    boolean lacks =
+        !RaftLaws.isOfMachine(reply) && !String.valueOf(reply.text()).contains(word.word());
+    String owes =
+        "its reply %s \"%s\", which %s had told %s was done"
+            .formatted(
+                lacks ? "lacks" : "must reflect",
+                word.word(),
+                word.since().other(),
+                word.since().node());
     Led other = led.get(word.since().other());
     boolean replaced = other != null && other.term() > own.term();
     String text =
         (replaced
                 ? "%s served a read locally, although its term %d was over: %s."
-                : "%s read its state before it had committed an entry of its own term %d: %s.")
-            .formatted(now.node(), own.term(), lacks);
+                : "%s served a read that arrived before it had committed an entry of its own term %d: %s.")
+            .formatted(now.node(), own.term(), owes);
     Moment done = word.since().step("{p} hears from {other} that \"%s\" is done", word.word());
     Moment leads =
         replaced
@@ -147,9 +155,10 @@ final class FreshReads {
             : own.since()
                 .step("{p} leads term %d, and doesn't know yet what is committed", own.term())
                 .label("has committed nothing yet");
+    String how = lacks ? "without \"%s\"".formatted(word.word()) : "locally";
     Moment stale =
-        now.cause("{p} answers {other}'s later read without \"%s\"", word.word())
-            .label("replies without \"%s\"", word.word())
+        now.cause("{p} answers {other}'s later read %s", how)
+            .label("replies %s", how)
             .at("new WriteReply");
     if (knownBy(now) < word.place().index()) {
       stale

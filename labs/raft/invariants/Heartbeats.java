@@ -101,9 +101,9 @@ final class Heartbeats {
       return;
     }
     if (last != null && !last.isDown() && now.millisSince(last) >= TIMEOUT) {
-      String waits = awaited.map(", while it waited for the reply of %s"::formatted).orElse("");
+      String waits = awaited.map(", while a call to %s was unanswered"::formatted).orElse("");
       String text =
-          "%s sent %s no heartbeat for %d ms%s: so %2$s started an election, although %1$s led term %d."
+          "%s sent %s no heartbeat for %d ms%s. Then %2$s started an election, although %1$s led term %d."
               .formatted(last.node(), now.node(), now.millisSince(last), waits, its.term);
       if (latest != null && latest.text().equals(text) && now.millisSince(latest.stood()) == 0) {
         return; // It asks its next voter.

@@ -145,8 +145,7 @@ final class IdleLeader {
                     .thenComparing(Place::index));
     if (held.isEmpty()) {
       if (!write.word().isEmpty()) {
-        String why =
-            all.isEmpty() ? "" : ", as if its entry of an earlier term had not been replaced";
+        String why = all.isEmpty() ? "" : ": it was last sent in an earlier term";
         now.step("{p} still sends no entry for it")
             .breaks(
                 "%s leads term %d, and sends no entry for %s%s."
@@ -159,21 +158,21 @@ final class IdleLeader {
     long have = 1 + confirmed.values().stream().filter(its -> its >= index).count();
     Moment sent = requireNonNull(all.get(held.get()));
     if (index <= committed) {
-      now.step("{p} has committed entry %d, but doesn't reply", index)
+      now.step("{p} has committed entry %d, but returns no result", index)
           .breaks(
-              "%s has committed %s as entry %d, and doesn't reply to the client."
+              "%s has committed %s as entry %d, but doesn't return its result to the client."
                   .formatted(now.node(), word, index),
               sent.step("{p} adds %s as entry %d", word, index),
               asked.last().step("{other} retries"));
     } else if (have >= now.majority() && held.get().term() == term) {
       now.breaks(
-          "%s doesn't commit entry %d of its own term, although %d servers have it: a majority is %d."
+          "%s doesn't announce entry %d as committed, although it is of its own term, and %d servers have it: a majority is %d."
               .formatted(now.node(), index, have, now.majority()),
           logs.evidence(term, index));
     } else if (logs.at(term, entries.size()).filter(last -> last.term() < term).isPresent()) {
       now.step("{p} leads term %d, and can commit nothing without an entry of that term", term)
           .breaks(
-              "%s waits for %s, entry %d of term %d, and adds no entry of its own term %d: without one it can commit nothing."
+              "%s has %s as entry %d of term %d, but sends no entry of its own term %d: without one it can commit nothing."
                   .formatted(now.node(), word, index, held.get().term(), term),
               sent.step("{p} adds %s as %s", word, held.get()));
     }
@@ -189,10 +188,10 @@ final class IdleLeader {
           .label("tries the same again")
           .asks("What does {p} do with its next index for a follower that rejects?")
           .breaks(
-              "%s doesn't go back in its log for %s: %2$s has said for %d ms that it lacks entry %d."
+              "%s doesn't go back in its log for %s: %2$s has been rejecting AppendEntries for %d ms, and prevLogIndex never fell below %d."
                   .formatted(last.node(), last.other(), last.millisSince(its.first()), its.index()),
               its.first()
-                  .cause("{other} lacks entry %d and rejects, but {p} doesn't go back", its.index())
+                  .cause("{other} rejects prevLogIndex %d, but {p} doesn't go back", its.index())
                   .label("doesn't go back"));
     } else if (its.ok()
         && its.index() < entries.size()
@@ -200,7 +199,7 @@ final class IdleLeader {
       last.sent()
           .step("{p} still sends {other} messages without that entry")
           .breaks(
-              "%s doesn't send %s entry %d, although %2$s replies, and has all earlier entries."
+              "%s doesn't send %s entry %d, although %2$s has acknowledged all earlier entries."
                   .formatted(last.node(), last.other(), its.index() + 1),
               entries.get(its.index()).step("{p} has entry %d", its.index() + 1));
     }

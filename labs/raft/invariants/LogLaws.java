@@ -30,8 +30,6 @@ final class LogLaws {
     }
   }
 
-  private static final String KEPT_REST = "kept-old-entries";
-
   private LogLaws() {}
 
   static Place end(VoteArgs vote) {
@@ -53,8 +51,10 @@ final class LogLaws {
               for (Entry entry : args.entries()) {
                 Place place = new Place(++index, entry.term());
                 if (entry.term() < before && index > args.prevLogIndex() + 1) {
-                  now.bug(KEPT_REST)
-                      .breaksByItself(keptRest(now, new Place(index - 1, before), place));
+                  keptRest(now)
+                      .breaksByItself(
+                          "%s sent %s after %s, but terms never decrease along a log."
+                              .formatted(now.node(), place, new Place(index - 1, before)));
                 }
                 now.step("{p} sends \"%s\" as %s", entry.word(), place)
                     .mustStay(
@@ -85,10 +85,10 @@ final class LogLaws {
                 Origin origin = origins.get(previous);
                 culprit(logs, now)
                     .cause("{p} confirms %s, although %s", previous, instead(logs, now, previous))
-                    .label("says yes without that entry")
+                    .label("accepts without that entry")
                     .decidedAt(".prevLogIndex()", ".prevLogTerm()")
                     .breaks(
-                        "%s said yes to %s whose previous entry it lacks.%s %s confirmed %s, although %s."
+                        "%s accepted %s whose previous entry it lacks.%s %s confirmed %s, although %s."
                             .formatted(
                                 subject(logs, now),
                                 what,
@@ -159,7 +159,9 @@ final class LogLaws {
   private static String instead(ServerLogs<List<Integer>> logs, Moment now, Place place) {
     return IntStream.rangeClosed(0, Math.max(place.term(), logs.latestSeenBy(now.node()).term()))
         .filter(term -> logs.hasSeen(now.node(), new Place(place.index(), term)))
-        .mapToObj(term -> "its own entry %d is of term %d".formatted(place.index(), term))
+        .mapToObj(
+            term ->
+                "the last entry %d that it has seen is of term %d".formatted(place.index(), term))
         .reduce((earlier, later) -> later)
         .orElse("it has never received an entry " + place.index());
   }
@@ -189,7 +191,7 @@ final class LogLaws {
                     .label("claims an entry of term %d", end.term())
                     .at("new VoteArgs")
                     .breaksByItself(
-                        "%s gave %d as its lastLogTerm, although its log is empty."
+                        "%s gave %d as its lastLogTerm, although its lastLogIndex is 0."
                             .formatted(now.node(), end.term()));
               } else if (!logs.hasSeen(now.node(), end)
                   && !won.contains(List.of(now.node(), end.term()))) {
@@ -264,7 +266,7 @@ final class LogLaws {
                   Moment first = logs.evidence(args.term(), previous.index()).get(0);
                   cuts(now, its, entry, cut.since(), first.follows(cut.since().sent()));
                 } else {
-                  loses(now, its, entry, "said that it lacks " + entry);
+                  denies(now, its, entry, "rejected prevLogIndex " + previous.index());
                 }
               }
             })
@@ -279,10 +281,11 @@ final class LogLaws {
                 if (keptOwn(now, logs, entries, its)) {
                   return;
                 } else if (vote.lastLogIndex() > its.last().index()) {
-                  now.step("{p} is a candidate with a log that %s", log)
-                      .bug(KEPT_REST)
+                  keptRest(now)
+                      .step("{p} is a candidate with a log that %s", log)
                       .breaks(
-                          keptRest(now, its.last(), end(vote)),
+                          "%s told its voters that its log %s, although it had %s: terms never decrease along a log."
+                              .formatted(now.node(), log, its.last()),
                           its.since().step("{p} takes %s", its.last()));
                 } else if (last != null && now.hasOnDisk(last) && !now.crashedSince(its.since())) {
                   now.step("{p} tells its voters that its log %s", log)
@@ -291,16 +294,16 @@ final class LogLaws {
                               .formatted(now.node(), log, its.last()),
                           its.since().step("{p} has %s", its.last()));
                 } else {
-                  loses(now, its, entry, "started an election with a log that " + log);
+                  denies(now, its, entry, "told its voters that its log " + log);
                 }
               }
             });
   }
 
   /** Terms never fall along a log, unless a server has replaced an entry in its middle. */
-  private static String keptRest(Moment now, Place newer, Place older) {
-    return "%s kept old entries behind one that it had replaced: its log has %s after %s."
-        .formatted(now.node(), older, newer);
+  private static Moment keptRest(Moment now) {
+    return now.bug("kept-old-entries")
+        .asks("When {p} replaces an entry, what happens to the entries after it?");
   }
 
   /** Reports a server whose disk still has an entry that its leader's should have replaced. */
@@ -317,7 +320,7 @@ final class LogLaws {
             && leaders.index() > SnapshotLaws.onDisk(now).lastIncludedIndex()) {
           now.step("{p} still has its own \"%s\" there", own.word())
               .breaks(
-                  "%s kept its own \"%s\" as entry %d%s, although it had said yes to %s's \"%s\" in that place."
+                  "%s kept its own \"%s\" as entry %d%s, although it had acknowledged %s's \"%s\" in that place."
                       .formatted(
                           now.node(),
                           own.word(),
@@ -327,7 +330,7 @@ final class LogLaws {
                           wanted.word()),
                   its.since()
                       .step(
-                          "{p} says yes to {other}'s \"%s\" as entry %d",
+                          "{p} acknowledges {other}'s \"%s\" as entry %d",
                           wanted.word(), leaders.index())
                       .label("keeps its own \"%s\"", own.word()));
           return true;
@@ -337,14 +340,14 @@ final class LogLaws {
     return false;
   }
 
-  /** A server lacks an entry that it had. */
-  private static void loses(Moment now, Held its, String entry, String then) {
-    String when = now.crashedSince(its.since()) ? " in a crash" : "";
+  /** A server denies an entry that it had. It may have lost it, or compare or report wrongly. */
+  private static void denies(Moment now, Held its, String entry, String then) {
+    String when = now.crashedSince(its.since()) ? "after a crash" : "later";
     now.step("{p} %s", then)
-        .label("lacks %s", entry)
+        .label("denies %s", entry)
         .breaks(
-            "%s lost %s%s: %1$s had %s %s, and then %s."
-                .formatted(now.node(), entry, when, its.how(), its.since().other(), then),
+            "%s denies having %s: it had %s %s, and %s %s."
+                .formatted(now.node(), entry, its.how(), its.since().other(), when, then),
             had(its, entry));
   }
 
@@ -357,27 +360,27 @@ final class LogLaws {
   }
 
   /**
-   * A server has lost an entry since it got a message that ends before that.
+   * A server denies an entry since it got a message that ends before that.
    *
    * @param old true if its leader had sent that message before the entry
    */
   private static void cuts(Moment now, Held its, String entry, Moment cut, boolean old) {
-    cut.cause(
-            "{p} got %s without %s, and deleted that entry",
-            old ? "an old message" : "a message", entry)
-        .label("deletes %s", entry)
+    String message = old ? "an old message" : "a message with fewer entries";
+    cut.cause("{p} got %s, without %s", message, entry)
+        .label("arrives without %s", entry)
         .at(".clear()", ".remove()", ".subList()")
+        .asks("What does {p} do with its later entries when a message ends before them?")
         .breaks(
-            "%s lost %s when %s arrived: %s had sent %s %s that entry. %1$s had %s it, and then said that it lacks it."
+            "%s denies having %s after %s arrived: %s had sent %s %s that entry. %1$s had %s the entry, and then rejected a request that needs it."
                 .formatted(
                     now.node(),
                     entry,
-                    old ? "an old message" : "a message with fewer entries",
+                    message,
                     cut.other(),
                     cut.words(),
                     old ? "before" : "after",
                     its.isAcknowledged() ? "acknowledged" : its.isCounted() ? "counted" : "sent"),
             had(its, entry),
-            now.step("{p} said that it lacks %s", entry).label("lacks %s", entry));
+            now.step("{p} rejected a request that needs %s", entry).label("denies %s", entry));
   }
 }

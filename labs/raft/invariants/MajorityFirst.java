@@ -98,7 +98,7 @@ final class MajorityFirst {
     }
   }
 
-  /** Tells the deed after its cause. */
+  /** Reports the violation, with what the leader may have misread. */
   private void breaks(Moment now, Place place, Moment sent, String deed) {
     String server = now.node();
     int term = led.getOrDefault(server, 0);
@@ -108,17 +108,15 @@ final class MajorityFirst {
     Optional<MatchIndex.Miscount> miscount = matches.miscount(now, term, index, sent);
     boolean counts =
         place.term() <= term && (place.term() == term || matches.hasAnswers(now, term));
-    String cause;
+    String context;
     if (now.crashedSince(sent) && !matches.hasAnswers(now, term)) {
-      cause =
-          "%s restarted after a crash, and treated entry %d on its disk as committed"
-              .formatted(server, index);
+      context = "It had crashed since entry %d was sent".formatted(index);
     } else if (!counts && !sent.node().equals(server)) {
-      cause =
-          "%s committed entry %d as a follower, although its leaders had committed %s"
-              .formatted(server, index, MatchIndex.entries(told.getOrDefault(server, 0)));
+      context =
+          "It had got entry %d as a follower, and its leaders had committed only %s"
+              .formatted(index, MatchIndex.entries(told.getOrDefault(server, 0)));
     } else if (miscount.isPresent()) {
-      cause = miscount.get().words();
+      context = miscount.get().words();
       proof.addAll(miscount.get().proof());
     } else {
       List<String> having = matches.having(now, term, index);
@@ -136,6 +134,6 @@ final class MajorityFirst {
     now.step("{p} commits entry %d before a majority has confirmed it", index)
         .label("commits too early")
         .asks(miscount.map(MatchIndex.Miscount::question).orElse(QUESTION))
-        .breaks("%s: it %s.".formatted(cause, deed), proof);
+        .breaks("%s %s. %s.".formatted(server, deed, context), proof);
   }
 }

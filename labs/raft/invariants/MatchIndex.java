@@ -15,10 +15,11 @@ import raft.api.VoteArgs;
 
 /**
  * A leader's picture of its followers' logs. Nobody sees its match indexes, but if it commits too
- * early, or uses an index that its log lacks, the answers that it got show which one it misread.
+ * early, or uses an index that its log lacks, the answers that it got show which one it may have
+ * misread.
  */
 final class MatchIndex {
-  /** A misread answer, in words that begin a sentence. */
+  /** An answer that the leader may have misread, as a sentence without a full stop. */
   record Miscount(String words, String question, List<Moment> proof) {}
 
   /**
@@ -101,14 +102,14 @@ final class MatchIndex {
 
   private static Moment counted(Answer late) {
     return late.since()
-        .cause("{other}'s yes of term %d arrives late, and {p} counts it", late.args().term())
-        .label("counts the old yes")
+        .cause("{other}'s acknowledgement of term %d arrives late", late.args().term())
+        .label("gets a late reply")
         .bug("counted-late-reply")
         .at(".ok()");
   }
 
   private static String late(Answer answer) {
-    return "%s counted a reply from term %d when it led term %d; %s had only confirmed its earlier log"
+    return "%s got a late reply for term %d when it was in term %d: %s had only confirmed its earlier log"
         .formatted(
             answer.since().node(), answer.args().term(), answer.leads(), answer.since().other());
   }
@@ -163,31 +164,29 @@ final class MatchIndex {
     String leader = old.since().node();
     Moment leads =
         elected
-            .cause("{p} keeps that count in term %d", term)
-            .label("keeps that count")
+            .cause("{p} leads again in term %d, where that reply no longer counts", term)
+            .label("leads again")
             .bug("kept-match-index");
     return new Miscount(
-        "%s led again in term %d, and still counted the %s that %s had confirmed in term %d"
-            .formatted(leader, term, entries(old.end()), old.since().other(), old.args().term()),
+        "%s had confirmed %s only in term %d, before %s led again in term %d"
+            .formatted(old.since().other(), entries(old.end()), old.args().term(), leader, term),
         "What must {p} forget about its followers' logs when it becomes the leader again?",
         List.of(old.step(), leads));
   }
 
   private static Miscount tooMuch(Answer answer, int index) {
     Moment hears = answer.since();
-    String said = answer.reply().ok() ? "yes to " + entries(answer.end()) : "refusal";
+    String said =
+        answer.reply().ok() ? "confirmed only " + entries(answer.end()) : "was a rejection";
     return new Miscount(
-        "%s counted %s's %s as a yes to %s"
-            .formatted(hears.node(), hears.other(), said, entries(index)),
+        "The last reply of %s %s".formatted(hears.other(), said),
         "Which entries does a reply confirm: those of its request, or all that {p} has by then?",
         List.of(
             hears
                 .sent()
                 .step("{p} sends {other} its log up to entry %d", answer.end())
                 .label("sends up to entry %d", answer.end()),
-            hears.cause(
-                "{p} takes {other}'s reply about entry %d to confirm entry %d",
-                answer.end(), index)));
+            hears.cause("{p} gets {other}'s reply, which doesn't confirm entry %d", index)));
   }
 
   private static List<Answer> where(List<Answer> all, Predicate<Answer> test) {

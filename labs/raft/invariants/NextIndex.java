@@ -40,21 +40,19 @@ final class NextIndex {
 
   /** More refusals than entries before the first one: two speak of the same entry. */
   private static void tooFar(Moment now, List<Refusal> all) {
-    int fell = all.get(0).previous() + 1 - all.size();
+
     for (int i = all.size() - 1; i > 0; i--) {
       int lacked = all.get(i).previous();
       for (Refusal earlier : all.subList(0, i)) {
         if (earlier.previous() == lacked) {
-          now.cause("{p} goes back again for a second rejection about entry %d", lacked)
-              .label("next index %d", fell)
+          now.cause("{p} gets a second rejection of prevLogIndex %d", lacked)
+              .label("rejected again")
               .explains(
                   now,
-                  "%s's next index for %s fell to %d, below the first entry: it went back twice, although both rejections were about entry %d."
-                      .formatted(now.node(), now.other(), fell, lacked),
-                  earlier
-                      .since()
-                      .step("{other} lacked entry %d and rejected, so {p} goes back", lacked)
-                      .label("next index %d", all.get(0).previous() - all.indexOf(earlier)),
+                  "%s got two rejections from %s for the same prevLogIndex %d: that makes %d rejections since prevLogIndex %d."
+                      .formatted(
+                          now.node(), now.other(), lacked, all.size(), all.get(0).previous()),
+                  earlier.since().step("{other} rejects prevLogIndex %d", lacked).label("rejected"),
                   all.get(i).since());
           return;
         }

@@ -26,6 +26,8 @@ final class OverdueElection {
   /** Milliseconds after which one that draws a new timeout at each term has stood as well. */
   private static final int STALLED = 3_000;
 
+  private static final String DENIED = "Meanwhile it denied votes.";
+
   private static final class Timer {
     private int term;
 
@@ -100,9 +102,8 @@ final class OverdueElection {
             EntriesArgs.class,
             (now, args, reply) -> {
               if (reply.term() > args.term()) {
-                String what =
-                    "%s let messages of %s reset its timer, although their term %d was over";
-                all.ignores(now, () -> what.formatted(now.node(), now.other(), args.term()));
+                String what = "Meanwhile it rejected requests of %s from the old term %d.";
+                all.ignores(now, () -> what.formatted(now.other(), args.term()));
               } else if (args.term() < all.of(now).term) {
                 // It follows this leader, also if it has disregarded candidates of later terms.
                 all.resets(now, args.term(), Deed.FOLLOWED);
@@ -113,16 +114,12 @@ final class OverdueElection {
             (now, vote, reply) -> {
               if (!reply.ok()) {
                 all.of(now).refused++;
-                all.ignores(now, () -> refusals(now.node()));
+                all.ignores(now, () -> DENIED);
               } else if (!now.other().equals(now.node())) {
                 all.resets(now, vote.term(), Deed.FOLLOWED);
               }
             })
         .stalls(end -> all.timers.values().forEach(timer -> all.stalled(end, timer)));
-  }
-
-  private static String refusals(String server) {
-    return server + " reset its election timer whenever it denied a vote";
   }
 
   private Timer of(Moment now) {
@@ -163,15 +160,14 @@ final class OverdueElection {
     }
   }
 
-  private void ignores(Moment now, Supplier<String> cause) {
+  private void ignores(Moment now, Supplier<String> meanwhile) {
     Timer timer = of(now);
     if (timer.reset == null || timer.since == null) {
       timer.since = now;
     } else if (timer.breach == null
         && now.time().minus(timer.reset.time()).compareTo(LONGEST) > 0) {
       String text =
-          overdue(stopped(now.node(), timer).orElseGet(cause), now.millisSince(timer.reset));
-      boolean resets = stopped(now.node(), timer).isEmpty();
+          overdue(now.node(), now.millisSince(timer.reset), lost(timer).orElseGet(meanwhile));
       List<Moment> proof =
           List.of(
               timer
@@ -180,13 +176,11 @@ final class OverdueElection {
                   .label("timer starts"),
               timer
                   .since
-                  .cause(
-                      "{p} rejects {other}, %s",
-                      resets ? "but still resets its timer" : "and its timer should run on")
-                  .label(resets ? "resets its timer" : "refuses"));
+                  .cause("{p} rejects {other}, which must not reset its timer")
+                  .label("rejects"));
       Moment late =
           now.step(
-                  "{p} has heard no leader for %d ms, and still hasn't timed out",
+                  "{p} has heard no leader for %d ms, and has started no election",
                   now.millisSince(timer.reset))
               .label("still waits after %d ms", now.millisSince(timer.reset));
       timer.breach = () -> late.breaks(text, proof);
@@ -194,18 +188,17 @@ final class OverdueElection {
   }
 
   /** A candidate whose timer may not run at all. */
-  private Optional<String> stopped(String server, Timer timer) {
+  private Optional<String> lost(Timer timer) {
     if (timer.deed == Deed.STOOD && !standsAgain) {
-      return Optional.of(
-          "%s didn't win term %d, and its timer hasn't run out since"
-              .formatted(server, timer.stood));
+      return Optional.of("It had been a candidate in term %d.".formatted(timer.stood));
     }
     return Optional.empty();
   }
 
-  private static String overdue(String cause, long millis) {
-    return "%s: it heard no leader for %d ms, and didn't start an election."
-        .formatted(cause, millis);
+  private static String overdue(String server, long millis, String context) {
+    return "%s started no election, although it had heard from no current leader for %d ms. %s"
+        .formatted(server, millis, context)
+        .strip();
   }
 
   private void stalled(Moment end, Timer timer) {
@@ -226,12 +219,9 @@ final class OverdueElection {
     } else {
       // Only refusals that follow each other within a timeout can keep a timer from running out.
       boolean often = timer.refused * 600L > end.millisSince(due);
-      String since = timer.led > 0 ? "it led term " + timer.led : "this message";
-      String cause =
-          often
-              ? refusals(server)
-              : stopped(server, timer).orElse(server + "'s timer hasn't run out since " + since);
-      due.breaksByItself(overdue(cause, end.millisSince(due)));
+      String led = timer.led > 0 ? "It had led term %d.".formatted(timer.led) : "";
+      due.breaksByItself(
+          overdue(server, end.millisSince(due), often ? DENIED : lost(timer).orElse(led)));
     }
   }
 }

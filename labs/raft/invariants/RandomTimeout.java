@@ -130,7 +130,7 @@ final class RandomTimeout {
         .label("with %s again", other)
         .at(".random()", "Millis()")
         .breaks(
-            "%s and %s always time out together: they started an election at the same time in %d terms in a row, as if they waited equally long."
+            "%s and %s keep timing out together: they started an election at the same time in %d terms in a row."
                 .formatted(now.node(), other, TERMS),
             proof);
   }
@@ -162,7 +162,7 @@ final class RandomTimeout {
           .label("after %d ms again", waited)
           .at(".random()", "Millis()")
           .breaks(
-              "%s draws no new election timeout: it waited %d ms before each of %d elections."
+              "%s's election timeout doesn't vary: it waited about %d ms before each of %d elections."
                   .formatted(now.node(), waited, WAITS),
               all.subList(WAITS - 3, WAITS - 1).stream()
                   .map(

@@ -104,22 +104,21 @@ final class RefusedVotes {
     if (terms.putIfAbsent(vote.term(), now) == null && terms.size() == TERMS) {
       List<Moment> proof = new ArrayList<>();
       Given old = latest.get(now.node());
-      String compared = "whose log %s; its own %s".formatted(words(end), words(own));
+      String compared = "whose log %s; {p} has seen no later entry".formatted(words(end));
       // A server that has ever changed its candidate doesn't stick to its first one.
       if (old == null || changesCandidate || old.candidate().equals(vote.candidateId())) {
         proof.add(
             now.sent()
                 .step("{p} asks for a vote: its log %s", words(end))
                 .label(end.index() == 0 ? "has no entry" : "has " + end));
-        String better = own.isBehind(end) ? "a more up-to-date" : "an equally up-to-date";
-        now.cause("{p} rejects, although its vote is free, and its own log %s", words(own))
+
+        now.cause("{p} rejects, although it hasn't voted in this term, and has seen no later entry")
             .label("rejects a good candidate")
             .decidedAt(".lastLogIndex()", ".lastLogTerm()")
-            .asks(
-                "What does {p} compare first: the terms of the last entries, or the lengths of the logs?")
+            .asks("What makes {p} deny a vote, and how does it compare the two logs?")
             .breaks(
-                "{p} rejected a candidate with %s log: it denied its vote to %s, %s."
-                    .formatted(better, vote.candidateId(), compared),
+                "{p} rejected a candidate with an up-to-date log: it denied its vote to %s, %s."
+                    .formatted(vote.candidateId(), compared),
                 proof);
         return;
       }
@@ -137,7 +136,7 @@ final class RefusedVotes {
           .label("rejects again")
           .asks("What happens to {p}'s vote when a new term begins?")
           .breaks(
-              "{p} rejected candidates in %d terms in which its vote was free: in term %d it rejected %s, %s."
+              "{p} rejected candidates in %d terms in which it had granted no vote: in term %d it rejected %s, %s."
                   .formatted(TERMS, vote.term(), vote.candidateId(), compared),
               proof);
     }

@@ -196,7 +196,7 @@ final class SnapshotContents {
             .orElse(Math.min(saved.length(), right.length()));
     int from = Math.max(0, same - 4);
     return Optional.of(
-        "whose state has %s where the entries make %s"
+        "whose state has %s where the committed entries give %s"
             .formatted(quoted(saved, from), quoted(right, from)));
   }
 
@@ -284,19 +284,19 @@ final class SnapshotContents {
                                   && !reply.text().equals(done.text()))) {
                 now.step("{other} retried, and {p} returned a different result")
                     .breaks(
-                        "{p} forgot the operations in its snapshot: %s %s, in which %s's %s is done, and then didn't return the result that the snapshot has for it."
+                        "{p}'s reply to a retry contradicts its snapshot: %s %s, in which %s's %s is done, and then didn't return the result that the snapshot has for it."
                             .formatted(now.node(), its.how(), now.other(), quoted(write.word(), 0)),
                         its.since()
                             .cause(
                                 "{p} %s, in which %s is done", its.how(), quoted(write.word(), 0))
-                            .label("forgets what is done")
+                            .label("has the result")
                             .at(".answered()"));
               } else if (!saved.startsWith(OF_MACHINE)
                   && !reply.text().startsWith(saved)
                   && !saved.startsWith(reply.text())) {
                 now.step("{p} answered {other} with %s", quoted(reply.text(), 0))
                     .breaks(
-                        "{p} didn't continue from its snapshot: %s %s, whose state is %s, and then answered %s with %s."
+                        "{p}'s reply contradicts its snapshot: %s %s, whose state is %s, and then answered %s with %s."
                             .formatted(
                                 now.node(),
                                 its.how(),
@@ -305,7 +305,7 @@ final class SnapshotContents {
                                 quoted(reply.text(), 0)),
                         its.since()
                             .step("{p} %s, whose state is %s", its.how(), quoted(saved, 0))
-                            .label("doesn't restore its state"));
+                            .label("has this snapshot"));
               }
             });
   }

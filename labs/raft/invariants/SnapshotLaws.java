@@ -241,7 +241,7 @@ final class SnapshotLaws {
               if (reply.term() == args.term()
                   && !logs.gotAsEntry(now.node(), last)
                   && onDisk(now).lastIncludedIndex() < last.index()) {
-                now.step("{p} says yes, but its disk doesn't have that snapshot")
+                now.step("{p} acknowledges it, but its disk doesn't have that snapshot")
                     .label("saves nothing")
                     .breaksByItself(
                         "%s confirmed %s's snapshot up to entry %d, and its disk has no such Snapshot."

@@ -72,9 +72,9 @@ final class StepsDown {
       // Its list of servers goes on where the election of the earlier term had stopped.
       now.step("{p} asks {other} for its vote in that term")
           .breaks(
-              "%s asked one server after the other, and continued when its term %d was over: it asked %s in term %d, in which it had said yes to %s."
-                  .formatted(now.node(), own.stood, now.other(), term, agreed.other()),
-              agreed.step("{p} says yes to {other} in term %d", term));
+              "%s asked %s for its vote in term %d, although it already supported %s in that term. Its own election had begun in term %d."
+                  .formatted(now.node(), now.other(), term, agreed.other(), own.stood),
+              agreed.step("{p} supports {other} in term %d", term));
     } else if (term > own.stood) {
       own.stood = term;
       own.asked.clear();

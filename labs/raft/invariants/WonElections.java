@@ -156,7 +156,7 @@ final class WonElections {
         && !its.followers.isEmpty()) {
       now.step("{p} starts an election again, although it knows of no later term")
           .breaks(
-              "%s stepped down at its own heartbeat: it led term %d, sent one to itself, and started an election again, although nobody had told it of a later term."
+              "%s started an election although it led term %d, and had heard of no later one. It had sent a heartbeat to itself."
                   .formatted(now.node(), its.term),
               its.toItself.step("{p} leads term %d, and sends itself a heartbeat", its.term));
     } else if (its != null && !its.over) {

@@ -17,7 +17,7 @@ import raft.api.VoteArgs;
 import raft.api.Writer;
 
 /** Servers crash and come back with their disks. */
-@Topic(value = "The disk", stage = 4)
+@Topic(value = "The disk", title = "Persistence", stage = 4)
 class DiskLessons {
   @Lesson(id = "T21", points = 4, title = "All servers crash, and the log survives")
   void allCrash(@Servers(value = 3, clients = 2) Service<Writer> raft) {
@@ -110,7 +110,7 @@ class DiskLessons {
       splitFrom = "T25",
       points = 3,
       seeds = 15,
-      title = "Random faults, then a bare majority")
+      title = "A majority alone recovers from random faults")
   void swarm(
       @Servers(
               value = 3,

@@ -21,7 +21,7 @@ import raft.api.WriteArgs;
 import raft.api.Writer;
 
 /** Logs differ, and somebody has to lead: section 5.4 of the paper. */
-@Topic(value = "Elections with logs", stage = 3)
+@Topic(value = "Elections with logs", title = "Leader completeness", stage = 3)
 class SafetyLessons {
   @Lesson(id = "T17", points = 4, title = "A candidate lacks a committed entry")
   void shortLog(@Servers(value = 3, clients = 1) Service<Writer> raft) {

@@ -113,7 +113,7 @@ public final class MavenReport implements LessonListener {
     if (!result.lesson().topic().equals(topic)) {
       // Minutes may pass until the report, on a busy machine.
       topic = result.lesson().topic();
-      out.println("running: " + topic);
+      out.println("running: " + result.lesson().topicTitle());
     }
     write(() -> traces.put(result, false));
     if (!result.passed()) {

@@ -43,7 +43,7 @@ record Block(Explanation told) {
   }
 
   private String breach() {
-    String broke = headline() + paragraph("What broke", told.finding.text());
+    String broke = headline() + paragraph("What broke", told.hints.permitted(told.finding));
     return told.hints == Hints.NONE
         ? broke
         : broke
@@ -53,12 +53,13 @@ record Block(Explanation told) {
 
   private String run() {
     List<Step> steps = told.story();
-    boolean whole = steps.stream().anyMatch(Step::proves);
-    String stars = isMarked() ? "; stars mark the proof" : "";
+
+    String stars = isMarked() ? "; * marks the evidence" : "";
     return paragraph("Not your code", told.played())
         + (told.run.isEmpty() ? "" : paragraph("Shortest run", told.run + stars))
-        + (whole || steps.isEmpty() ? "" : MARGIN + "What led there\n")
+        + (told.whole || steps.isEmpty() ? "" : MARGIN + "Key events\n")
         + story()
+        + (told.legend().isEmpty() ? "" : STORY + "(" + told.legend() + ")\n")
         + paragraph("In detail", told.numbers())
         + lines("Quorums", told.quorums().stream().flatMap(Block::wrap));
   }
@@ -166,7 +167,7 @@ record Block(Explanation told) {
       String start = head + pad(message, what) + MARGIN;
       if (last) {
         String pointer = told.pointer().isEmpty() ? "" : "   ← " + told.pointer();
-        add(lines, start + pad(stressed(step.outcome()), outcome), pointer, step);
+        add(lines, start + pad(step.outcome(), outcome), pointer, step);
       } else {
         add(lines, start + step.outcome(), "", step);
       }
@@ -191,15 +192,6 @@ record Block(Explanation told) {
     if (!fits && !pointer.isEmpty()) {
       lines.add(" ".repeat(Math.max(0, STORY_TEXT - pointer.length())) + pointer);
     }
-  }
-
-  /** The first word in capitals, unless it is a peer's name; the rest may hold a value. */
-  private static String stressed(String outcome) {
-    int word = (outcome + " ").indexOf(' ');
-    boolean letters = outcome.substring(0, word).chars().allMatch(Character::isLetter);
-    return letters
-        ? outcome.substring(0, word).toUpperCase(Locale.ROOT) + outcome.substring(word)
-        : outcome;
   }
 
   private static Stream<String> wrap(String text) {

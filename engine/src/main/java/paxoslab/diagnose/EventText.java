@@ -143,7 +143,7 @@ public final class EventText {
     return request(msg, " #");
   }
 
-  private String request(Request<?> msg, String instance) {
+  String request(Request<?> msg, String instance) {
     if (msg instanceof LabRequest lab) {
       String words = StoreText.request(ValueText.forDisplay(lab));
       return !Words.areSentence(lab.body()) || words.contains("\"") ? words : '"' + words + '"';

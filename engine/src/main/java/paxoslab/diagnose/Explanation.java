@@ -1,11 +1,11 @@
 package paxoslab.diagnose;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 import paxoslab.api.Request;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.rules.Cause;
@@ -18,6 +18,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
@@ -26,8 +27,6 @@ import paxoslab.wire.Value;
  * trace doesn't know, and return the same explanation.
  */
 public final class Explanation {
-  /** The most events of the evidence that are told. */
-  private static final int LONGEST_STORY = 12;
 
   private static final int LONGEST_WHOLE_STORY = 24;
 
@@ -42,6 +41,10 @@ public final class Explanation {
   private final List<TraceEvent> evidence;
   private final List<String> quorums;
   private List<Step> story;
+
+  /** False if the story has only the key events. */
+  boolean whole;
+
   String run = "";
   String nearest = "";
   List<String> watch = List.of();
@@ -57,25 +60,10 @@ public final class Explanation {
     this.words = new EventText(index);
     this.evidence = finding.evidence().stream().flatMap(id -> index.event(id).stream()).toList();
     this.quorums = QuorumStory.of(finding, trace, words);
-    int left = Math.max(0, evidence.size() - LONGEST_STORY);
-    Stream<TraceEvent> proof =
-        Stream.concat(evidence.stream().limit(1), evidence.stream().skip(1L + left));
     this.story =
-        Stream.concat(restartBeforeException(), proof)
-            .distinct()
-            .sorted(Comparator.comparingInt(TraceEvent::id))
+        KeyEvents.of(finding, evidence, trace).stream()
             .map(event -> Step.of(event, words))
             .toList();
-  }
-
-  /** The throwing node's latest restart, which gave it the fields that it has. */
-  private Stream<TraceEvent> restartBeforeException() {
-    return trace.events().stream()
-        .filter(event -> finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id()))
-        .filter(event -> event instanceof TraceEvent.Restart && event.peer() == finding.peer())
-        .filter(event -> event.id() < finding.at())
-        .reduce((earlier, later) -> later)
-        .stream();
   }
 
   /** Explains a finding by its evidence. Events that the trace lacks are left out of the story. */
@@ -108,8 +96,9 @@ public final class Explanation {
 
   /** Tells the whole run instead of the evidence, if a page can hold it. */
   public Explanation withWholeStory() {
-    List<Step> whole = Story.of(finding, trace, words);
-    story = whole.isEmpty() || whole.size() > LONGEST_WHOLE_STORY ? story : whole;
+    List<Step> all = Story.of(finding, trace, words);
+    whole = !all.isEmpty() && all.size() <= LONGEST_WHOLE_STORY;
+    story = whole ? all : story;
     return this;
   }
 
@@ -163,34 +152,50 @@ public final class Explanation {
   }
 
   private static String cite(RuleEntry rule) {
-    return "%s (%s%s)".formatted(rule.sentence(), rule.source(), rule.section("; "));
+    String source = rule.isOfApi() ? rule.section("") : rule.source() + rule.section("; ");
+    return source.isEmpty() ? rule.sentence() : "%s (%s)".formatted(rule.sentence(), source);
   }
 
   /** The student's line and the event, or empty. */
   public String where() {
-    int ran = index.eventOfLine(finding);
+    String line = finding.line();
     // The trace of a run that hit its limits ends long before the run did.
     boolean cutOff = finding.law() == null && finding.rule().equals(HostRules.RUN_LIMITS.id());
-    // Without a line, the label's own "at" comes right before the event.
-    String at = finding.line() == null ? "" : "at ";
-    String event =
-        finding.at() == TraceEvent.NONE || cutOff
-            ? null
-            : ran >= finding.at()
-                ? elsewhere() + at + "event " + finding.at()
-                : "%sevent %d; it shows at event %d".formatted(at, ran, finding.at());
-    return String.join(", ", Stream.of(finding.line(), event).filter(Objects::nonNull).toList());
+    if (finding.at() == TraceEvent.NONE || cutOff) {
+      return Objects.requireNonNullElse(line, "");
+    } else if (line == null) {
+      return "event " + finding.at();
+    }
+    int ran = eventOfLine(line);
+    String where =
+        ran < finding.at()
+            ? "%s (event %d); the violation shows at event %d".formatted(line, ran, finding.at())
+            : evidence.isEmpty()
+                ? "%s%s, after event %d".formatted(line, elsewhere(), finding.at())
+                : "%s%s, at event %d".formatted(line, elsewhere(), finding.at());
+    return finding.origin().proved()
+        ? where + ". In a replay, skipping or changing this step avoids it."
+        : where;
+  }
+
+  /** A client's wrong result shows at the client, but has the line of a server's reply. */
+  private int eventOfLine(String line) {
+    int ran = index.eventOfLine(finding);
+    return ran < finding.at()
+        ? ran
+        : evidence.stream()
+            .filter(event -> line.equals(event.at()))
+            .mapToInt(TraceEvent::id)
+            .max()
+            .orElse(ran);
   }
 
   /** Names the line's node if the violation shows at another one, such as a client. */
   private String elsewhere() {
     int shows = index.event(finding.at()).map(TraceEvent::peer).orElse(TraceEvent.NONE);
     boolean apart =
-        finding.line() != null
-            && finding.peer() != TraceEvent.NONE
-            && shows != TraceEvent.NONE
-            && shows != finding.peer();
-    return apart ? "in %s; it shows ".formatted(index.name(finding.peer())) : "";
+        finding.peer() != TraceEvent.NONE && shows != TraceEvent.NONE && shows != finding.peer();
+    return apart ? ", in " + index.name(finding.peer()) : "";
   }
 
   /** The event at which the peer lost what its answer lacks, or NONE. */
@@ -217,20 +222,34 @@ public final class Explanation {
             .toList();
   }
 
-  /** Adjacent rows of one request share an arrow, because two would read as two messages. */
+  /** Only the first row of a request has its arrow, because two would read as two messages. */
   private List<Step> withSharedArrows() {
     List<Step> steps = new ArrayList<>();
-    Optional<Send> above = Optional.empty();
+    Set<Integer> drawn = new HashSet<>();
     for (Step step : story) {
-      Optional<TraceEvent> event = index.event(step.id());
-      Optional<Send> request = event.flatMap(index::request);
-      boolean handled =
-          event.filter(e -> e instanceof TraceEvent.Deliver || e instanceof Reply).isPresent();
-      boolean continues = handled && request.isPresent() && request.equals(above);
-      steps.add(continues ? step.continuedAt(index.name(request.get().to())) : step);
-      above = request;
+      TraceEvent event = index.event(step.id()).orElse(null);
+      Send request = event == null ? null : index.request(event).orElse(null);
+      if (request == null || drawn.add(request.id())) {
+        steps.add(step);
+      } else if (event instanceof Reply) {
+        steps.add(step.replying(index.name(request.from()), index.name(request.to())));
+      } else {
+        steps.add(
+            event instanceof TraceEvent.Deliver
+                ? step.continuedAt(index.name(request.to()))
+                : step);
+      }
     }
     return steps;
+  }
+
+  /** Explains the numbers behind clients' requests, if a row has one; else empty. */
+  String legend() {
+    boolean numbered =
+        story.stream()
+            .flatMap(step -> index.event(step.id()).flatMap(index::request).stream())
+            .anyMatch(send -> StoreText.showsOpId(send.msg()));
+    return numbered ? "#n is the request's opId" : "";
   }
 
   /**
@@ -250,7 +269,7 @@ public final class Explanation {
             .toList();
     return numbers.size() <= TOLD_IN_WORDS
         ? ""
-        : "event %d has %s".formatted(finding.at(), String.join(", ", numbers));
+        : "the request of event %d has %s".formatted(finding.at(), String.join(", ", numbers));
   }
 
   /** The servers that run none of the student's code, or empty. */
@@ -271,7 +290,8 @@ public final class Explanation {
   /** The earlier answer that an acceptor's bad answer contradicts, or empty. */
   String pointer() {
     return evidence.stream()
-        .filter(e -> e instanceof Reply && e.id() == finding.at())
+        .filter(
+            e -> e instanceof Reply r && !(r.msg() instanceof LabReply) && e.id() == finding.at())
         .findFirst()
         .flatMap(
             last ->

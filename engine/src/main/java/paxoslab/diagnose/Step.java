@@ -1,12 +1,18 @@
 package paxoslab.diagnose;
 
 import java.util.Optional;
+import paxoslab.api.AcceptReply;
+import paxoslab.api.ChooseReply;
+import paxoslab.api.PrepareReply;
+import paxoslab.api.SeqReply;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Brief;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
-import paxoslab.wire.ValueText;
+import paxoslab.wire.Messages;
+import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
 /**
@@ -20,6 +26,8 @@ import paxoslab.wire.Words;
  * @param proves true if it is evidence, among lines that are not
  */
 public record Step(int id, String who, String what, String outcome, String line, boolean proves) {
+  private static final String REPLY = "reply: ";
+
   private Step(int id, String who, String what, String outcome, String line) {
     this(id, who, what, outcome, line, false);
   }
@@ -36,6 +44,15 @@ public record Step(int id, String who, String what, String outcome, String line,
   /** The same, with another outcome. */
   Step saying(String other) {
     return new Step(id, who, what, other, line, proves);
+  }
+
+  /** A reply whose request has an earlier row, so that the arrow points back. */
+  Step replying(String client, String server) {
+    return new Step(id, client + " ← " + server, what, asReply(outcome), line, proves);
+  }
+
+  private static String asReply(String outcome) {
+    return outcome.startsWith(REPLY) ? outcome : REPLY + outcome;
   }
 
   /** The same without an arrow, because the row above has the arrow of its request. */
@@ -60,23 +77,49 @@ public record Step(int id, String who, String what, String outcome, String line,
     } else if (event instanceof TraceEvent.Result r) {
       return new Step(r.id(), index.name(r.peer()), words.asked(r), words.answer(r), "");
     }
-    return new Step(event.id(), "", words.sentence(event), "", "");
+    String what =
+        event instanceof TraceEvent.Timer
+            ? "a sleep or timeout ends at " + index.name(event.peer())
+            : words.sentence(event);
+    return new Step(event.id(), "", what, "", "");
   }
 
   private static String label(Send send, EventText words) {
-    Optional<String> own =
-        send.msg() instanceof LabRequest lab
-            ? Words.inReports(ValueText.forDisplay(lab).body())
-            : Optional.empty();
-    return own.orElseGet(() -> words.request(send.msg()));
+    if (!(send.msg() instanceof LabRequest lab)) {
+      return words.request(send.msg(), " for instance ");
+    }
+    LabRequest shown = new LabRequest(words.index.commands().decoded(send, lab.body()));
+    return Words.inReports(shown.body()).orElseGet(() -> words.request(shown));
   }
 
   static String label(Reply reply, EventText words) {
-    Optional<String> own =
-        reply.msg() instanceof LabReply lab && !lab.isRefusal()
-            ? Words.inReports(lab.body())
-            : Optional.empty();
-    return own.orElseGet(() -> words.outcome(reply));
+    Send send = words.index.request(reply).orElse(null);
+    if (send == null || StoreText.isRefusal(reply.msg())) {
+      return words.outcome(reply);
+    }
+    if (!(reply.msg() instanceof LabReply lab)) {
+      return ofPaxos(reply, send).orElseGet(() -> words.outcome(reply));
+    }
+    LabReply shown = new LabReply(words.index.commands().decoded(send, lab.body()));
+    return Words.inReports(shown.body()).orElseGet(() -> StoreText.outcome(shown));
+  }
+
+  /** Says what a reply reports, because a faulty peer's state may differ from that. */
+  private static Optional<String> ofPaxos(Reply reply, Send send) {
+    Record msg = reply.msg();
+    if (msg instanceof PrepareReply p && p.ok() && p.na() >= 0) {
+      return Optional.of(
+          "promised %d, reports (%d, %s)"
+              .formatted(Messages.ballot(send.msg()), p.na(), Brief.of((Value) p.va())));
+    } else if (msg instanceof SeqReply done) {
+      return Optional.of(done.ok() ? "acknowledged" : "rejected");
+    } else if (msg instanceof ChooseReply choose && choose.ok()) {
+      return Optional.of("acknowledged");
+    }
+    int ballot = msg instanceof PrepareReply p ? p.n() : msg instanceof AcceptReply a ? a.n() : -1;
+    return ballot < 0 || Messages.isYes(msg)
+        ? Optional.empty()
+        : Optional.of("rejected, reports " + ballot);
   }
 
   private static String outcome(TraceEvent event, EventText words) {
@@ -85,13 +128,15 @@ public record Step(int id, String who, String what, String outcome, String line,
     } else if (event instanceof TraceEvent.Deliver) {
       return "received by " + words.index.name(event.peer());
     } else if (event instanceof Reply reply) {
-      return label(reply, words);
+      // A bare value wouldn't read as a reply.
+      String label = label(reply, words);
+      return label.isEmpty() || Character.isLetter(label.charAt(0)) ? label : REPLY + label;
     } else if (event instanceof TraceEvent.DeliverReply) {
       return "got reply" + words.index.reply(event).map(r -> ": " + label(r, words)).orElse("");
     } else if (event instanceof TraceEvent.Drop drop) {
       return (words.index.reply(drop).isEmpty() ? "" : "reply ") + words.fate(drop);
     } else if (event instanceof TraceEvent.Timeout) {
-      return "timeout";
+      return "timed out";
     }
     return words.sentence(event);
   }

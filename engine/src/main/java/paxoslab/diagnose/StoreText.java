@@ -18,6 +18,7 @@ import paxoslab.trace.TraceEvent.Call;
 import paxoslab.wire.Brief;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
@@ -57,6 +58,15 @@ public final class StoreText {
         + type.substring(1)
         + parts(body).stream().collect(Collectors.joining(", ", "(", ")"))
         + number;
+  }
+
+  /** True if {@link #request} ends with the operation's number. */
+  static boolean showsOpId(Request<?> msg) {
+    return msg instanceof LabRequest lab
+        ? Words.of(lab.body()).isEmpty()
+            && Words.inReports(lab.body()).isEmpty()
+            && lab.body().fields().stream().anyMatch(part -> part.name().equals("opId"))
+        : Messages.isOfStore(msg);
   }
 
   private static List<String> parts(Value.Struct body) {

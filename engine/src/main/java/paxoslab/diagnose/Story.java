@@ -1,31 +1,37 @@
 package paxoslab.diagnose;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import paxoslab.api.ChooseReply;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Drop;
+import paxoslab.trace.TraceEvent.Why;
 
 /**
  * A whole run as one would tell it at the blackboard: a line for each request that was handled,
  * with its answer, each call of the application, each decision and each fault. A reply has a line
- * of its own where its receiver did something else between answer and arrival.
+ * of its own where its receiver did something else between answer and arrival, and a request where
+ * its receiver sent something before it replied.
  */
 final class Story {
   private final Finding finding;
   private final EventText words;
   private final Set<Integer> evidence;
+  private final int last;
   private final List<Step> steps = new ArrayList<>();
 
   /** By reply: the index of its line. */
   private final Map<Integer, Integer> lineOf = new HashMap<>();
+
+  /** The arrivals of requests whose receivers sent something before they replied. */
+  private final Set<Integer> busy = new HashSet<>();
 
   /** The last line at each peer. */
   private final Map<Integer, Integer> lastAt = new HashMap<>();
@@ -34,14 +40,37 @@ final class Story {
     this.finding = finding;
     this.words = words;
     this.evidence = new HashSet<>(finding.evidence());
-    evidence.add(finding.at());
+    last = Math.max(finding.at(), evidence.stream().reduce(TraceEvent.NONE, Math::max));
+    // Without evidence, the event only says when the check ran.
+    if (!evidence.isEmpty()) {
+      evidence.add(finding.at());
+    }
   }
 
   /** The story up to the event at which the finding shows. */
   static List<Step> of(Finding finding, Trace trace, EventText words) {
     Story story = new Story(finding, words);
-    trace.events().stream().filter(story::isTold).forEach(story::tell);
+    List<TraceEvent> told = trace.events().stream().filter(story::isTold).toList();
+    story.findBusyHandlers(told);
+    told.forEach(story::tell);
     return story.steps;
+  }
+
+  private void findBusyHandlers(List<TraceEvent> events) {
+    Map<Integer, Set<Integer>> unanswered = new HashMap<>();
+    for (TraceEvent event : events) {
+      Set<Integer> open = unanswered.computeIfAbsent(event.peer(), node -> new HashSet<>());
+      if (event instanceof TraceEvent.Deliver) {
+        open.add(event.id());
+      } else if (event instanceof TraceEvent.Reply) {
+        open.remove(event.cause());
+      } else if (event instanceof TraceEvent.Send || event instanceof TraceEvent.Call) {
+        busy.addAll(open);
+        open.clear();
+      } else if (event instanceof TraceEvent.Kill) {
+        open.clear();
+      }
+    }
   }
 
   private void tell(TraceEvent event) {
@@ -52,6 +81,7 @@ final class Story {
     } else if (event instanceof DeliverReply arrival) {
       arrives(arrival, proves);
     } else if (proves
+        || busy.contains(event.id())
         || event instanceof TraceEvent.Call
         || (event instanceof TraceEvent.Result r && (r.value() != null || r.isStores()))
         || isOfTheWorld(event)) {
@@ -59,28 +89,29 @@ final class Story {
     }
   }
 
-  /** An answer to choose that breaks the rule doesn't prove that the value was learned. */
+  /** A reply, with its fate unless it arrived. */
   private Step told(TraceEvent.Reply reply) {
     Step step = Step.of(reply, words);
-    if (reply.id() == finding.at()) {
-      return reply.msg() instanceof ChooseReply ? step.saying("acknowledged") : step;
-    } else if (became(reply, DeliverReply.class)) {
+    if (reply.id() == finding.at() || became(reply, DeliverReply.class).isPresent()) {
       return step;
     }
-    boolean lost = became(reply, TraceEvent.Drop.class);
-    return step.saying(
-        step.outcome() + (lost ? ", the reply is lost" : ", the reply is on its way"));
+    String fate =
+        became(reply, Drop.class)
+            .map(drop -> drop.why() == Why.LATE ? "too late" : "lost")
+            .orElse("in flight");
+    return step.saying("%s (reply %s)".formatted(step.outcome(), fate));
   }
 
-  private boolean became(TraceEvent.Reply reply, Class<? extends TraceEvent> end) {
+  private <E extends TraceEvent> Optional<E> became(TraceEvent.Reply reply, Class<E> end) {
     return words.index.request(reply).stream()
         .flatMap(send -> words.index.about(send, end))
-        .anyMatch(event -> event.send() == reply.id() && isTold(event));
+        .filter(event -> event.send() == reply.id() && isTold(event))
+        .findFirst();
   }
 
   /** True until the finding is proved: what comes later had no part in it. */
   private boolean isTold(TraceEvent event) {
-    return finding.at() == TraceEvent.NONE || event.id() <= Collections.max(evidence);
+    return finding.at() == TraceEvent.NONE || event.id() <= last;
   }
 
   /**

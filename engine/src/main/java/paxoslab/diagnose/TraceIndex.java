@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
@@ -13,11 +14,21 @@ public final class TraceIndex extends RunIndex {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
 
   final Header header;
+  private final Trace trace;
+  private @Nullable ReplicatedCommands commands;
 
   /** Looks into this trace, whose events' ids rise. */
   public TraceIndex(Trace trace) {
     super(trace.events());
     header = trace.header();
+    this.trace = trace;
+  }
+
+  ReplicatedCommands commands() {
+    if (commands == null) {
+      commands = new ReplicatedCommands(trace);
+    }
+    return commands;
   }
 
   /** A node's name; its number where the trace names none. */

@@ -28,11 +28,9 @@ public final class Verdict {
   /** So many letters fit into two lines of a small window, and most often into one. */
   private static final int WIDE = 110;
 
-  private static final String TWO_VALUES = "Two values were chosen";
-
   private static final Map<String, String> WORDS =
       Map.ofEntries(
-          Map.entry("ballot-fresh", "{p} used a rejected ballot again"),
+          Map.entry("ballot-fresh", "{p} reused a ballot"),
           Map.entry("ballot-unique", "Two proposers used the same ballot"),
           Map.entry("one-value-per-ballot", "One ballot carried two values"),
           Map.entry("promise-rises", "{p} promised a ballot that was too low"),
@@ -41,15 +39,15 @@ public final class Verdict {
           Map.entry("refuses-fresh-ballot", "{p} rejected a ballot without a reason"),
           Map.entry("quorum-before-accept", "{p} sent accept without a majority of promises"),
           Map.entry("value-adopted", "{p} proposed the wrong value"),
-          Map.entry("value-proposed", "{p} made up a value"),
-          Map.entry("one-choice", TWO_VALUES),
-          Map.entry("agreement", TWO_VALUES),
-          Map.entry("choose-earned", "{p} announced a decision that nobody had made"),
+          Map.entry("value-proposed", "{p} used a value that nobody proposed"),
+          Map.entry("one-choice", "Two values were chosen"),
+          Map.entry("agreement", "Two values were reported as chosen"),
+          Map.entry("choose-earned", "{p} decided without knowing of a majority"),
           Map.entry("stable", "{p} changed a decision"),
           Map.entry("choose-believed", "{p} ignored a decision"),
           Map.entry("no-telepathy", "{p} knows something that no message contained"),
-          Map.entry("done-honest", "{p} reported a done that wasn't its own"),
-          Map.entry("task-leak", "{p}'s tasks never end"));
+          Map.entry("done-honest", "{p} sent a wrong updateDoneSeqs"),
+          Map.entry("task-leak", "{p}'s tasks pile up"));
 
   /**
    * By cause, where the first clause of the sentence would only tell how it came to that, or even
@@ -59,36 +57,36 @@ public final class Verdict {
       Map.ofEntries(
           Map.entry(Cause.GAVE_UP.id(), "{p} stopped trying"),
           Map.entry(Cause.NO_PREPARE.id(), "{p} has sent no prepare"),
-          Map.entry(Cause.MAJORITY_WAITS.id(), "{p} has a majority, and still waits"),
+          Map.entry(
+              Cause.MAJORITY_WAITS.id(), "{p} has a majority of promises, but sent no accept"),
           Map.entry(Cause.UNFINISHED_ROUND.id(), "{p} doesn't finish its round"),
           Map.entry(Cause.DECISION_UNREPORTED.id(), "{p} doesn't report a decision"),
           Map.entry(Cause.CHOOSE_UNSENT.id(), "{p} didn't send the decision to every peer"),
           Map.entry(Cause.CHOOSE_BLOCKED.id(), "{p} didn't send the decision to every peer"),
-          Map.entry(Cause.CHOOSE_LOST.id(), "{p} doesn't resend the decision"),
+          Map.entry(Cause.CHOOSE_LOST.id(), "A peer still lacks the decision that {p} sent"),
           Map.entry(Cause.OPERATION_REPEATED.id(), "{p} proposed again what was chosen already"),
           Map.entry(Cause.UNANSWERED.id(), "{p} doesn't reply to an operation that was chosen"),
           Map.entry(Cause.ANSWERED_RETRY.id(), "{p} says RETRY to an operation that was chosen"),
-          Map.entry(Cause.WRITE_LOST.id(), "{p} lost a write that had been chosen"),
-          Map.entry(Cause.SERVER_IDLE.id(), "{p} was asked, and has started no instance"),
+          Map.entry(Cause.WRITE_LOST.id(), "{p}'s reply lacks a write that had been chosen"),
+          Map.entry(Cause.SERVER_IDLE.id(), "{p} doesn't propose a client's operation"),
           Map.entry(Cause.SERVER_MISSED_ONE.id(), "{p} doesn't know an earlier decision"),
-          Map.entry(Cause.SERVER_FORGOT.id(), "{p} waits for an instance that is forgotten"),
+          Map.entry(Cause.SERVER_FORGOT.id(), "{p} started an instance that is now forgotten"),
           Map.entry(Cause.SERVER_DONE_EARLY.id(), "{p} called done before it knew the decision"),
           Map.entry(Cause.NEEDLESS_PROPOSAL.id(), "{p} starts instances that nobody needs"),
           Map.entry(Cause.PROPOSED_IN_MANY.id(), "{p} proposes one operation in many instances"),
           Map.entry(Cause.OPERATION_LOST.id(), "{p} doesn't propose a client's operation again"),
           Map.entry(
               Cause.SERVER_STOPPED.id(), "{p} learned a decision, and started no other instance"),
-          Map.entry(Cause.SERVER_BEHIND.id(), "{p} waits for an instance that is decided"),
-          Map.entry(Cause.SERVER_UNDECIDED.id(), "{p} waits for an undecided instance"),
+          Map.entry(Cause.SERVER_BEHIND.id(), "{p} hasn't learned a decision that others know"),
+          Map.entry(Cause.SERVER_UNDECIDED.id(), "{p} started an instance that is still undecided"),
           Map.entry(Cause.CLIENT_IDLE.id(), "{p} waits, and asks no server"),
           Map.entry(Cause.RENUMBERED.id(), "{p} retried an operation with a new id"),
-          Map.entry(Cause.DONE_UNSAVED.id(), "{p} waits for an instance that is forgotten"),
-          Map.entry(Cause.DONE_UNCALLED.id(), "{p} never called done"),
+          Map.entry(Cause.DONE_UNSAVED.id(), "{p} needs an instance that is forgotten"),
+          Map.entry(Cause.DONE_UNCALLED.id(), "{p} hasn't called done for a decided instance"),
           Map.entry(Cause.DONE_UNSENT.id(), "{p} doesn't report its done to every peer"),
           Map.entry(Cause.DONE_BLOCKED.id(), "{p} doesn't report its done to every peer"),
           Map.entry(Cause.DONE_LOST.id(), "{p}'s done didn't reach every peer"),
           Map.entry(Cause.DONE_TOLD_ONCE.id(), "{p} doesn't resend a done that didn't arrive"),
-          Map.entry(Cause.HALF_WRITTEN.id(), "{p} crashed between two writes that belong together"),
           Map.entry(Cause.MACHINE_UNFIT.id(), "{p}'s state machine can't restore what it saves"),
           Map.entry(Cause.DUEL.id(), "Proposers keep preempting each other (a livelock)"),
           Map.entry(Cause.TOO_FEW_ASKED.id(), "{p} asks fewer peers than a majority"),
@@ -123,12 +121,12 @@ public final class Verdict {
           Map.entry("exception-escaped", "An exception escaped at {p}"),
           Map.entry("start-returns", "{p}'s start waited"),
           Map.entry("status-local", "{p}'s status asked others, or waited"),
-          Map.entry("handler-deadlock", "{p} waited for its own reply"),
+          Map.entry("handler-deadlock", "A handler of {p} never returns"),
           Map.entry("lock-held-while-waiting", "{p} held a lock while it waited"),
           Map.entry("wait-refused", "{p} waited where code may not wait"),
           Map.entry("stuck", "{p} waits for something that never comes"),
-          Map.entry("busy-loop", "{p} is in an infinite loop"),
-          Map.entry("deep-recursion", "{p} recurses infinitely"),
+          Map.entry("busy-loop", "{p} keeps running while no time passes"),
+          Map.entry("deep-recursion", "{p}'s calls nested too deeply"),
           Map.entry("run-limits", "The run became too large"),
           Map.entry("message-frozen", "{p} changed a message that it had sent"),
           Map.entry("deterministic", "The same seed gave another run"),
@@ -187,10 +185,8 @@ public final class Verdict {
     Optional<String> brief = Optional.of(finding.summary().brief()).filter(not(String::isEmpty));
     Optional<String> byCause = words(CAUSES, finding.cause(), finding, index);
     String symptom = finding.symptom().replaceFirst(FULL_STOP, "");
-    return byCause
-        // What its peer reports afterwards is neither what it had accepted nor what it hadn't.
-        .filter(words -> Cause.HALF_WRITTEN.id().equals(finding.cause()))
-        .or(() -> words(WORDS, rule, finding, index).map(brief::orElse))
+    return words(WORDS, rule, finding, index)
+        .map(brief::orElse)
         .or(() -> answers(finding, index).filter(words -> words.length() <= LONGEST))
         .or(() -> byCause)
         .or(() -> brief)

@@ -244,6 +244,13 @@ public abstract class AnswerChecks {
         .toList();
   }
 
+  private String orLost(ClientOperation again, ClientOperation misfit) {
+    return LostWrite.between(
+            operation(again), operation(misfit), new History(model, until(misfit)), this::fits)
+        .map(lost -> ", or c%d's %s was lost".formatted(lost.client(), OperationText.brief(lost)))
+        .orElse("");
+  }
+
   private boolean fits(List<Operation> history) {
     int most = Math.min(limits.configurations(), MOST_GUESSES + 10 * history.size());
     return Linearizability.outcome(
@@ -281,25 +288,29 @@ public abstract class AnswerChecks {
     if (!renumbered.isEmpty()) {
       headline = name(again.call().peer()) + " retried an operation with a new id";
     }
-    String text =
-        "%s%s took effect more than once: %s %s. %s."
-            .formatted(
-                renumbered.isEmpty() ? "" : headline + ", so ",
-                words(again),
-                misfit == again ? "it" : words(misfit),
-                shows,
-                sent);
     Send line = renumbered.isEmpty() ? null : sends.get(sends.size() - 1);
     TraceEvent applied = line == null ? appliedAgain(again, misfit) : null;
     if (applied != null) {
       evidence.add(applied);
     }
+    String or = applied == null ? orLost(again, misfit) : "";
+    String text =
+        "%s%s took effect more than once%s: %s %s. %s."
+            .formatted(
+                renumbered.isEmpty() ? "" : headline + ", so ",
+                words(again),
+                or,
+                misfit == again ? "it" : words(misfit),
+                shows,
+                sent);
     List<Step> steps =
         List.of(
             new Step((line == null ? again.call() : line).id(), sent),
             new Step(misfit.result().id(), words(misfit) + " " + shows));
     Finding finding =
-        finding(once, misfit, line, text, evidence).saying(text, steps).headed(headline);
+        finding(once, misfit, line, text, evidence)
+            .saying(text, steps)
+            .headed(line == null ? headline + or : headline);
     return (applied == null ? finding : finding.shownBy(finding.evidence(), applied.at()))
         .because(line == null ? null : Cause.RENUMBERED.id())
         .marking(

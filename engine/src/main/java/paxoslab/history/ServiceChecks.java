@@ -132,7 +132,12 @@ public final class ServiceChecks extends AnswerChecks {
   /** Each reply shows that a server handled the operation. */
   @Override
   protected Ending ending(ClientOperation again, List<TraceEvent> evidence) {
-    evidence.addAll(again.replies());
+    evidence.addAll(answers(again));
+    // A server may have executed it, and then crashed before it replied.
+    again.arrivals().stream()
+        .limit(1)
+        .filter(first -> answers(again).stream().noneMatch(reply -> reply.cause() == first.id()))
+        .forEach(evidence::add);
     List<Reply> groups = groups(again);
     return new Ending(
         groups.size() < 2
@@ -364,7 +369,7 @@ public final class ServiceChecks extends AnswerChecks {
         refusal == null ? "no server had replied" : name(refusal.from()) + " rejected it";
     Send last = one.sends().isEmpty() ? null : one.sends().get(one.sends().size() - 1);
     return finding
-        .saying("%s completed although %s. So %s".formatted(words(one), instead, finding.text()))
+        .saying("%s completed although %s. Then %s".formatted(words(one), instead, finding.text()))
         .at(finding.at(), one.call().peer())
         .shownBy(finding.evidence(), last == null ? null : last.at())
         .because(Cause.MADE_UP.id());

@@ -12,8 +12,11 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Topic {
-  /** The topic's name. */
+  /** The topic's name. Results and autograders use it as a key, so it should never change. */
   String value();
+
+  /** What reports print instead of the name; empty for the name itself. */
+  String title() default "";
 
   /** Its place among the topics: earlier stages come first. */
   int stage();

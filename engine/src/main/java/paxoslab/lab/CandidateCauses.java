@@ -85,7 +85,7 @@ final class CandidateCauses {
             .orElse(null);
     if (deed != null && Cause.BAD_INDEX.id().equals(finding.cause())) {
       Finding.Step escapes = new Finding.Step(deed.at(), "Result: an index is out of bounds");
-      return deed.extended(deed.text() + " So " + finding.text() + ".", escapes)
+      return deed.extended(deed.text() + " Then " + finding.text() + ".", escapes)
           .shownBy(deed.evidence(), finding.where())
           .because(deed.rule());
     }

@@ -244,10 +244,8 @@ final class Causes {
     Finding finding = run.finding(HostRules.RUN_LIMITS, text, busiest.node, where);
     Finding explained =
         explain(new StoppedRun(finding, run, TraceEvent.NONE, TraceEvent.NONE, TraceEvent.NONE));
-    // Longer pauses don't help a task that waits for what never comes.
-    return explained.equals(finding)
-        ? finding.saying(text + "; " + run.remedy(busiest))
-        : explained;
+
+    return explained.equals(finding) ? finding.saying(text + run.loop(busiest)) : explained;
   }
 
   private static <R> Finding first(List<Known<R>> ranked, Finding finding, R run) {

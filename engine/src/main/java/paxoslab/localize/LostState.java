@@ -321,10 +321,10 @@ final class LostState {
         index.event(began).map(new EventText(index)::when).orElse("when the simulator queried it");
     String name = index.name(finding.peer());
     Cause cause = loss.cause();
-    String text = "It lost that %s (event %d).".formatted(when, event);
-    String step = "%s lost that %s".formatted(name, when);
+    String text = "It lost that state %s (event %d).".formatted(when, event);
+    String step = "%s lost that state %s".formatted(name, when);
     if (cause == Cause.STATE_EXPIRED) {
-      String kept = " kept to that for %s, and no longer".formatted(VirtualTime.of(loss.kept()));
+      String kept = " honoured that for only %s".formatted(VirtualTime.of(loss.kept()));
       text = "It" + kept + ".";
       step = name + kept;
     } else if (cause == Cause.STATE_UNSTORED && storedAcceptance(loss)) {
@@ -333,12 +333,12 @@ final class LostState {
               .formatted(name);
       text = "%s (event %d).".formatted(step, event);
     } else if (cause == Cause.STATE_UNSTORED) {
-      text = "It had said so without storing it (event %d).".formatted(event);
-      step = name + " had said so without storing it";
+      text = "It had replied without storing that (event %d).".formatted(event);
+      step = name + " had replied without storing that";
     } else if (isRefusal()) {
       cause = Cause.REFUSES_SINCE;
-      text = "It has rejected that since event %d, %s.".formatted(event, when);
-      step = "%s has rejected that since this step, %s".formatted(name, when);
+      text = "It would have rejected that request since event %d, %s.".formatted(event, when);
+      step = "%s would have rejected that request since this step, %s".formatted(name, when);
     }
     // The promise that binds the peer, its loss, and the wrong answer: nothing in between matters.
     List<Integer> marks =

@@ -181,7 +181,7 @@ record MisappliedOperation(
     int turn = firstRead(wrong.seq());
     String value = Brief.of(new Value.Text(Objects.requireNonNull(valueAfter(turn))));
     String right = Brief.of(new Value.Text(get.chosen().valueAfter(wrong.seq())));
-    String text = "%s applied %s at %s, and then held %s instead of %s. So %s";
+    String text = "%s applied %s at %s, and then held %s instead of %s. Then %s";
     return lineOfWrite(turn)
         .map(
             at ->
@@ -196,7 +196,7 @@ record MisappliedOperation(
   /** The servers agreed on another write: the line at which one handles the request is to blame. */
   private Optional<Finding> putInstead(Finding finding) {
     String text =
-        "Asked for %s, %s proposed to put the whole value, which overwrote other appends. So %s";
+        "Asked for %s, %s proposed to put the whole value, which overwrote other appends. Then %s";
     return Optional.ofNullable(StoreChecks.answer(wrong.operation()))
         .filter(reply -> reply.at() != null)
         .map(

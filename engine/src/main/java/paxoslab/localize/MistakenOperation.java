@@ -119,12 +119,12 @@ final class MistakenOperation {
                     run.index.name(request.from()),
                     StoreText.request(other.msg()),
                     StoreText.request(request.msg()))
-            : "%s took %s for %s".formatted(server, asked(request), asked(other));
+            : "%s mistook %s for %s".formatted(server, asked(request), asked(other));
     String how =
         reused
             ? "and %s took them for one operation".formatted(server)
             : "which it had answered before";
-    String text = "%s, %s. So %s".formatted(headline, how, run.finding.text());
+    String text = "%s, %s. Then %s".formatted(headline, how, run.finding.text());
     return run.finding
         .extended(
             text,

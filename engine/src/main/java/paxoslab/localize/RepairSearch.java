@@ -55,7 +55,7 @@ final class RepairSearch {
     }
     // Of two, the one that the peers come to later is nearer to what goes wrong.
     String line = lines.get(lines.size() - 1);
-    String repair = " A change at %s repairs it.".formatted(line);
+    String repair = " With a change at %s, this test passes.".formatted(line);
     Finding found =
         finding
             .saying(finding.text() + repair, finding.steps())

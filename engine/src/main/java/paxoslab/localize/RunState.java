@@ -57,17 +57,16 @@ record RunState(
         .orElse(null);
   }
 
-  /** What to do about a node that fills the run with events. */
-  String remedy(BusiestNode crowd) {
+  /** The request that a busy node repeats without a pause, as a further clause; or "". */
+  String loop(BusiestNode crowd) {
     return world
-            .loops
-            .running(crowd.node)
-            .filter(send -> crowd.sends())
-            .map(
-                send ->
-                    "it repeats the same %s although %s has replied: end that loop, or "
-                        .formatted(Messages.name(send.msg()), name(send.to())))
-            .orElse("")
-        + "wait longer between tries";
+        .loops
+        .running(crowd.node)
+        .filter(send -> crowd.sends())
+        .map(
+            send ->
+                "; it repeats the same %s although %s has replied"
+                    .formatted(Messages.name(send.msg()), name(send.to())))
+        .orElse("");
   }
 }

@@ -215,7 +215,7 @@ final class StoppedRun {
                 finding
                     .at(noticed.at(), noticed.peer())
                     .saying(
-                        "%s That is probably why %s."
+                        "%s Later, %s."
                             .formatted(
                                 noticed.text().replaceFirst("(?<!\\.)$", "."), suspected().text()),
                         noticed.steps())
@@ -306,6 +306,6 @@ final class StoppedRun {
         ? ""
         : lines.stream()
             .map(line -> "%d at %s".formatted(line.getValue(), line.getKey()))
-            .collect(Collectors.joining(" and ", "; tasks of " + name(who) + " wait, ", ""));
+            .collect(Collectors.joining(" and ", "; waiting tasks of " + name(who) + ": ", ""));
   }
 }

@@ -177,7 +177,7 @@ final class StoreMistake {
     if (alike.size() > 1) {
       String text =
           "%s gave the number %s to %d operations, and %s took %s for one that it had answered"
-              + " before. So %s";
+              + " before. Then %s";
       text =
           text.formatted(
               client,
@@ -193,7 +193,7 @@ final class StoreMistake {
         .map(
             at ->
                 told(
-                    "%s replied DONE to %s: no instance has chosen it. So %s"
+                    "%s replied DONE to %s: no instance has chosen it. Then %s"
                         .formatted(server, operation, finding.symptom()),
                     done,
                     Cause.WRITE_LEFT_OUT,

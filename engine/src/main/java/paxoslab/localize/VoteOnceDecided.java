@@ -127,7 +127,7 @@ final class VoteOnceDecided {
           new Experiment(
               before,
               new Question(asked, reply -> !Messages.isYes(reply)),
-              "rejects every such request"));
+              "rejects such a request"));
     } else if (rule.equals(Rules.PROMISE_HONEST.id())) {
       Predicate<Record> hides = reply -> reply instanceof PrepareReply p && p.ok() && p.na() < n;
       return Optional.of(
@@ -140,7 +140,7 @@ final class VoteOnceDecided {
           new Experiment(
               List.of(new PrepareArgs(seq, n + 1), new AcceptArgs(seq, n + 1, value)),
               new Question(asked, Messages::isYes),
-              "says yes to any ballot"));
+              "replies ok to a lower ballot"));
     }
     return Optional.empty();
   }

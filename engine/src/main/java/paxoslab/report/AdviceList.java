@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import paxoslab.diagnose.Hints;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
@@ -16,7 +17,7 @@ import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
 
 /** Code that is legal but slow or fragile: one entry a rule, whatever the number of runs. */
-record AdviceList(Palette palette) {
+record AdviceList(Palette palette, Hints hints) {
   /**
    * Advice.
    *
@@ -79,13 +80,15 @@ record AdviceList(Palette palette) {
 
   private void entry(StringBuilder out, Seen seen, boolean alone) {
     Finding first = seen.first;
-    String where = first.where() == null ? "" : " (" + first.where() + ")";
+
     Optional<RuleEntry> rule = first.ruleInWords().map(r -> seen.elsewhere ? r.inAnotherLab() : r);
     String sentence =
         rule.map(r -> r.sentence() + r.section(" (") + (r.handout().isEmpty() ? "" : ")"))
             .orElse("");
     String lessons = alone ? "" : ", seen in " + PricedMistake.named(seen.lessons);
-    out.append("  ").append(LineWrap.at(2, first.text() + where)).append('\n');
+    out.append("  ")
+        .append(LineWrap.at(2, CodeLines.located(hints.permitted(first), first.where(), hints)))
+        .append('\n');
     out.append("    ").append(LineWrap.at(4, sentence)).append('\n');
     out.append(palette.faint("    " + LineWrap.at(4, first.rule() + lessons))).append('\n');
     // A law: no correct peer breaks it.

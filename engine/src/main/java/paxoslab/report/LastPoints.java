@@ -81,7 +81,7 @@ public record LastPoints(Path file) {
       List<String> ids = mistakes.get(i).lessonIds().stream().filter(lost::contains).toList();
       if (!ids.isEmpty()) {
         String fail = !reasons.isEmpty() ? "" : ids.size() == 1 ? "now fails " : "now fail ";
-        reasons.add("%s %sby bug %d".formatted(PricedMistake.named(ids), fail, i + 1));
+        reasons.add("%s %sby problem %d".formatted(PricedMistake.named(ids), fail, i + 1));
       }
     }
     String text =

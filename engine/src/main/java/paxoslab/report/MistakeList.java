@@ -48,20 +48,29 @@ record MistakeList(Palette palette, RunAgain again, Hints hints, CodeLines code)
   private String line(int number, Mistake mistake) {
     String cost = PricedMistake.counted(mistake.lost(), "point");
     int room = Report.WIDTH - MARGIN - cost.length() - 2;
-    String text = inShort(mistake, room);
+    String text = test(mistake) + inShort(mistake, room - test(mistake).length());
     return palette.bad(("%-" + MARGIN + "s").formatted(number))
         + text
         + " ".repeat(room - text.length() + 2)
         + cost;
   }
 
+  /** The test whose run an entry describes. */
+  private static String test(Mistake mistake) {
+    return mistake.isBrief() ? "" : mistake.first().lesson().id() + ": ";
+  }
+
+  private String verdict(Mistake mistake) {
+    return hints.permitted(mistake.finding().rule(), Verdict.of(mistake.finding(), mistake.told()));
+  }
+
   /** Its sentence if there is room, else the verdict with the line: others may have the same. */
   private String inShort(Mistake mistake, int room) {
-    String sentence = mistake.finding().text();
+    String sentence = hints.permitted(mistake.finding());
     if (sentence.length() <= room) {
       return sentence;
     }
-    String verdict = Verdict.of(mistake.finding(), mistake.told());
+    String verdict = verdict(mistake);
     String place = mistake.line(hints);
     String both = "%s (%s)".formatted(verdict, place);
     return Brief.fit(place.isEmpty() || both.length() > room ? verdict : both, room);
@@ -120,15 +129,19 @@ record MistakeList(Palette palette, RunAgain again, Hints hints, CodeLines code)
 
   private void entry(StringBuilder out, int number, Mistake mistake, int lines) {
     String indent = " ".repeat(MARGIN);
-    String text = mistake.finding().text();
-    List<String> sentence = LineWrap.wrap(text, Report.WIDTH - MARGIN);
+    String text = hints.permitted(mistake.finding());
+    String verdict = verdict(mistake);
+    boolean alone = mistake.isBrief() || text.startsWith(verdict);
+    List<String> sentence =
+        LineWrap.wrap(alone ? test(mistake) + text : text, Report.WIDTH - MARGIN);
     List<String> shown = mistake.isBrief() ? sentence : cut(sentence, lines);
-    String verdict = Verdict.of(mistake.finding(), mistake.told());
     out.append('\n').append(palette.bad(("%-" + MARGIN + "s").formatted(number)));
-    if (mistake.isBrief() || text.startsWith(verdict)) {
+    if (alone) {
       out.append(shown.stream().map(palette::strong).collect(Collectors.joining("\n" + indent)));
     } else {
-      out.append(palette.strong(verdict)).append('\n').append(indent);
+      out.append(palette.strong(Brief.fit(test(mistake) + verdict, Report.WIDTH - MARGIN)))
+          .append('\n')
+          .append(indent);
       out.append(String.join("\n" + indent, shown));
     }
     out.append('\n');

@@ -119,7 +119,7 @@ public record Report(
   }
 
   private String advice(Grading grading) {
-    return new AdviceList(palette).text(grading);
+    return new AdviceList(palette, hints).text(grading);
   }
 
   /** Nothing was played, and all there is to say is which lines to change. */
@@ -208,7 +208,7 @@ public record Report(
     out.append(palette.faint(head.toString())).append('\n');
     grading
         .byTopic()
-        .forEach((topic, some) -> out.append(topic(topic, some, mistakes)).append('\n'));
+        .forEach((topic, some) -> out.append(topic(title(some), some, mistakes)).append('\n'));
     String total = topic("Total", grading.results(), mistakes);
     out.append(grading.allPassed() ? palette.good(total) : palette.strong(total)).append('\n');
     return out.toString();
@@ -229,6 +229,10 @@ public record Report(
         : line.toString();
   }
 
+  private static String title(List<LessonResult> topic) {
+    return topic.get(0).lesson().topicTitle();
+  }
+
   private static String lost(List<Mistake> mistakes, List<LessonResult> results, int width) {
     int points = mistakes.stream().mapToInt(mistake -> mistake.lostIn(results)).sum();
     return ("%" + width + "s").formatted(points == 0 ? "." : points);
@@ -237,7 +241,7 @@ public record Report(
   private String lessons(Grading grading) {
     StringBuilder out = new StringBuilder();
     List<Mistake> mistakes = grading.mistakes();
-    grading.byTopic().forEach((topic, results) -> topic(out, topic, results, mistakes));
+    grading.byTopic().forEach((topic, results) -> topic(out, title(results), results, mistakes));
     return out.toString();
   }
 
@@ -274,7 +278,7 @@ public record Report(
 
   public String reason(LessonResult result) {
     Finding finding = Mistake.of(result).finding();
-    return CodeLines.located(finding.text(), finding.line(), hints);
+    return CodeLines.located(hints.permitted(finding), finding.line(), hints);
   }
 
   private void topic(
@@ -303,7 +307,7 @@ public record Report(
       if (mistakes.get(i).lessons().contains(result)) {
         return mistakes.get(i).isUnwritten()
             ? "not written"
-            : mistakes.size() == 1 ? "" : "bug " + (i + 1);
+            : mistakes.size() == 1 ? "" : "problem " + (i + 1);
       }
     }
     return "";

@@ -161,7 +161,7 @@ public record WhyFile(Path file) {
       List<String> lessons = List.of(mistake.lessons.split(" "));
       boolean numbered = which.equals(String.valueOf(i + 1));
       if (numbered || lessons.contains(id)) {
-        String head = "Bug %d fails %s\n\n".formatted(i + 1, PricedMistake.named(lessons));
+        String head = "Problem %d fails %s\n\n".formatted(i + 1, PricedMistake.named(lessons));
         Told told = numbered ? mistake : content.lesson(id);
         String text = head + next(content, told, failingStep);
         String proved = content.proved == null ? null : content.proved.get(told.lessons);

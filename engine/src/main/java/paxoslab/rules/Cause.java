@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 public enum Cause {
   // Why a proposer or a learner is wrong about a value; rules of the proposer and of the learner.
   COUNTED_TWICE("How does {p} know which acceptors have replied ok, if one of them replies twice?"),
-  HALF_COUNTED("How does {p} compute a majority of {all}, and does it count its own yes once?"),
+  HALF_COUNTED("How does {p} compute a majority of {all}, and does it count its own vote once?"),
   TAKEN_FOR_CHOSEN("{p} has just accepted a value itself: who else has to, before it is chosen?"),
-  MISCOUNTED("How does {p} know to which request a yes belongs, before it counts it?"),
-  NO_COUNTED("What does {p} look at in a reply, or in its absence, before it counts a yes?"),
+  MISCOUNTED("How does {p} know to which request a reply belongs, before it counts it?"),
+  NO_COUNTED("What does {p} look at in a reply, or in its absence, before it counts a vote?"),
   LATE_PROMISE("What may a promise still change at {p} once the accept is sent?"),
   PHASE_SKIPPED("When does {p} send an accept without a prepare before it?"),
   ANOTHER_PREPARED(
@@ -35,18 +35,19 @@ public enum Cause {
   // Why an answer lacks what the peer knew; rules of the acceptor and of the learner.
   STATE_LOST("What had {p} stored before {line}, and which later reply still depends on that?"),
   STATE_UNSTORED(
-      "What does {p} store before it says yes at {line}, and what does it store at its other"
-          + " yes?"),
+      "What does {p} store before it replies ok at {line}, and what before its other ok replies?"),
   VOTE_SWAYED(
       "What must {p} compare before it replies, and why does a decision change nothing about"
           + " that?"),
   STATE_EXPIRED("Which code of {p} looks at the time, and until when does a promise bind it?"),
   WRITTEN_LATE(
       "What does {p} lose if it crashes right after {line}, and what must it wait for before it replies?"),
-  UNWRITTEN("What must {p} still know after a crash, and is that on its disk before it replies?"),
-  WRITTEN_WRONG("What did {p} reply, and had it set that already when it wrote to its disk?"),
+  UNWRITTEN(
+      "What must {p} still know after a crash? Is that on its disk before it replies, and read back when it restarts?"),
+  WRITTEN_WRONG(
+      "Does that write hold everything that {p} replied, and does {p} read all of it back when it restarts?"),
   HALF_WRITTEN(
-      "Which of {p}'s values belong together, and how does one write save them atomically?"),
+      "Is {p}'s disk consistent after this write alone, or does it need the next one, too?"),
   DELETED_EARLY("What does {p}'s disk still say if a crash comes right after this deletion?"),
   REFUSES_SINCE(
       "What does {p} know since then that makes it reject, and is that about this instance?"),
@@ -54,14 +55,12 @@ public enum Cause {
   // Why no peer decides; rule decides-after-heal.
   NO_PREPARE("What does start leave to do at {p}, and which code should do it?"),
   GAVE_UP("What is {p} waiting for now, and what would make it try again?"),
-  MAJORITY_WAITS("{p} has a majority: why does it still wait?"),
+  MAJORITY_WAITS("How does {p} count promises, and what should it do once it has a majority?"),
   UNFINISHED_ROUND("Which replies does {p} still need, and what does it do if they never come?"),
   SAME_BALLOT("What does an acceptor reply if it has already promised this same ballot?"),
   SHARED_BALLOT(
       "How does {p} compute its ballots, and which other peer could get the same number?"),
-  DUEL(
-      "How long does each proposer wait after a rejected round, and what makes one of them"
-          + " wait longer than the others?"),
+  DUEL("Does each proposer back off after a rejected round, for a random time that grows?"),
   TOO_FEW_ASKED("To which peers does {p} send its requests, and how many would make a majority?"),
   MAJORITY_UNUSED(
       "What does {p} do when the reply arrives that completes a majority, and how long does it wait"
@@ -70,7 +69,7 @@ public enum Cause {
       "What does a proposer need to learn from a rejection by {p}, and where does {p} keep that?"),
   REFUSAL_UNHEEDED("What does {p} do with the ballot that a rejection reports?"),
   REFUSES_ITSELF(
-      "What had {p} promised when it rejected this, and what else does it look at before it says yes?"),
+      "What had {p} promised when it rejected this, and what else does it look at before it replies ok?"),
   ROUNDS_ALIKE("What do these rounds have in common, and what should the next one do differently?"),
   DECISION_UNREPORTED("What else does {p} wait for once a majority has accepted?"),
   RIVAL_PROPOSERS("What should start do at {p} while a proposer already works on that instance?"),
@@ -146,7 +145,7 @@ public enum Cause {
   SERVER_UNDECIDED("What does {p} need for a decision, and what should its client do meanwhile?"),
   SERVER_IDLE("What should {p} do first with a request that it has not seen before?"),
   CLIENT_IDLE("When does {p} ask a server, and what does it do if no reply comes?"),
-  SERVER_REFUSES("What does {p} wait for before it says yes, and who makes that happen?"),
+  SERVER_REFUSES("Which condition makes {p} reject this request, and what should change that?"),
   DONE_UNSAVED("What must be on {p}'s disk before {p} lets its peer forget an entry?"),
   REQUESTS_LOST("Which servers could {p} ask, and when does it try another one?"),
 

@@ -18,7 +18,7 @@ public final class HostRules {
           .asks("Which method do the first tests need? The handout gives an order.");
   public static final RuleEntry REFUSED =
       rule(HARD, PERMITTED, "refused", "One source of time and randomness")
-          .says("Time, randomness and parallelism come only from Env.")
+          .says("Time, randomness and concurrency come only from Env.")
           .asks("What does Env offer instead?");
   public static final RuleEntry UNSENDABLE_VALUE =
       rule(HARD, VALUES, "unsendable-value", "Values can be sent")
@@ -29,7 +29,8 @@ public final class HostRules {
   public static final RuleEntry EXCEPTION_ESCAPED =
       rule(HARD, TASKS, "exception-escaped", "No exception escapes")
           .says("No exception escapes from a handler, a task or a callback.")
-          .asks("What was null, empty or too small on that line, and since when?");
+          .asks(
+              "Which value on that line wasn't what the code expects, and where did it come from?");
   public static final RuleEntry START_RETURNS =
       rule(HARD, TASKS, "start-returns", "start returns immediately")
           .says("start returns without any virtual time passing.")
@@ -69,15 +70,16 @@ public final class HostRules {
   public static final RuleEntry TASK_LEAK =
       rule(HARD, TASKS, "task-leak", "Tasks end")
           .says(
-              "Once all is quiet, the number of tasks does not grow with the number of instances.")
+              "Once all instances are decided, the number of tasks does not grow with the number of instances.")
           .asks(
               "What starts these tasks, and when does each of them end? Is another task already"
                   + " doing the same work?");
   public static final RuleEntry RUN_LIMITS =
       rule(HARD, PERMITTED, "run-limits", "A run has limits")
           .says(
-              "A peer logs, prints, sends and keeps no more in one run than the simulator has room for.")
-          .asks("Which loop does this again and again, and what does it wait for?");
+              "A peer logs, prints, sends and keeps no more in one run than the simulator's limits allow.")
+          .asks(
+              "Which code does this again and again, and should it stop, or wait longer between tries?");
   public static final RuleEntry MESSAGE_FROZEN =
       rule(HARD, VALUES, "message-frozen", "A sent message does not change")
           .says("A message is not changed after it has been sent.")

@@ -21,9 +21,16 @@ public record RuleEntry(
     String source,
     String handout,
     String question) {
+  private static final String API = "the API";
+
   /** Begins an entry, whose source is the lab's API unless it is {@link #from} another. */
   static RuleEntry rule(Severity severity, String handout, String id, String title) {
-    return new RuleEntry(id, title, severity, "", "the API", handout, "");
+    return new RuleEntry(id, title, severity, "", API, handout, "");
+  }
+
+  /** True if it has no source but the lab's own API. */
+  public boolean isOfApi() {
+    return source.equals(API);
   }
 
   /** A law that a lab of one's own declares; its handout has no numbered sections. */

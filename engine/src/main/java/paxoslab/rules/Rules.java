@@ -52,8 +52,7 @@ public final class Rules {
                   + " accepted.")
           .from(PAPER + "phase 1(b)")
           .asks(
-              "What had {p} replied before, and where does it keep that? Is every yes recorded"
-                  + " there?");
+              "What had {p} replied before, and where does it keep that? Is every promise and acceptance recorded there?");
   public static final RuleEntry PROMISE_HONEST =
       rule(HARD, ACCEPTOR, "promise-honest", "A promise reports what was accepted")
           .says(
@@ -69,18 +68,14 @@ public final class Rules {
           .asks("What is the highest ballot that {p} had already promised or accepted?");
   public static final RuleEntry REFUSES_FRESH_BALLOT =
       rule(ADVICE, ACCEPTOR, "refuses-fresh-ballot", "An acceptor rejects only with a reason")
-          .says("An acceptor that has promised nothing higher says yes.")
+          .says("An acceptor that has promised nothing higher replies ok.")
           .from(PAPER + "phases 1(b), 2(b)")
           .asks(
               "What had {p} promised when it rejected this? With which number does it compare"
                   + " ballot {n}, and what if the two are equal?");
 
   public static final RuleEntry QUORUM_BEFORE_ACCEPT =
-      rule(
-              HARD,
-              PROPOSER,
-              "quorum-before-accept",
-              "Ask for votes only after a majority has promised")
+      rule(HARD, PROPOSER, "quorum-before-accept", "Send accept only after a majority has promised")
           .says(
               "A proposer sends accept n only after a majority of the acceptors have promised it"
                   + " n.")
@@ -174,7 +169,7 @@ public final class Rules {
   public static final RuleEntry MIN_BOUND =
       rule(HARD, FORGETTING, "min-bound", "min() waits for every peer")
           .says(
-              "min() is at most 1 + the lowest, over all peers, of the highest done at that peer.")
+              "min() exceeds an instance only after every peer has called done for it, or for a later one.")
           .asks("From which peers had {p} heard before min() returned?");
   public static final RuleEntry MIN_MONOTONE =
       rule(HARD, FORGETTING, "min-monotone", "min() never falls")
@@ -199,7 +194,7 @@ public final class Rules {
                   + " falls.")
           .asks("Which instances has {p} heard of, and which of them did it start?");
   public static final RuleEntry FORGOTTEN_STAYS =
-      rule(HARD, FORGETTING, "forgotten-stays", "Forgotten stays forgotten")
+      rule(HARD, FORGETTING, "forgotten-stays", "A forgotten instance stays forgotten")
           .says(
               "An instance is FORGOTTEN exactly when it is below min(); it is not started or voted"
                   + " on again.")

@@ -167,6 +167,12 @@ public record LessonMethod(
     return sizes.get(0);
   }
 
+  /** What reports call its topic, whose name is also a key in results. */
+  public String topicTitle() {
+    Topic own = method.getDeclaringClass().getAnnotation(Topic.class);
+    return own == null || own.title().isEmpty() || !own.value().equals(topic) ? topic : own.title();
+  }
+
   /** Its name in Maven and IDEs: the id and the title. */
   public String displayName() {
     return id + " " + title;

@@ -253,8 +253,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
 
   private Finding multiplied(TraceEvent.Send prepare) {
     String text =
-        ("%s began more than %,d rounds for instance %d in one second: begin one new round after a"
-                + " rejected one, not one for each reply that rejects it")
+        ("%s began more than %,d rounds for instance %d in one second. Does it begin one for each reply that rejects a round?")
             .formatted(
                 name(prepare.from()),
                 RoundFloodDetector.MOST_IN_A_SECOND,

@@ -53,7 +53,8 @@ public final class ValueText {
     return new LabRequest((Value.Struct) request.body().withTexts(ValueText::withoutEnumTypes));
   }
 
-  private static String withoutEnumTypes(String text) {
+  /** The same for the text of one record. */
+  public static String withoutEnumTypes(String text) {
     return RECORD.matcher(text).matches() ? QUOTED_OR_ENUM.matcher(text).replaceAll("$1") : text;
   }
 

@@ -43,9 +43,9 @@ class ExplanationTest {
               The rule        Having promised n, an acceptor accepts nothing below n. (Paxos
                               Made Simple, P1a; handout §4.2)
               Detected at     PaxosPeer.java:88, at event 16
-              What led there
+              Key events
                 12  p2 → p1  prepare 5     promised 5
-                16  p0 → p1  accept 3 "a"  ACCEPTED     ← promised 5 at event 12
+                16  p0 → p1  accept 3 "a"  accepted     ← promised 5 at event 12
               Ask yourself    What is the highest ballot that p1 had already promised or
                               accepted?
               Watch it        ./lab view target/lab/A07-42.jsonl --at 16
@@ -106,7 +106,7 @@ class ExplanationTest {
     assertThat(finding.rule()).isEqualTo("choose-believed");
     assertThat(Explanation.of(finding, trace, A07).withWholeStory().text())
         .contains("choose \"a\"")
-        .contains("ACKNOWLEDGED")
+        .contains("acknowledged")
         .doesNotContain("LEARNED");
   }
 
@@ -124,7 +124,7 @@ class ExplanationTest {
               The rule        No two peers report different values as chosen for one
                               instance. (Paxos Made Simple, 2.1; handout §4.4)
               Detected at     PaxosPeer.java:60, at event 3
-              What led there
+              Key events
                 2  p0  status(0)  CHOSEN "a"
                 3  p2  status(0)  CHOSEN "b"
               Ask yourself    Did a majority of the 3 peers accept each value? If so, one
@@ -139,8 +139,8 @@ class ExplanationTest {
     run.sendAccept(0, 1, 3, "a");
     Trace trace = run.trace();
     assertThat(Explanation.of(first(trace), trace, A07).text())
-        .contains("What led there\n    4  p0 ← p0  prepare 3     got reply: promised 3\n")
-        .contains("    5  p0 → p1  accept 3 \"a\"  SENT by p0\n");
+        .contains("Key events\n    4  p0 ← p0  prepare 3     got reply: promised 3\n")
+        .contains("    5  p0 → p1  accept 3 \"a\"  sent by p0\n");
   }
 
   @Test
@@ -152,7 +152,7 @@ class ExplanationTest {
     assertThat(Explanation.of(finding, trace, A07).story())
         .extracting(Step::who)
         .containsExactly(
-            "p0 → p1", "at p1", "at p1", "p0 ← p1", "p0 → p1", "at p1", "at p1", "p0 ← p1");
+            "p0 → p1", "at p1", "p0 ← p1", "p0 ← p1", "p0 → p1", "at p1", "p0 ← p1", "p0 ← p1");
   }
 
   @Test
@@ -163,7 +163,7 @@ class ExplanationTest {
     run.sendAccept(0, 1, 3, "a");
     run.receive(prepare);
     assertThat(Explanation.of(first(run.trace()), run.trace(), A07).withWholeStory().text())
-        .contains("promised 3, the reply is on its way");
+        .contains("promised 3 (reply in flight)");
   }
 
   @Test
@@ -201,7 +201,7 @@ class ExplanationTest {
     assertThat(Explanation.of(finding, trace, A07).text())
         .contains("What broke      Expected two decisions.\n")
         .contains("The condition that the test states must hold at that point.")
-        .doesNotContain("Detected at", "What led there");
+        .doesNotContain("Detected at", "Key events");
   }
 
   @Test
@@ -221,16 +221,11 @@ class ExplanationTest {
     assertThat(told.at(Hints.NONE).text())
         .contains("What broke", "Debug it")
         .doesNotContain(
-            "Watch it",
-            "The rule",
-            "Detected at",
-            "What led there",
-            "Ask yourself",
-            "PaxosPeer.java");
+            "Watch it", "The rule", "Detected at", "Key events", "Ask yourself", "PaxosPeer.java");
     assertThat(told.at(Hints.RULE).text())
         .contains("What broke", "The rule", "Detected at", "PaxosPeer.java:88", "Watch it")
-        .doesNotContain("What led there", "Ask yourself");
-    assertThat(told.at(Hints.FULL).text()).contains("What led there", "Ask yourself");
+        .doesNotContain("Key events", "Ask yourself");
+    assertThat(told.at(Hints.FULL).text()).contains("Key events", "Ask yourself");
   }
 
   @Test

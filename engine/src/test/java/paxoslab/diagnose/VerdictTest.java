@@ -77,7 +77,7 @@ class VerdictTest {
       value = {
         "majority-waits,   p2 has had a majority for accept 7 since 9 ms (p0), p2 has a majority",
         "no-prepare,       p2 was asked to start instance 4 at 2 ms but,       p2 has sent no prep",
-        "choose-lost,      |p2 was sent choose once, by p0 at 2 ms, but|,      p2 doesn't resend the",
+        "choose-lost,      |p2 was sent choose once, by p0 at 2 ms, but|,      A peer still lacks the",
         "unanswered,       p2 has known since 3 ms that instance 4 chose it,   p2 doesn't reply to an"
       })
   void whatWentRightIsNoVerdict(String cause, String reason, String verdict) {

@@ -16,7 +16,7 @@ import paxoslab.rules.Severity;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
 
-/** A report begins with what the student's server did, and not with what came of it. */
+/** A report says what the student's server did, and not only what came of it. */
 class CauseFirstTest {
   @TempDir private Path folder;
 
@@ -25,19 +25,20 @@ class CauseFirstTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "raft | match-index-is-kept | T15 | 1 | s0 led again in term 3, and still counted the",
-        "raft | late-answers-count | T15 | 3 | s0 counted a reply from term 1 when it led term 3",
-        "raft | only-the-latest-operation-is-known | T13 | 1 | s2 took a late duplicate of a client's",
-        "raft | log-of-now-is-acknowledged | T10 | 1 | s1 counted s0's yes to",
+        "raft | match-index-is-kept | T15 | 1 | only in term 1, before s0 led again in term 3",
+        "raft | late-answers-count | T15 | 3 | s0 got a late reply for term 1 when it was in term 3",
+        "raft | only-the-latest-operation-is-known | T13 | 1 | a later operation of the same client lies",
+        "raft | log-of-now-is-acknowledged | T10 | 1 | The last reply of s0 confirmed only",
         "raft | entries-are-answered-before-sync | T21 | 1 | s2 replied before its disk had synced",
         "raft | entries-wait-for-the-heartbeat | T11 | 3 | s0 is too slow with new entries: it kept",
-        "backup | server-takes-a-late-view | V11 | 1 | b0 went back to view 1 when a late reply",
-        "backup | backup-compares-versions-only | V12 | 1 | b1 kept its own accounts of view",
+        "backup | server-takes-a-late-view | V11 | 1 | had just brought the older view 1",
+        "backup | backup-compares-versions-only | V12 | 1 | that fits its own accounts of view",
       })
-  void firstSentenceHasTheCause(String lab, String fault, String lesson, long seed, String words) {
+  void reportStatesTheFactsThatPointToTheBug(
+      String lab, String fault, String lesson, long seed, String words) {
     Finding finding = FaultyRun.of(lab, fault, lesson, seed).failure().orElseThrow();
 
-    assertThat(finding.text()).startsWith(words);
+    assertThat(finding.text()).contains(words);
     assertThat(finding.where()).isNotNull();
   }
 
@@ -45,7 +46,7 @@ class CauseFirstTest {
   void whatALeaderLeftUndoneIsToldInsteadOfTheFailedExpectation() {
     Finding finding = FaultyRun.of("raft", "slow-heartbeats", "T02", 1).failure().orElseThrow();
 
-    assertThat(finding.text()).startsWith("s0 sent s1 no heartbeat for 375 ms: so s1 started");
+    assertThat(finding.text()).startsWith("s0 sent s1 no heartbeat for 375 ms. Then s1 started");
     assertThat(finding.severity()).isEqualTo(Severity.BOUND);
   }
 
@@ -90,6 +91,7 @@ class CauseFirstTest {
     Heading heading = new Heading("T03", "", "", 0);
 
     assertThat(Explanation.of(run.failure().orElseThrow(), run.trace(), heading).text())
-        .containsPattern("In detail +event \\d+ has term 2, lastLogIndex 0, lastLogTerm 1");
+        .containsPattern(
+            "In detail +the request of event \\d+ has term 2, lastLogIndex 0,\\s+lastLogTerm\\s+1");
   }
 }

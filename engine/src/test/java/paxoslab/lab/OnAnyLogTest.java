@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
+import paxoslab.diagnose.Explanation;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.host.CarrierPool;
@@ -103,6 +104,19 @@ class OnAnyLogTest {
     assertThat(failure(SolutionCompiler.compile(store()), wrong, lesson))
         .extracting(Finding::rule)
         .isEqualTo(rule);
+  }
+
+  @Test
+  void reportNamesTheClientsOperationInsteadOfItsEncoding() {
+    Solution store = SolutionCompiler.compile(store()).onPeersOf(raft("snapshots/callbacks"));
+    try (CarrierPool pool = new CarrierPool()) {
+      LessonMethod first = FaultyRun.lesson(Labs.find("kv", PROJECT), "J01");
+      String story = Explanation.story(new LessonRunner(store, pool).run(first, 1).trace());
+
+      assertThat(story)
+          .contains("write c0's get(a)")
+          .doesNotContain("Operation(", " Answer(true, \"\")\"");
+    }
   }
 
   @Test

@@ -16,7 +16,7 @@ class ProvenLaterTest {
         "backup | backup-takes-a-late-copy | V11 | 1 | b1 replaced its accounts with an older"
             + " state",
         "backup | copy-lacks-what-was-done | V06 | 1 | b0 didn't tell b1 that c0's deposit of 5",
-        "raft | old-message-cuts-the-log | T13 | 5 | s0 lost \"b4\" when an old message arrived:"
+        "raft | old-message-cuts-the-log | T13 | 5 | s0 denies having \"b4\" after an old message arrived:"
             + " s2",
       })
   void theDeedIsNamedWithItsLine(String name, String fault, String id, long seed, String words) {
@@ -33,8 +33,8 @@ class ProvenLaterTest {
 
     assertThat(finding.rule()).isEqualTo("next-index");
     assertThat(finding.text())
-        .startsWith("s2's next index for s0 fell to 0, below the first entry: it went back twice")
-        .endsWith(" So IndexOutOfBoundsException (fromIndex = -1) escaped from a callback.");
+        .startsWith("s2 got two rejections from s0 for the same prevLogIndex")
+        .endsWith(" Then IndexOutOfBoundsException (fromIndex = -1) escaped from a callback.");
   }
 
   private static Finding failure(String name, String fault, String id, long seed) {

@@ -32,8 +32,8 @@ class LastPointsTest {
     assertThat(last.update(Runs.grading(Runs.passed(A01), Runs.failed(B01, BROKEN))))
         .isEqualTo(
             """
-            5 points fewer than last time: B01 now fails by bug 1. Look at your last change
-            first: it broke something, or your code now gets as far as an older bug
+            5 points fewer than last time: B01 now fails by problem 1. Look at your last
+            change first: it broke something, or your code now gets as far as an older bug
             (handout §8.1).
             """);
     assertThat(last.update(Runs.grading(Runs.passed(A01), Runs.failed(B01, BROKEN)))).isEmpty();
@@ -47,7 +47,7 @@ class LastPointsTest {
     assertThat(
             last.update(
                 Runs.grading(Runs.passed(A01), Runs.failed(B01, BROKEN), Runs.failed(B02, BROKEN))))
-        .startsWith("10 points fewer than last time: B01 B02 now fail by bug 1.");
+        .startsWith("10 points fewer than last time: B01 B02 now fail by problem 1.");
   }
 
   @Test

@@ -55,7 +55,7 @@ class WhyFileTest {
     write(Hints.FULL);
 
     assertThat(file.next("2").orElseThrow())
-        .startsWith("Bug 2 fails A02\n")
+        .startsWith("Problem 2 fails A02\n")
         .contains("p1 changes.", "The rule", "Ask yourself", "Shortest run")
         .doesNotContain("next hint");
     assertThat(file.next("A02")).isEqualTo(file.next("2"));
@@ -69,7 +69,7 @@ class WhyFileTest {
         failed(lesson("A02", "T", 1), finding("stable", "p2 changes.", "P.java:9")));
 
     assertThat(file.next("A02").orElseThrow())
-        .startsWith("Bug 1 fails A01 A02\n")
+        .startsWith("Problem 1 fails A01 A02\n")
         .contains("p2 changes.")
         .doesNotContain("p1 changes.");
     assertThat(file.next("A01")).isEqualTo(file.next("1"));

@@ -96,7 +96,7 @@ class DurablePeersTest {
       Finding failure = run.failure().orElseThrow();
       assertThat(failure.rule()).isEqualTo("promise-honest");
       assertThat(failure.text())
-          .endsWith("In between, p1 crashed. Its acceptance wasn't on disk when it replied.");
+          .endsWith("In between, p1 crashed. It had replied without a new write to its disk.");
       assertThat(failure.where()).startsWith("PaxosPeer.java:");
     }
   }

@@ -67,21 +67,21 @@ class ReasonsTest {
             choose,
             choose + "\naccepted.entries.remove(args.seq());",
             "B04",
-            "It lost that when it handled its own choose",
+            "It lost that state when it handled its own choose",
             "accepted.entries.remove(args.seq());"),
         new Case(
             "waitall",
             choose,
             choose + "\npromises.entries.clear();",
             "B05",
-            "It lost that when it handled choose",
+            "It lost that state when it handled choose",
             "promises.entries.clear();"),
         new Case(
             "waitall",
             "env.spawn(() -> propose(seq));",
             "env.spawn(() -> propose(seq));\naccepted.entries.remove(seq);",
             "B05",
-            "It lost that when start(",
+            "It lost that state when start(",
             "accepted.entries.remove(seq);"),
         new Case(
             "waitall",
@@ -89,7 +89,7 @@ class ReasonsTest {
             "if (promised >= args.n() || (!facts.entries.containsKey(seq)"
                 + " && facts.entries.keySet().stream().anyMatch(known -> known > seq))) {",
             "A05",
-            "It has rejected that since event",
+            "It would have rejected that request since event",
             "facts.entries.putIfAbsent("),
         new Case(
             "waitall",
@@ -97,7 +97,7 @@ class ReasonsTest {
             "(me == 1 || env.now().toSeconds() < 40) && args.n() <"
                 + " promises.entries.getOrDefault(seq, -1)) {",
             "B05",
-            "It kept to that for 3",
+            "It honoured that for only 3",
             "env.now().toSeconds() < 40"),
         new Case(
             "waitall",
@@ -105,7 +105,7 @@ class ReasonsTest {
             "if (!promises.entries.containsKey(seq)) {\nreturn new AcceptReply(true, args.n()); }\n"
                 + accept,
             "D11",
-            "It had said so without storing it",
+            "It had replied without storing that",
             "return new AcceptReply(true, args.n()); }"),
         new Case(
             "callbacks",
@@ -119,14 +119,14 @@ class ReasonsTest {
             vote,
             "!facts.entries.containsKey(seq) && " + vote,
             "B02",
-            "and now says yes to any ballot",
+            "and now replies ok to a lower ballot",
             yes),
         new Case(
             "waitall",
             "if (seq > doneBy[me]) {",
             "min = Math.min(min, seq + 1);\nif (seq > doneBy[me]) {",
             "F04",
-            "It lost that when done(0) was called",
+            "It lost that state when done(0) was called",
             "min = Math.min(min, seq + 1);"),
         new Case(
             "waitall",
@@ -140,7 +140,7 @@ class ReasonsTest {
                 + "private int last = -1;\n"
                 + "private void told(int seq) {",
             "F04",
-            "It lost that when done(",
+            "It lost that state when done(",
             "facts.entries.keySet().removeIf("));
   }
 
@@ -153,7 +153,7 @@ class ReasonsTest {
             start,
             start + "\nif (!kind.equals(\"get\")) { proposing--; return true; }",
             "K01",
-            "when instance 0 had chosen c0's get(a) #1007. So get(a) returned",
+            "when instance 0 had chosen c0's get(a) #1007. Then get(a) returned",
             "if (!kind.equals(\"get\"))"),
         new Case(
             "eachhandler",
@@ -280,7 +280,7 @@ class ReasonsTest {
     assertThat(found.text()).containsOnlyOnce("It lost that");
     String event = found.text().replaceAll("(?s).*\\(event (\\d+)\\)\\.", "$1");
     assertThat(Explanation.of(found, shortest, new Heading("", "", "", 0)).where())
-        .contains("at event " + event + "; it shows at event " + found.at());
+        .contains("(event " + event + "); the violation shows at event " + found.at());
   }
 
   /** Its values have many kilobytes, and each message carries one into the trace. */

@@ -163,9 +163,7 @@ class LabsTest {
   @Test
   void serverThatKeepsAShardToItselfIsNamed() {
     assertThat(failure("shards", "shard-outside-the-log", "W06", 1).text())
-        .isEqualTo(
-            "g2c took shard 0 without replicating it: only g2c has it, and g2a"
-                + " keeps rejecting c1's get(a).");
+        .isEqualTo("g2c acknowledged shard 0, but g2a" + " keeps rejecting c1's get(a).");
   }
 
   @Test

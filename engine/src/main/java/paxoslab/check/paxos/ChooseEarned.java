@@ -159,8 +159,7 @@ final class ChooseEarned extends Monitor {
     String tasks = twoTasks(won);
     for (Round next : won.instance.rounds(won.proposer)) {
       if (tasks.isEmpty() && next.began > won.began && next.began < shows) {
-        return " It had begun ballot %d as well (event %d): each round needs its own proposal."
-            .formatted(next.ballot, next.began);
+        return " It had begun ballot %d as well (event %d).".formatted(next.ballot, next.began);
       }
     }
     return tasks;

@@ -216,7 +216,7 @@ abstract class Monitor {
   final String twoTasks(Round round) {
     for (Round rival : round.instance.rounds(round.proposer)) {
       if (rival != round && rival.overlaps(round)) {
-        return " Two tasks of %s work on instance %d at the same time, with ballots %d and %d: each needs its own proposal."
+        return " %s had two rounds in progress for instance %d, with ballots %d and %d."
             .formatted(
                 name(round.proposer),
                 round.instance.seq,

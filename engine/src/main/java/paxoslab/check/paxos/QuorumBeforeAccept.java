@@ -75,7 +75,7 @@ final class QuorumBeforeAccept extends Monitor {
       cause = Cause.HALF_COUNTED;
     }
     String text =
-        "%s sends accept %d for instance %d, but %s promised ballot %2$d to it; a majority is %d of %d."
+        "%s sends accept %d for instance %d, but has promises for ballot %2$d from %s; a majority is %d of %d."
             .formatted(
                 name(send.from()),
                 round.ballot,

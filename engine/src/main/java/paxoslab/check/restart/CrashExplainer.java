@@ -9,8 +9,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.api.AcceptReply;
-import paxoslab.api.PrepareReply;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Step;
@@ -151,12 +149,12 @@ public final class CrashExplainer {
     }
     if (own.stream().noneMatch(write -> write.id() < said.id())) {
       String text =
-          " In between, %s crashed. %s wasn't on disk when it %s."
-              .formatted(who, what(said), spoke(said));
+          " In between, %s crashed. It had %s without a new write to its disk."
+              .formatted(who, spoke(said));
       Finding unwritten = finding.because(Cause.UNWRITTEN.id());
       List<Step> steps =
           List.of(
-              new Step(said.id(), who + " hadn't saved that", "saves nothing"),
+              new Step(said.id(), who + " wrote nothing new to its disk", "saves nothing"),
               new Step(crash, who + " crashed"));
       return blame(said, with(unwritten, text, steps, said.at(), said.id(), crash, back.id()));
     }
@@ -183,17 +181,25 @@ public final class CrashExplainer {
    */
   private static Finding writtenLate(
       Finding finding, String who, TraceEvent said, Disk write, int crash) {
-    String what = write.op() == DiskOp.WRITE ? "new record" : "deletion of";
+    String what = write.op() == DiskOp.WRITE ? "write of" : "deletion of";
     String sentence = finding.text().endsWith(".") ? finding.text() : finding.text() + '.';
-    boolean causeFirst = finding.law() != null && said instanceof Reply;
+    // A write that came after the message may have nothing to do with it.
+    boolean pending = write.id() < said.id();
+    boolean causeFirst = finding.law() != null && said instanceof Reply && pending;
     String early = who + " replied before its disk had synced";
     Finding explained =
         finding.extended(
             causeFirst
                 ? "%s, and a crash undid the %s \"%s\". Then %s"
                     .formatted(early, what, write.name(), sentence)
-                : "%s In between, %s crashed, and its disk lost the %s \"%s\": %2$s had %s before syncing its disk."
-                    .formatted(sentence, who, what, write.name(), spoke(said)),
+                : "%s In between, %s crashed, and its disk lost the %s \"%s\": %2$s had %s before %s."
+                    .formatted(
+                        sentence,
+                        who,
+                        what,
+                        write.name(),
+                        spoke(said),
+                        pending ? "syncing its disk" : "making that change"),
             new Step(
                 said.id(),
                 who + " didn't wait for its disk",
@@ -203,7 +209,7 @@ public final class CrashExplainer {
   }
 
   private static String spoke(TraceEvent said) {
-    return said instanceof Reply ? "replied" : "sent that";
+    return said instanceof Reply ? "replied" : "sent that request";
   }
 
   /** The writes and deletions of a peer after an event and before it came back. */
@@ -211,14 +217,6 @@ public final class CrashExplainer {
     return writes.stream()
         .filter(write -> write.peer() == peer && write.id() > after && write.id() < back.id())
         .toList();
-  }
-
-  /** The words of a message; its sender may have written other things before it. */
-  private static String what(TraceEvent said) {
-    Record answer = said instanceof Reply reply ? reply.msg() : null;
-    return answer instanceof AcceptReply
-        ? "Its acceptance"
-        : answer instanceof PrepareReply ? "Its promise" : "What it said";
   }
 
   /**
@@ -307,7 +305,7 @@ public final class CrashExplainer {
         said instanceof Reply reply
             ? "replied to "
                 + (reply.to() == reply.from() ? "itself" : header.nodes().get(reply.to()).name())
-            : "sent that";
+            : "sent that request";
     String text =
         " In between, %s crashed. When it %s, its disk said%s: %s."
             .formatted(who, spoke, alone ? "" : " in " + last.name(), Brief.parts(last.value()));

@@ -168,7 +168,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
     if (again.isPresent()) {
       return again;
     } else if (done != null) {
-      String text = "%s called done(%d), but its local state lacks what instance %d had chosen: %s";
+      String text = "%s called done(%d), but its reply lacks what instance %d had chosen: %s";
       text = text.formatted(store.server(answer), done.seq(), lost.seq(), write);
       return told(finding, done, text, Cause.WRITE_LOST, lost.decision);
     } else if (read.decisions.isEmpty() && log.isAtOnce(answer)) {
@@ -279,7 +279,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
   /** The finding with its reason before it, and with the event that shows this reason. */
   static Optional<Finding> told(
       Finding finding, TraceEvent shows, String reason, Cause cause, TraceEvent... more) {
-    String text = "%s. So %s".formatted(reason, finding.text());
+    String text = "%s. Then %s".formatted(reason, finding.text());
     return Optional.of(
         shownAt(
             shows,

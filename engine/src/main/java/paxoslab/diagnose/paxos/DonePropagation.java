@@ -96,7 +96,7 @@ public final class DonePropagation {
     }
     Deliver last = heard.stream().max(Comparator.comparingInt(Deliver::id)).orElseThrow();
     String text =
-        "%s has heard from every other peer that it is done up to %d, the last time at event %d"
+        "every other peer has told %s that it is done up to %d, the last one at event %d"
             .formatted(name, seq, last.id());
     return Diagnosis.of(Cause.DONE_UNUSED, text, peer, answeredAt(last), heard.stream());
   }

@@ -105,9 +105,7 @@ public final class Duel {
       return Optional.empty();
     }
     String text =
-        ("%s keep preempting each other (a livelock): %,d rounds were rejected because"
-                + " another proposer had prepared a higher ballot. Back off for a random time that"
-                + " grows after each rejection")
+        ("%s keep preempting each other (a livelock): %,d rounds were rejected after another proposer had prepared a higher ballot")
             .formatted(Names.listed(losers), ballots.size());
     Stream<TraceEvent> evidence = Stream.of(lastOvertaker, lastRefusal);
     return Optional.of(

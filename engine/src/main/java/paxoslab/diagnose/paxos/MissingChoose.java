@@ -62,7 +62,7 @@ public final class MissingChoose {
       if (times > 1 && own.get(first).to() != peer) {
         Send last = own.get(own.size() - 1);
         String text =
-            "%s learned the decision, but keeps sending choose to %s, which doesn't reply (%d"
+            "%s learned the decision, but keeps sending choose to %s, and gets no reply (%d"
                 + " times since %s); meanwhile it sends none to %s";
         String since = VirtualTime.of(own.get(first).t());
         text = text.formatted(log.name(teller), log.name(last.to()), times, since, log.name(peer));

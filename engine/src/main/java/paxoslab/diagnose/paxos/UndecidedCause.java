@@ -95,7 +95,7 @@ public record UndecidedCause(InstanceLog log) {
     Phase phase = current.latest();
     boolean many = all.size() > FailedRounds.ALIKE;
     if (!many && log.isMajority(phase) && log.isPast(phase.wonAt(log.majority()))) {
-      String text = "%s has had a majority for %s %d since %s (%s), but still waits";
+      String text = "%s has had a majority for %s %d since %s (%s), but has sent no accept";
       String since = VirtualTime.of(phase.wonAt(log.majority()));
       text = text.formatted(who, phase, current.ballot, since, phase.outcome(log));
       return current.diagnosis(Cause.MAJORITY_WAITS, text, phase.last());

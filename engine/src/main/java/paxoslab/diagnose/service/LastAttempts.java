@@ -34,9 +34,9 @@ public final class LastAttempts {
     ANSWERED("answered in time"),
     REJECTED("rejected"),
     LATE("answered after the timeout"),
-    REPLY_LOST("answered with a reply that was lost"),
+    REPLY_LOST("answered with a reply that didn't arrive"),
     UNANSWERED("delivered but not answered"),
-    UNDELIVERED("never delivered");
+    UNDELIVERED("not delivered");
 
     final String words;
 
@@ -59,8 +59,8 @@ public final class LastAttempts {
   private LastAttempts() {}
 
   /**
-   * A sentence such as {@code The last 50 finished calls of c0: 30 GetArgs rejected and 20 GetArgs
-   * answered after the timeout.} Empty unless at least two calls have ended.
+   * A sentence such as {@code Outcomes of c0's last 50 completed RPCs: 30 GetArgs rejected and 20
+   * GetArgs answered after the timeout.} Empty unless at least two calls have ended.
    *
    * @param client its index among the nodes
    */
@@ -125,7 +125,7 @@ public final class LastAttempts {
     return last.size() < 2
         ? Optional.empty()
         : Optional.of(
-            "The last %d finished calls of %s: %s."
-                .formatted(last.size(), client, Names.listed(parts)));
+            "Outcomes of %s's last %d completed RPCs: %s."
+                .formatted(client, last.size(), Names.listed(parts)));
   }
 }

@@ -135,11 +135,11 @@ public final class RefusedOperation {
     Reply last = refusals.values().stream().max(Comparator.comparingInt(Reply::id)).orElseThrow();
     Stream<TraceEvent> proof = Stream.of(call, requests.get(last.rpc()), last);
     if (!tied.isEmpty()) {
-      String text = Names.listed(tied) + " wait for each other";
+      String text = "servers reject each other's requests for " + Names.listed(tied);
       return Diagnosis.of(Cause.SERVER_REFUSES, text, last.from(), last.at(), proof).headed(text);
     }
     List<String> who = refusals.keySet().stream().map(this::name).toList();
-    String text = "%s rejected it, %d times in all".formatted(Names.listed(who), count);
+    String text = "%s rejected its requests %d times".formatted(Names.listed(who), count);
     boolean couldAskOthers =
         !hasOtherAnswers && asked.size() < header.peers() && refusals.keySet().containsAll(asked);
     return couldAskOthers
@@ -154,7 +154,7 @@ public final class RefusedOperation {
                 "%s asks only %s, without success".formatted(name(call.peer()), Names.listed(who)))
         : Diagnosis.of(Cause.SERVER_REFUSES, text, last.from(), last.at(), proof)
             .headed(
-                "%s rejected %s's %s, %d times in all"
+                "%s rejected %s's %s %d times"
                     .formatted(Names.listed(who), name(call.peer()), call.op(), count));
   }
 

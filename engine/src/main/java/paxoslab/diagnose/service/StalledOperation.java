@@ -168,7 +168,7 @@ public final class StalledOperation {
   }
 
   private Diagnosis waits(String who, Call start, Result passed) {
-    String text = "%s waits for instance %d, which is FORGOTTEN there since %s";
+    String text = "%s had started instance %d, which has been FORGOTTEN there since %s";
     return Diagnosis.of(
         Cause.SERVER_FORGOT,
         text.formatted(who, start.seq(), VirtualTime.of(passed.t())),
@@ -264,12 +264,13 @@ public final class StalledOperation {
           start,
           known);
     } else if (elsewhere != null) {
-      String text = "%s still waits for %s although it was decided at %s";
+      String text = "%s hasn't learned the decision of %s although another server knew it at %s";
       text = text.formatted(who, last, VirtualTime.of(elsewhere.t()));
       return diagnosis(Cause.SERVER_BEHIND, text, server, start, elsewhere);
     }
     String alone = network.alone(server);
-    String text = "%s waits for %s but no server knows a decision%s".formatted(who, last, alone);
+    String text =
+        "%s has no decision for %s nor has any other server%s".formatted(who, last, alone);
     Optional<Diagnosis> rivals =
         alone.isEmpty()
             ? RivalProposers.in(events, server, seq -> seq == start.seq(), this::name)

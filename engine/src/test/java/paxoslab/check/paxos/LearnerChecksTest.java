@@ -93,7 +93,7 @@ class LearnerChecksTest {
     Finding earned = only("choose-earned");
     assertThat(earned.text())
         .endsWith(
-            "a majority is 2 of 3. p0's yes was counted twice (events %d and %d)."
+            "a majority is 2 of 3. p0 had replied ok twice (events %d and %d)."
                 .formatted(first, run.last() - 2));
     assertThat(earned.cause()).isEqualTo(Cause.COUNTED_TWICE.id());
     assertThat(earned.evidence()).containsExactly(first + 1, run.last() - 1, run.last());
@@ -140,7 +140,7 @@ class LearnerChecksTest {
     run.sendChoose(0, 1, "a");
     Finding found = only("choose-earned");
     assertThat(found.text())
-        .containsPattern("p2's yes at event \\d+ was to prepare 3, not to accept");
+        .containsPattern("p2's ok at event \\d+ was the reply to prepare 3, not to accept");
     assertThat(found.cause()).isEqualTo(Cause.MISCOUNTED.id());
   }
 

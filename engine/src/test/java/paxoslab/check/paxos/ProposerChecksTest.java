@@ -32,7 +32,7 @@ class ProposerChecksTest {
     Finding finding = only("quorum-before-accept");
     assertThat(finding.text())
         .isEqualTo(
-            "p0 sends accept 3 for instance 0, but only 1 peer promised ballot 3 to it;"
+            "p0 sends accept 3 for instance 0, but has promises for ballot 3 from only 1 peer;"
                 + " a majority is 2 of 3.");
     assertThat(finding.evidence()).containsExactly(5, 6);
     assertThat(finding.where()).isEqualTo("PaxosPeer.java:10");
@@ -56,7 +56,7 @@ class ProposerChecksTest {
   @Test
   void promisesOfAnEarlierRoundDoNotCount() {
     run.prepare(0, 0, 3).prepare(0, 1, 3).prepare(0, 0, 4).sendAccept(0, 1, 4, "a");
-    assertThat(only("quorum-before-accept").text()).contains("only 1 peer promised ballot 4");
+    assertThat(only("quorum-before-accept").text()).contains("ballot 4 from only 1 peer");
   }
 
   @Test
@@ -69,7 +69,8 @@ class ProposerChecksTest {
         .receive(slow)
         .sendAccept(0, 1, 4, "a");
     Finding finding = only("quorum-before-accept");
-    assertThat(finding.text()).endsWith("p2's yes at event 13 was to prepare 3, not to prepare 4.");
+    assertThat(finding.text())
+        .endsWith("p2's ok at event 13 was the reply to prepare 3, not to prepare 4.");
     assertThat(finding.evidence()).contains(13);
   }
 
@@ -178,7 +179,7 @@ class ProposerChecksTest {
     Finding finding = only("quorum-before-accept");
     assertThat(finding.text())
         .endsWith(
-            "a majority is 2 of 3. p0's yes was counted twice (events %d and %d)."
+            "a majority is 2 of 3. p0 had replied ok twice (events %d and %d)."
                 .formatted(first, run.last() - 2));
     assertThat(finding.cause()).isEqualTo(Cause.COUNTED_TWICE.id());
   }
@@ -193,9 +194,7 @@ class ProposerChecksTest {
 
     Finding finding = only("one-value-per-ballot");
     assertThat(finding.text())
-        .endsWith(
-            " Two tasks of p0 work on instance 0 at the same time, with ballots 3 and 6: each needs"
-                + " its own proposal.");
+        .endsWith(" p0 had two rounds in progress for instance 0, with ballots 3 and 6.");
     assertThat(finding.cause()).isEqualTo(Cause.SHARED_PROPOSAL.id());
   }
 

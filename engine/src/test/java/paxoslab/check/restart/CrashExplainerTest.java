@@ -84,8 +84,7 @@ class CrashExplainerTest {
                 + " ballots/0 = \"record\".");
     assertThat(found.evidence()).contains(write);
     assertThat(found.cause()).isEqualTo(Cause.HALF_WRITTEN.id());
-    assertThat(Verdict.of(found, run.trace()))
-        .isEqualTo("p1 crashed between two writes that belong together");
+    assertThat(Verdict.of(found, run.trace())).isEqualTo("p1 reported what it hadn't accepted");
   }
 
   @Test
@@ -141,7 +140,7 @@ class CrashExplainerTest {
     Finding found = forgotten(run);
 
     assertThat(found.text())
-        .endsWith("In between, p1 crashed. Its acceptance wasn't on disk when it replied.");
+        .endsWith("In between, p1 crashed. It had replied without a new write to its disk.");
     assertThat(found.cause()).isEqualTo(Cause.UNWRITTEN.id());
   }
 

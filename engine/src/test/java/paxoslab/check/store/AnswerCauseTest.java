@@ -44,7 +44,7 @@ class AnswerCauseTest {
 
     expect(
         "answers-another",
-        "s1 answered c1's get(k) #2 when instance 1 had chosen c0's append(k, \"(b)\") #2. So",
+        "s1 answered c1's get(k) #2 when instance 1 had chosen c0's append(k, \"(b)\") #2. Then",
         "Apply.java:9");
   }
 
@@ -61,7 +61,7 @@ class AnswerCauseTest {
     expect(
         "repeated-read",
         "c1's get(k) #1 was chosen in instances 2 and 4, and s1 returned \"\" when it was"
-            + " retried. So",
+            + " retried. Then",
         "Apply.java:9");
   }
 
@@ -77,7 +77,7 @@ class AnswerCauseTest {
     expect(
         "append-as-put",
         "Asked for c1's append(k, \"(b)\") #1, s1 proposed to put \"(b)\", which wiped out"
-            + " \"(a)\". So",
+            + " \"(a)\". Then",
         "KvServer.java:5");
   }
 
@@ -88,8 +88,8 @@ class AnswerCauseTest {
 
     expect(
         "write-lost",
-        "s0 called done(0), but its local state lacks what instance 0 had chosen: c0's append(k,"
-            + " \"(a)\") #1. So",
+        "s0 called done(0), but its reply lacks what instance 0 had chosen: c0's append(k,"
+            + " \"(a)\") #1. Then",
         "Apply.java:9");
   }
 
@@ -107,7 +107,7 @@ class AnswerCauseTest {
     expect(
         "server-done-early",
         "s1 called done(0) before it had learned what instance 0 chose: c0's append(k, \"(a)\")"
-            + " #1. So",
+            + " #1. Then",
         "Apply.java:9");
   }
 
@@ -123,7 +123,7 @@ class AnswerCauseTest {
     expect(
         "applied-again",
         "s0 let c0's put(k, \"(a)\") #1 take effect again, after c1's put(k, \"(b)\") #1: instances"
-            + " 0 and 3 had chosen it. So",
+            + " 0 and 3 had chosen it. Then",
         "Apply.java:9");
   }
 
@@ -145,7 +145,7 @@ class AnswerCauseTest {
     expect(
         "local-read",
         "s1 answered c1's get(k) #1 from its local state, which lacked instance 0: c0's"
-            + " append(k, \"(a)\") #1. So",
+            + " append(k, \"(a)\") #1. Then",
         "KvServer.java:5");
   }
 
@@ -178,7 +178,7 @@ class AnswerCauseTest {
     expect(
         "local-read",
         "s1 answered c0's get(k) #2 from its local state, which lacked instance 1: c0's"
-            + " append(k, \"(a)\") #1. So get(k) returned \"(p)(a)\"",
+            + " append(k, \"(a)\") #1. Then get(k) returned \"(p)(a)\"",
         "KvServer.java:5");
   }
 
@@ -195,7 +195,7 @@ class AnswerCauseTest {
     expect(
         "read-too-soon",
         "s1 answered c1's get(k) #1, which instance 1 had chosen, without instance 0: c0's"
-            + " append(k, \"(a)\") #1. So",
+            + " append(k, \"(a)\") #1. Then",
         "KvServer.java:5");
   }
 

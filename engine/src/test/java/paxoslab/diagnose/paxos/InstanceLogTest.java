@@ -313,7 +313,7 @@ class InstanceLogTest {
     chosen(1);
     expect(
         Cause.CHOOSE_BLOCKED,
-        "p0 learned the decision, but keeps sending choose to p1, which doesn't reply (5 times"
+        "p0 learned the decision, but keeps sending choose to p1, and gets no reply (5 times"
             + " since 600 ms); meanwhile it sends none to p2");
   }
 

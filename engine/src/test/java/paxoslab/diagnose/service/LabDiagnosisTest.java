@@ -69,7 +69,7 @@ class LabDiagnosisTest {
 
     assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow())
         .contains(
-            "last 3 finished calls of c0", "1 Any rejected", "2 Any answered after the timeout")
+            "c0's last 3 completed RPCs", "1 Any rejected", "2 Any answered after the timeout")
         .doesNotContain("lost");
   }
 
@@ -81,7 +81,7 @@ class LabDiagnosisTest {
     asks(0, false);
     Diagnosis why = RefusedOperation.in(events, CLIENT, HEADER).orElseThrow();
     assertThat(why.cause()).isEqualTo(Cause.SERVER_REFUSES);
-    assertThat(why.text()).isEqualTo("g1a rejected it, 2 times in all");
+    assertThat(why.text()).isEqualTo("g1a rejected its requests 2 times");
     assertThat(why.where()).isEqualTo("Server:7");
   }
 
@@ -94,11 +94,12 @@ class LabDiagnosisTest {
       asks(0, false);
       asks(other, 1, false);
     }
-    assertThat(refused()).isEqualTo("g1a rejected it, 2 times in all, and c0 asks nobody else");
+    assertThat(refused()).isEqualTo("g1a rejected its requests 2 times, and c0 asks nobody else");
 
     asks(CLIENT, 0, 1, false);
     asks(other, 1, 0, false);
-    assertThat(refused()).isEqualTo("c0's swap and c1's swap wait for each other");
+    assertThat(refused())
+        .isEqualTo("servers reject each other's requests for c0's swap and c1's swap");
   }
 
   private String refused() {
@@ -142,7 +143,7 @@ class LabDiagnosisTest {
     asks(1, false);
     Diagnosis why = RefusedOperation.in(events, CLIENT, HEADER).orElseThrow();
     assertThat(why.peer()).isEqualTo(CLIENT);
-    assertThat(why.text()).isEqualTo("g1b rejected it, 2 times in all, and c0 asks nobody else");
+    assertThat(why.text()).isEqualTo("g1b rejected its requests 2 times, and c0 asks nobody else");
   }
 
   @Test
@@ -152,7 +153,7 @@ class LabDiagnosisTest {
     asks(0, false);
     Diagnosis why = RefusedOperation.in(events, CLIENT, HEADER).orElseThrow();
     assertThat(why.cause()).isEqualTo(Cause.SERVER_REFUSES);
-    assertThat(why.text()).isEqualTo("g1a and g1b rejected it, 2 times in all");
+    assertThat(why.text()).isEqualTo("g1a and g1b rejected its requests 2 times");
   }
 
   @Test

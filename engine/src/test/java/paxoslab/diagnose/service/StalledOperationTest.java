@@ -53,8 +53,7 @@ class StalledOperationTest {
             why -> {
               assertThat(why.text())
                   .isEqualTo(
-                      "c0 asks only s0; s0 waits for instance 4, the last one that it started, but"
-                          + " no server knows a decision: since the partition at 100 ms it reaches"
+                      "c0 asks only s0; s0 has no decision for instance 4, the last one that it started, nor has any other server: since the partition at 100 ms it reaches"
                           + " only 1 of 3 servers, itself included");
               assertThat(why.peer()).isZero();
               assertThat(why.evidence()).contains(0, started);
@@ -72,7 +71,7 @@ class StalledOperationTest {
 
     expect(
         Cause.SERVER_UNDECIDED,
-        "s0 waits for instance 4, the last one that it started, but no server knows a decision");
+        "s0 has no decision for instance 4, the last one that it started, nor has any other server");
   }
 
   @Test
@@ -106,7 +105,7 @@ class StalledOperationTest {
     asks(0);
     expect(
         Cause.SERVER_BEHIND,
-        "s1 still waits for instance 4, the last one that it started, although it was decided at"
+        "s1 hasn't learned the decision of instance 4, the last one that it started, although another server knew it at"
             + " 1.2 s");
 
     status(1, 4, Fate.CHOSEN);

@@ -1,0 +1,56 @@
+package paxoslab.diagnose;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import paxoslab.rules.HostRules;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+
+/** Selects the events that a report lists when the whole run is too long. */
+final class KeyEvents {
+  private static final int MOST_EVIDENCE = 12;
+  private static final int MOST_CRASHES = 4;
+
+  private KeyEvents() {}
+
+  /** Some of the evidence, and the crashes and restarts of its nodes meanwhile, in order. */
+  static List<TraceEvent> of(Finding finding, List<TraceEvent> evidence, Trace trace) {
+    return Stream.concat(fitting(finding, evidence), crashes(finding, evidence, trace))
+        .distinct()
+        .sorted(Comparator.comparingInt(TraceEvent::id))
+        .toList();
+  }
+
+  /** Retries go first, then the middle: both ends show how it began and what went wrong. */
+  private static Stream<TraceEvent> fitting(Finding finding, List<TraceEvent> evidence) {
+    int last = evidence.size() - 1;
+    return evidence.stream()
+        .sorted(
+            Comparator.comparing(
+                    (TraceEvent event) ->
+                        event.id() != finding.at() && !finding.marks().contains(event.id()))
+                .thenComparing(event -> event instanceof TraceEvent.Send)
+                .thenComparing(
+                    event -> Math.min(evidence.indexOf(event), last - evidence.indexOf(event))))
+        .limit(MOST_EVIDENCE);
+  }
+
+  private static Stream<TraceEvent> crashes(
+      Finding finding, List<TraceEvent> evidence, Trace trace) {
+    Set<Integer> nodes = new HashSet<>();
+    evidence.forEach(event -> nodes.add(event.peer()));
+    // An exception has no earlier evidence, but the node's fields date from its last restart.
+    boolean throwing = finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
+    int first = throwing || evidence.isEmpty() ? TraceEvent.NONE : evidence.get(0).id();
+    List<TraceEvent> all =
+        trace.events().stream()
+            .filter(e -> e instanceof TraceEvent.Kill || e instanceof TraceEvent.Restart)
+            .filter(e -> nodes.contains(e.peer()) && e.id() > first && e.id() < finding.at())
+            .toList();
+    return all.stream().skip(Math.max(0, all.size() - (throwing ? 1 : MOST_CRASHES)));
+  }
+}

@@ -1,0 +1,37 @@
+package paxoslab.history;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * An old value comes back if its write takes effect again, and also if a later write is lost.
+ * Clients' results can't tell these apart, so a report has to name both.
+ */
+final class LostWrite {
+  /** Each candidate costs two searches. */
+  private static final int MOST_CANDIDATES = 3;
+
+  private LostWrite() {}
+
+  /**
+   * A write between a retried operation and a wrong result whose loss explains that result.
+   *
+   * @param history the operations called before the wrong result
+   * @param fits true for a linearizable history
+   */
+  static Optional<Operation> between(
+      Operation retried, Operation wrong, History history, Predicate<List<Operation>> fits) {
+    List<Operation> all = history.operations();
+    return all.stream()
+        .filter(one -> one.begin() > retried.begin() && one.end() < wrong.begin())
+        .filter(one -> history.model().effect(one) != Model.Effect.READS)
+        .sorted(Comparator.comparing(Operation::begin).reversed())
+        .limit(MOST_CANDIDATES)
+        .filter(one -> fits.test(all.stream().filter(other -> !other.equals(one)).toList()))
+        // Otherwise only its result is in the way, and not its effect.
+        .filter(one -> !fits.test(all.stream().map(o -> o.equals(one) ? o.unheard() : o).toList()))
+        .findFirst();
+  }
+}

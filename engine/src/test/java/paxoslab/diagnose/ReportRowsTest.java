@@ -1,0 +1,86 @@
+package paxoslab.diagnose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import paxoslab.api.PrepareReply;
+import paxoslab.check.TraceBuilder;
+import paxoslab.rules.HostRules;
+import paxoslab.rules.LabRules;
+import paxoslab.rules.RuleEntry;
+import paxoslab.rules.Rules;
+import paxoslab.trace.Finding;
+
+/** A report's rows and labels claim no more than the trace shows. */
+class ReportRowsTest {
+  private static final Heading HEADING = new Heading("X01", "A test", "0 / 5", 1);
+
+  private final TraceBuilder run = TraceBuilder.peers(3);
+
+  private Explanation explained(RuleEntry rule, String text, List<Integer> evidence) {
+    Finding finding = Finding.of(rule, text).at(run.last(), 1).shownBy(evidence, "Peer.java:7");
+    return Explanation.of(finding, run.trace(), HEADING);
+  }
+
+  @Test
+  void requestComesBeforeTheRequestsThatItsHandlerSent() {
+    int outer = run.sendPrepare(0, 1, 3);
+    int arrival = run.deliver(outer).last();
+    run.prepare(1, 2, 4).reply(outer, new PrepareReply(true, 3, -1, null));
+
+    List<Step> rows = explained(Rules.LESSON, "Broken.", List.of()).withWholeStory().story();
+
+    assertThat(rows).extracting(Step::who).containsExactly("p0 → p1", "p1 → p2", "p0 ← p1");
+    assertThat(rows.get(0).id()).isEqualTo(arrival);
+  }
+
+  @Test
+  void replyThatCameTooLateIsNotCalledLost() {
+    int prepare = run.sendPrepare(0, 1, 3);
+    run.deliver(prepare).promise(prepare, -1, null).timeout(prepare).late(prepare);
+
+    assertThat(explained(Rules.LESSON, "Broken.", List.of()).withWholeStory().text())
+        .contains("too late")
+        .doesNotContain("lost");
+  }
+
+  @Test
+  void checkWithoutEvidenceMarksNoRow() {
+    run.prepare(0, 1, 3).tick(2);
+
+    Explanation told = explained(LabRules.SAVE_RESTORE, "Differs.", List.of()).withWholeStory();
+
+    assertThat(told.story())
+        .extracting(Step::who, Step::proves)
+        .containsExactly(tuple("p0 → p1", false));
+    assertThat(told.where()).endsWith("after event " + run.last());
+  }
+
+  @Test
+  void keyEventsIncludeTheCrashesOfTheirOwnNodes() {
+    int promise = run.prepare(0, 1, 5).last() - 1;
+    run.kill(2);
+    int crash = run.kill(1).last();
+    int restart = run.restart(1).last();
+    int accept = run.sendAccept(0, 1, 3, "a");
+    int accepted = run.deliver(accept).accepted(accept).last();
+
+    assertThat(explained(Rules.PROMISE_KEPT, "Broken.", List.of(promise, accepted)).story())
+        .extracting(Step::id)
+        .containsExactly(promise, crash, restart, accepted);
+  }
+
+  @Test
+  void hintsNoneHideTheLinesInASentence() {
+    run.tick(1);
+    String text = "p1 waits at Peer.run, Peer.java:12, and at Timer.java:3.";
+
+    assertThat(explained(HostRules.STUCK, text, List.of()).at(Hints.NONE).text())
+        .contains("p1 waits at")
+        .doesNotContain(".java", "Peer.run");
+    assertThat(Hints.RULE.permitted(HostRules.STUCK.id(), text)).isEqualTo(text);
+    assertThat(Hints.NONE.permitted(HostRules.REFUSED.id(), text)).isEqualTo(text);
+  }
+}

@@ -1,0 +1,66 @@
+package paxoslab.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import paxoslab.diagnose.Explanation;
+import paxoslab.diagnose.Heading;
+import paxoslab.junit.Nightly;
+import paxoslab.runner.SeedRun;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
+
+/** Different bugs look the same in messages, so a report must not assert one of them. */
+class ReportFactsTest {
+  @TempDir private Path folder;
+
+  private SeedRun mutated(String lab, String file, String code, String replacement, String test)
+      throws IOException {
+    String fault =
+        """
+        title: One line is changed
+        rule: lesson
+        severity: hard
+        lesson: %s
+        file: %s
+        --- find
+        %s
+        --- replace
+        %s
+        --- end
+        """
+            .formatted(test, file, code, replacement);
+    return FaultyRun.of(lab, Files.writeString(folder.resolve("own.fault"), fault), test, 1);
+  }
+
+  @Nightly
+  @Test
+  void followerThatOnlyComparesWronglyIsNotSaidToLoseAnEntry() throws IOException {
+    String check = "ok = hasEntry(args.prevLogIndex(), args.prevLogTerm());";
+    SeedRun run =
+        mutated("raft", "RaftServer.java", check, "ok = args.prevLogIndex() == 0;", "T09");
+
+    assertThat(run.failure().orElseThrow().rule()).isEqualTo("keeps-entries");
+    assertThat(run.failure().orElseThrow().text()).doesNotContain("lost", "deleted");
+  }
+
+  @Test
+  void repeatAfterAFailoverShowsTheFirstExecutionAndTheCrash() throws IOException {
+    String restore = "args.done().forEach(done -> latest.put(done.clientId(), done));";
+    SeedRun run = mutated("backup", "BankServer.java", restore, "{}", "V06");
+    Explanation told =
+        Explanation.of(run.failure().orElseThrow(), run.trace(), new Heading("V06", "", "", 1));
+    RunIndex index = new RunIndex(run.trace().events());
+
+    List<TraceEvent> rows =
+        told.story().stream().map(step -> index.event(step.id()).orElseThrow()).toList();
+
+    TraceEvent crash = RunIndex.all(rows, TraceEvent.Kill.class).findFirst().orElseThrow();
+    assertThat(rows).anyMatch(row -> row instanceof TraceEvent.Reply && row.peer() == crash.peer());
+  }
+}
