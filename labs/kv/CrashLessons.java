@@ -90,7 +90,7 @@ class CrashLessons {
       splitFrom = "J10",
       points = 3,
       seeds = 8,
-      title = "A majority alone recovers from random faults")
+      title = "A majority recovers from random faults")
   void swarm(@Servers(value = 1, clients = 3) Service<Store> store) {
     Swarm.of(store).withCrashes().play();
   }

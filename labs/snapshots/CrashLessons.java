@@ -85,7 +85,7 @@ class CrashLessons {
       splitFrom = "U10",
       points = 3,
       seeds = 21,
-      title = "A majority alone recovers from random faults")
+      title = "A majority recovers from random faults")
   void swarm(
       @Servers(
               value = 3,

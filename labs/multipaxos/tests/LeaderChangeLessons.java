@@ -25,7 +25,7 @@ import paxoslab.sim.Verdict;
 /** A new leader takes over the slots of earlier ones. */
 @Topic(value = "Leader changes", stage = 3)
 class LeaderChangeLessons {
-  @Lesson(id = "H08", points = 6, seeds = 5, title = "A deposed leader can't get a command chosen")
+  @Lesson(id = "H08", points = 6, seeds = 5, title = "A deposed leader gets nothing chosen")
   void deposed(@Servers(value = 3, clients = 3) Service<Appender> paxos) {
     complete(paxos, 0, 1);
     complete(paxos, 2, 1);
@@ -63,7 +63,7 @@ class LeaderChangeLessons {
     return accept.entries().stream().anyMatch(entry -> entry.command().text().equals(text));
   }
 
-  @Lesson(id = "H10", points = 8, seeds = 6, title = "A new leader merges promises and fills holes")
+  @Lesson(id = "H10", points = 8, seeds = 6, title = "A new leader merges promises, fills holes")
   void takeOver(@Servers(value = 5, clients = 1) Service<Appender> paxos) {
     // s3 led ballot 8 and s4 ballot 9. Each reached only some acceptors, and then failed.
     ScriptedFollower one =

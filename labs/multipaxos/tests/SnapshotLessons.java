@@ -107,11 +107,7 @@ class SnapshotLessons {
     complete(paxos, 0, 2);
   }
 
-  @Lesson(
-      id = "H19",
-      points = 3,
-      seeds = 6,
-      title = "Stale messages, and a crash during a snapshot")
+  @Lesson(id = "H19", points = 3, seeds = 6, title = "Stale messages; a crash during a snapshot")
   void staleMessages(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     List<Entry> log = entries(1, 10 + MANY);
     ScriptedLeaders script = new ScriptedLeaders(paxos);
@@ -168,11 +164,7 @@ class SnapshotLessons {
     return new Snapshot(lastSlot, state, List.of(new Result(9, lastSlot, state)));
   }
 
-  @Lesson(
-      id = "H20",
-      points = 3,
-      seeds = 2,
-      title = "A retry is detected after a snapshot and a restart")
+  @Lesson(id = "H20", points = 3, seeds = 2, title = "Retries after a snapshot and a restart")
   void retryAfterSnapshot(@Servers(value = 3, clients = 2) Service<Appender> paxos) {
     complete(paxos, 0, 1);
     paxos.rule(repliesTo(SubmitArgs.class).to(paxos.node("c0")).lost());

@@ -110,7 +110,7 @@ class DiskLessons {
       splitFrom = "T25",
       points = 3,
       seeds = 15,
-      title = "A majority alone recovers from random faults")
+      title = "A majority recovers from random faults")
   void swarm(
       @Servers(
               value = 3,

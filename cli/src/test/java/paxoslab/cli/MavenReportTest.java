@@ -110,7 +110,7 @@ class MavenReportTest {
     Events events = play(QuietPeer.with("Math.max(max, seq)", "seq + 1"));
 
     events.assertStatistics(s -> s.succeeded(1).failed(1));
-    assertThat(printed()).contains("FAIL  T02").contains("\n1  p0's max() was wrong");
+    assertThat(printed()).contains("FAIL  T02").contains("\n1  T02: p0's max() was wrong");
     assertThat(root.resolve("target/lab/T02-1.jsonl")).exists();
     assertThat(message(events)).contains("max()").hasLineCount(1);
   }
@@ -121,7 +121,7 @@ class MavenReportTest {
 
     play(QuietPeer.with("Math.max(max, seq)", "seq + 1"));
 
-    assertThat(printed()).contains("FAIL  T02").contains("\n1  p0's max() was wrong");
+    assertThat(printed()).contains("FAIL  T02").contains("\n1  T02: p0's max() was wrong");
   }
 
   static class OfAnotherLab {

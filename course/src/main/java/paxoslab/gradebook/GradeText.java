@@ -79,7 +79,8 @@ final class GradeText {
     if (failure == null) {
       return part.passed() ? "" : "not run";
     }
-    return CodeLines.located(failure.text(), failure.where(), hints);
+    return CodeLines.located(
+        hints.permitted(failure.rule(), failure.text()), failure.where(), hints);
   }
 
   /** As {@link #why}, with the whole block if this part reports it. */

@@ -35,7 +35,9 @@ record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
     StringBuilder out = new StringBuilder("<details><summary>");
     out.append("Bug ").append(number).append(": ").append(mistake.cost());
     out.append("</summary>\n<div class=\"mistake\" id=\"mistake-").append(number).append("\">\n");
-    out.append("<p><strong>").append(Html.text(failure.text())).append("</strong></p>\n");
+    out.append("<p><strong>")
+        .append(Html.text(hints.permitted(failure.rule(), failure.text())))
+        .append("</strong></p>\n");
     if (hints != Hints.NONE) {
       GradedPart graded = grade.result().graded();
       String law = failure.law();

@@ -89,6 +89,6 @@ class GradesCsvTest {
             "Participant 17", "'=1+1", "a@example.edu", "Submitted for grading", "4.5", "20")
         .as("a comment is the student's to read, and two parts are not")
         .endsWith(
-            "<p>Paxos Lab: \u201c1 bug costs 10 of 12 points in 2 tests; 1 day late\u201d</p>");
+            "<p>Paxos Lab: \u201c1 problem costs 10 of 12 points in 2 tests; 1 day late\u201d</p>");
   }
 }

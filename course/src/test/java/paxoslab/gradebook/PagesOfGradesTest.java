@@ -83,7 +83,7 @@ class PagesOfGradesTest {
 
     assertThat(page("students", NAME))
         .contains("More is shown after Wednesday 7 October 2026, 00:00 (UTC+02:00)")
-        .contains("<h1>2 of 12 points</h1>", "1 bug costs 10 of 12 points in 2 tests.")
+        .contains("<h1>2 of 12 points</h1>", "1 problem costs 10 of 12 points in 2 tests.")
         .doesNotContain("HIDDEN-TEXT", "secret seeds", "of 20 points", "2 problems", "mistake-2");
     assertThat(page("staff", NAME)).contains("HIDDEN-TEXT", "<h1>5 of 20 points</h1>");
   }
@@ -154,7 +154,7 @@ class PagesOfGradesTest {
         .write(Set.of(ExportFormat.HTML), List.of(Graded.grade(Graded.alike(NAME), rubric, null)));
 
     assertThat(page("students", NAME))
-        .contains("1 bug costs 10 of 10 points in 2 tests.", "It failed B06, B07.")
+        .contains("1 problem costs 10 of 10 points in 2 tests.", "It failed B06, B07.")
         .contains("To run it: <code>./lab test --only B06 --seed 2</code>")
         .doesNotContain("HIDDEN-TEXT", "B05");
   }

@@ -77,7 +77,7 @@ class PlatformResultsTest {
     String output = json(forms.gradescope(GRADE)).get("output").getAsString();
 
     assertThat(output)
-        .startsWith("1 bug costs 10 of 12 points in 2 tests.\n\n1  seen")
+        .startsWith("1 problem costs 10 of 12 points in 2 tests.\n\n1  seen")
         .contains("\n   PaxosPeer.java:88, 10 points, 2 tests\n");
     assertThat(forms.autolab(GRADE)).startsWith(output);
   }

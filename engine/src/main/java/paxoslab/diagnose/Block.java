@@ -165,6 +165,13 @@ record Block(Explanation told) {
         message = parts.get(parts.size() - 1);
       }
       String start = head + pad(message, what) + MARGIN;
+      if (start.length() + step.outcome().length() > STORY_TEXT
+          && (last || step.proves())
+          && !step.outcome().isEmpty()) {
+        // The outcome is the evidence, so it must not be cut.
+        lines.add(start);
+        start = " ".repeat(head.length()) + MARGIN;
+      }
       if (last) {
         String pointer = told.pointer().isEmpty() ? "" : "   ← " + told.pointer();
         add(lines, start + pad(step.outcome(), outcome), pointer, step);

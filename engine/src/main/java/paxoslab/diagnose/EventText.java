@@ -30,26 +30,36 @@ public final class EventText {
   final TraceIndex index;
   private final Function<@Nullable Value, String> values;
 
-  /** Words for the events of this trace. */
+  /**
+   * False for the visualizer's captions, which saved scripts select events by, and so can't change.
+   */
+  private final boolean inReport;
+
+  /** Words for the events of this trace, as reports have them. */
   public EventText(TraceIndex index) {
-    this(index, Brief::of);
+    this(index, Brief::of, true);
   }
 
   /**
-   * The same with words of their own for values.
+   * Words for captions.
    *
    * @param values tells a value, or that there is none
    */
   public EventText(TraceIndex index, Function<@Nullable Value, String> values) {
+    this(index, values, false);
+  }
+
+  private EventText(TraceIndex index, Function<@Nullable Value, String> values, boolean inReport) {
     this.index = index;
     this.values = values;
+    this.inReport = inReport;
   }
 
   /** The event as a sentence without a full stop: {@code p1 promises ballot 3 to p0; …}. */
   public String sentence(TraceEvent event) {
     String who = name(event.peer());
     if (event instanceof Send s) {
-      String request = request(s.msg());
+      String request = label(s, " #");
       String to = s.to() == s.from() ? "itself" : name(s.to());
       return request.endsWith("?")
           ? "%s asks %s: %s".formatted(who, to, request)
@@ -59,7 +69,7 @@ public final class EventText {
     } else if (event instanceof Reply r) {
       return who + replied(r);
     } else if (event instanceof TraceEvent.DeliverReply d) {
-      String outcome = index.reply(event).map(this::outcome).orElse("unknown");
+      String outcome = index.reply(event).map(this::label).orElse("unknown");
       return "%s gets %s's reply to %s: %s"
           .formatted(who, name(d.from()), requestOf(event), outcome);
     } else if (event instanceof TraceEvent.Drop d) {
@@ -100,9 +110,10 @@ public final class EventText {
           ? "%s's %s %s".formatted(who, r.op(), answer(r))
           : "%s returns %s = %s".formatted(who, asked(r), answer(r));
     } else if (event instanceof TraceEvent.Timer) {
-      return who + "'s timer ends";
+      return inReport ? "a sleep or timeout ends at " + who : who + "'s timer ends";
     } else if (event instanceof TraceEvent.Partition cut) {
-      return "the network is cut: " + index.groups(cut.groups());
+      return (inReport ? "the network is partitioned: " : "the network is cut: ")
+          + index.groups(cut.groups());
     } else if (event instanceof TraceEvent.Heal) {
       return "the network is healed";
     } else if (event instanceof TraceEvent.Deaf d) {
@@ -123,7 +134,8 @@ public final class EventText {
 
   private String onDisk(TraceEvent.Disk d) {
     return switch (d.op()) {
-      case WRITE -> " writes %s = %s".formatted(d.name(), kept(d.value()));
+      case WRITE ->
+          " writes %s%s = %s".formatted(inReport ? "to its disk: " : "", d.name(), kept(d.value()));
       case DELETE -> " deletes %s from its disk".formatted(d.name());
       case SYNC -> " waits for its disk";
       case SYNCED -> "'s disk has synced";
@@ -136,6 +148,14 @@ public final class EventText {
 
   private String kept(@Nullable Value value) {
     return value instanceof Value.Struct ? Brief.parts(value) : values.apply(value);
+  }
+
+  private String label(Send send, String instance) {
+    return inReport ? Step.label(send, this) : request(send.msg(), instance);
+  }
+
+  private String label(Reply reply) {
+    return inReport ? Step.label(reply, this) : outcome(reply);
   }
 
   /** A request in a few words: {@code accept 3 "a"}, with its instance unless that is 0. */
@@ -187,7 +207,7 @@ public final class EventText {
     } else if (r.msg() instanceof AcceptReply a) {
       return a.ok() ? accepted(r) : refuses(request, a.n());
     } else if (StoreText.isReply(r.msg())) {
-      return " answers %s: %s".formatted(request, StoreText.outcome(r.msg()));
+      return " answers %s: %s".formatted(request, label(r));
     }
     return " acknowledges " + request;
   }
@@ -222,7 +242,7 @@ public final class EventText {
   String fate(TraceEvent.Drop d) {
     return switch (d.why()) {
       case LOSS -> "is lost";
-      case PARTITION -> "is cut off";
+      case PARTITION -> inReport ? "is lost to the partition" : "is cut off";
       case DEAD -> "reaches a dead " + (StoreChecks.isFor(index.header) ? "server" : "peer");
       case LATE -> "comes too late";
     };
@@ -269,7 +289,7 @@ public final class EventText {
   private String route(TraceEvent event) {
     return index
         .request(event)
-        .map(s -> "%s from %s to %s".formatted(request(s.msg()), name(s.from()), name(s.to())))
+        .map(s -> "%s from %s to %s".formatted(label(s, " #"), name(s.from()), name(s.to())))
         .orElse("a request");
   }
 
@@ -278,7 +298,7 @@ public final class EventText {
   }
 
   private String requestOf(TraceEvent event, String instance) {
-    String request = index.request(event).map(s -> request(s.msg(), instance)).orElse("a request");
+    String request = index.request(event).map(s -> label(s, instance)).orElse("a request");
     // In a sentence, a question mark would read as its end.
     return request.endsWith("?") ? '"' + request + '"' : request;
   }

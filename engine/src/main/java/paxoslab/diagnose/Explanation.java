@@ -96,10 +96,17 @@ public final class Explanation {
 
   /** Tells the whole run instead of the evidence, if a page can hold it. */
   public Explanation withWholeStory() {
-    List<Step> all = Story.of(finding, trace, words);
-    whole = !all.isEmpty() && all.size() <= LONGEST_WHOLE_STORY;
+    // A missed deadline is also about what came after the last evidence.
+    List<Step> all =
+        finding.facts().waited() > 0 ? Story.toTheEnd(finding, trace, words) : List.of();
+    all = fits(all) ? all : Story.of(finding, trace, words);
+    whole = fits(all);
     story = whole ? all : story;
     return this;
+  }
+
+  private static boolean fits(List<Step> rows) {
+    return !rows.isEmpty() && rows.size() <= LONGEST_WHOLE_STORY;
   }
 
   Explanation withStory(List<Step> steps) {
@@ -164,18 +171,39 @@ public final class Explanation {
     if (finding.at() == TraceEvent.NONE || cutOff) {
       return Objects.requireNonNullElse(line, "");
     } else if (line == null) {
-      return "event " + finding.at();
+      return (isEvidence() ? "event " : "the check after event ") + finding.at();
     }
     int ran = eventOfLine(line);
     String where =
-        ran < finding.at()
-            ? "%s (event %d); the violation shows at event %d".formatted(line, ran, finding.at())
-            : evidence.isEmpty()
-                ? "%s%s, after event %d".formatted(line, elsewhere(), finding.at())
-                : "%s%s, at event %d".formatted(line, elsewhere(), finding.at());
+        line
+            + (ran < finding.at() ? " (event %d)".formatted(ran) : elsewhere())
+            + relation(ran < finding.at(), line)
+            + finding.at();
     return finding.origin().proved()
         ? where + ". In a replay, skipping or changing this step avoids it."
         : where;
+  }
+
+  /**
+   * How the line relates to the violation's event, which is the latest one if it is no evidence.
+   */
+  private String relation(boolean ranEarlier, String line) {
+    if (!ranEarlier && !isEvidence()) {
+      return ", after event ";
+    }
+    boolean otherLine =
+        !finding.origin().proved()
+            && finding.blamed().isEmpty()
+            && index
+                .event(finding.at())
+                .map(TraceEvent::at)
+                .filter(at -> !line.endsWith(at))
+                .isPresent();
+    return ranEarlier || otherLine ? "; the violation shows at event " : ", at event ";
+  }
+
+  private boolean isEvidence() {
+    return finding.evidence().contains(finding.at());
   }
 
   /** A client's wrong result shows at the client, but has the line of a server's reply. */
@@ -259,7 +287,7 @@ public final class Explanation {
   String numbers() {
     Request<?> asked =
         index.event(finding.at()).flatMap(index::request).map(Send::msg).orElse(null);
-    if (finding.law() == null || !(asked instanceof LabRequest lab)) {
+    if (finding.law() == null || !isEvidence() || !(asked instanceof LabRequest lab)) {
       return "";
     }
     List<String> numbers =

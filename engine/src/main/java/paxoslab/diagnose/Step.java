@@ -77,14 +77,10 @@ public record Step(int id, String who, String what, String outcome, String line,
     } else if (event instanceof TraceEvent.Result r) {
       return new Step(r.id(), index.name(r.peer()), words.asked(r), words.answer(r), "");
     }
-    String what =
-        event instanceof TraceEvent.Timer
-            ? "a sleep or timeout ends at " + index.name(event.peer())
-            : words.sentence(event);
-    return new Step(event.id(), "", what, "", "");
+    return new Step(event.id(), "", words.sentence(event), "", "");
   }
 
-  private static String label(Send send, EventText words) {
+  static String label(Send send, EventText words) {
     if (!(send.msg() instanceof LabRequest lab)) {
       return words.request(send.msg(), " for instance ");
     }

@@ -36,20 +36,25 @@ final class Story {
   /** The last line at each peer. */
   private final Map<Integer, Integer> lastAt = new HashMap<>();
 
-  private Story(Finding finding, EventText words) {
+  private Story(Finding finding, EventText words, int last) {
     this.finding = finding;
     this.words = words;
     this.evidence = new HashSet<>(finding.evidence());
-    last = Math.max(finding.at(), evidence.stream().reduce(TraceEvent.NONE, Math::max));
-    // Without evidence, the event only says when the check ran.
-    if (!evidence.isEmpty()) {
-      evidence.add(finding.at());
-    }
+    this.last = last;
   }
 
   /** The story up to the event at which the finding shows. */
   static List<Step> of(Finding finding, Trace trace, EventText words) {
-    Story story = new Story(finding, words);
+    return upTo(finding.evidence().stream().reduce(finding.at(), Math::max), finding, trace, words);
+  }
+
+  /** The story of the whole run. */
+  static List<Step> toTheEnd(Finding finding, Trace trace, EventText words) {
+    return upTo(Integer.MAX_VALUE, finding, trace, words);
+  }
+
+  private static List<Step> upTo(int last, Finding finding, Trace trace, EventText words) {
+    Story story = new Story(finding, words, last);
     List<TraceEvent> told = trace.events().stream().filter(story::isTold).toList();
     story.findBusyHandlers(told);
     told.forEach(story::tell);
@@ -64,7 +69,9 @@ final class Story {
         open.add(event.id());
       } else if (event instanceof TraceEvent.Reply) {
         open.remove(event.cause());
-      } else if (event instanceof TraceEvent.Send || event instanceof TraceEvent.Call) {
+      } else if (event instanceof TraceEvent.Send
+          || event instanceof TraceEvent.Call
+          || (event instanceof TraceEvent.Disk && evidence.contains(event.id()))) {
         busy.addAll(open);
         open.clear();
       } else if (event instanceof TraceEvent.Kill) {
@@ -82,7 +89,7 @@ final class Story {
       arrives(arrival, proves);
     } else if (proves
         || busy.contains(event.id())
-        || event instanceof TraceEvent.Call
+        || (event instanceof TraceEvent.Call call && !isIdle(call))
         || (event instanceof TraceEvent.Result r && (r.value() != null || r.isStores()))
         || isOfTheWorld(event)) {
       add(Step.of(event, words), event);
@@ -135,6 +142,11 @@ final class Story {
   private void add(Step step, TraceEvent event) {
     steps.add(evidence.contains(event.id()) ? step.proving() : step);
     lastAt.put(event.peer(), steps.size() - 1);
+  }
+
+  /** A server that starts calls done(-1), which says nothing. */
+  private static boolean isIdle(TraceEvent.Call call) {
+    return !call.isStores() && call.seq() < 0;
   }
 
   private static boolean isOfTheWorld(TraceEvent event) {

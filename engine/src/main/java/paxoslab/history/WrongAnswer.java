@@ -326,7 +326,7 @@ final class WrongAnswer {
     String named = String.join(" or ", expected());
     return right.isEmpty()
         ? "no order of the operations gives that result"
-        : "on one machine it would be "
+        : "a single server would return "
             + named
             + (right.size() > MOST_NAMED ? ", for example" : "");
   }

@@ -69,7 +69,7 @@ final class BusiestNode {
     String what = sends() ? "%s sent %2$,d requests" : "%s woke up from a sleep %3$,d times";
     return String.format(
         Locale.ROOT,
-        what + ", and the run has %4$,d events, more than the simulator keeps",
+        what + ", and the simulator ended the run at its limit, after %4$,d events",
         name,
         sent,
         woken,

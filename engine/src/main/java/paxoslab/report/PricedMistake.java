@@ -136,7 +136,7 @@ public interface PricedMistake {
     List<String> sentences = new ArrayList<>();
     if (!mistakes.isEmpty()) {
       // One bug can cause several entries, so their number is not a number of bugs.
-      String cost = mistakes.size() == 1 ? "1 bug costs" : mistakes.size() + " problems cost";
+      String cost = mistakes.size() == 1 ? "1 problem costs" : mistakes.size() + " problems cost";
       sentences.add(
           "%s %d of %d points in %s.".formatted(cost, lost(mistakes), points, lessons(mistakes)));
     }

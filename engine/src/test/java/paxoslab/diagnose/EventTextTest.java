@@ -81,7 +81,7 @@ class EventTextTest {
     run.deliver(accept).reply(accept, new AcceptReply(false, -1));
     assertThat(sentences())
         .contains("p1 rejects prepare 3 from p0, and reports ballot 5")
-        .contains("p0 gets p1's reply to prepare 3: rejected, has promised 5")
+        .contains("p0 gets p1's reply to prepare 3: rejected, reports 5")
         .contains("p1 rejects accept 3 \"x\" from p0");
   }
 
@@ -190,11 +190,11 @@ class EventTextTest {
         .isEqualTo("the application calls done(4) at p1");
     assertThat(alone(TraceEvent.Result.number(0, 0, 1, "min", 5, -1)))
         .isEqualTo("p1 returns min() = 5");
-    assertThat(alone(new TraceEvent.Timer(0, 0, 1, -1))).isEqualTo("p1's timer ends");
+    assertThat(alone(new TraceEvent.Timer(0, 0, 1, -1))).isEqualTo("a sleep or timeout ends at p1");
     assertThat(alone(new TraceEvent.Partition(0, 0, "0 | 1 2")))
-        .isEqualTo("the network is cut: p0 | p1 p2");
+        .isEqualTo("the network is partitioned: p0 | p1 p2");
     assertThat(alone(new TraceEvent.Partition(0, 0, " | 0 1 | 2")))
-        .isEqualTo("the network is cut: p0 p1 | p2");
+        .isEqualTo("the network is partitioned: p0 p1 | p2");
     assertThat(alone(new TraceEvent.Heal(0, 0))).isEqualTo("the network is healed");
     assertThat(alone(new TraceEvent.Deaf(0, 0, 1, true)))
         .isEqualTo("p1 hears no requests from now on");
@@ -230,7 +230,7 @@ class EventTextTest {
             alone(
                 new TraceEvent.Send(
                     0, 0, 0, 0, 1, new AcceptArgs(4, 3, new Value.Scalar(7)), -1, null)))
-        .isEqualTo("p0 sends accept 3 7 #4 to p1");
+        .isEqualTo("p0 sends accept 3 7 for instance 4 to p1");
   }
 
   @Test

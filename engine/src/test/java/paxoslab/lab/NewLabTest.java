@@ -110,7 +110,7 @@ class NewLabTest {
               finding ->
                   assertThat(finding.text())
                       .startsWith(
-                          "swap(\"b\") returned \"\" at 1.004 s, but on one machine it would be"
+                          "swap(\"b\") returned \"\" at 1.004 s, but a single server would return"
                               + " \"a\""));
       searchCrashesItToo(lab, new LessonRunner(staff, pool));
     }

@@ -55,7 +55,7 @@ class SecondRunTest {
 
     assertThat(failure.rule()).isEqualTo("deterministic");
     assertThat(failure.text())
-        .containsPattern("timer ends, at [\\d.]+ ms\", now \"p0's timer ends");
+        .containsPattern("ends at p0, at [\\d.]+ ms\", now \"a sleep or timeout ends at p0");
     assertThat(failure.where()).isEqualTo("PaxosPeer.java:" + lineOf(PROPOSE, 0));
   }
 

@@ -87,7 +87,7 @@ class ReportTest {
         .contains("1 of 2 seeds")
         .contains("  What broke      p0 says 1, p1 says 2.\n")
         .contains("  The rule        No two peers report different values as chosen")
-        .contains("  Detected at     PaxosPeer.java:88, at event 1\n")
+        .contains("  Detected at     PaxosPeer.java:88, after event 1\n")
         .contains(
             "  Shortest run    not searched for: this run has 90 events (1 of 2 seeds fails)\n")
         .contains("  Watch it        ./lab view target/lab/A01-2.jsonl --at 1\n")
@@ -117,7 +117,7 @@ class ReportTest {
     assertThat(report.text(grading(results)))
         .startsWith("120 points in 24 tests wait for code that is not written yet. Section 7 of")
         .containsOnlyOnce("not implemented yet")
-        .doesNotContain("bug 1");
+        .doesNotContain("problem 1");
   }
 
   @Test
@@ -135,7 +135,7 @@ class ReportTest {
 
     assertThat(report.text(grading(results)).lines())
         .hasSizeBetween(20, 23)
-        .anyMatch(line -> line.matches("5  p0 changed a decision \\(P.java:5\\) +20 points"))
+        .anyMatch(line -> line.matches("5  A04: p0 changed a decision \\(P.java:5\\) +20 points"))
         .noneMatch(line -> line.contains("more problem"));
     assertThat(
             report.text(
@@ -165,20 +165,20 @@ class ReportTest {
             """
             2 problems cost 15 of 15 points in 3 tests. Begin with the first.
 
-            1  p0 changed a decision
+            1  A02: p0 changed a decision
                in 2
                Detected at P.java:3  return promised;
                10 points, 2 tests                                         more: ./lab why 1
 
-            2  Two values were chosen
+            2  A01: Two values were reported as chosen
                It is so.
                Detected at P.java:1  first
                5 points, 1 test                                           more: ./lab why 2
 
             T                                                                        0 / 15
-              FAIL  A01  Lesson A01                                         bug 2     0 / 5
-              FAIL  A02  Lesson A02                                         bug 1     0 / 5
-              FAIL  A03  Lesson A03                                         bug 1     0 / 5
+              FAIL  A01  Lesson A01                                     problem 2     0 / 5
+              FAIL  A02  Lesson A02                                     problem 1     0 / 5
+              FAIL  A03  Lesson A03                                     problem 1     0 / 5
 
             Total                                               0 of 3 tests passed  0 / 15
             """);
@@ -195,7 +195,7 @@ class ReportTest {
                     failed(lesson("A01", "T", 1), effect),
                     failed(lesson("A02", "T", 1), effect),
                     failed(lesson("A03", "T", 1), cause))))
-        .contains("1 bug costs 15 of 15 points in 3 tests", "\n1  the cause\n");
+        .contains("1 problem costs 15 of 15 points in 3 tests", "\n1  A03: the cause\n");
   }
 
   @Test
@@ -228,7 +228,7 @@ class ReportTest {
                 grading(
                     failed(lesson("F01", "Forgetting", 1), finding("min-progress", three, null)),
                     failed(lesson("F02", "Forgetting", 1), finding("min-progress", one, null)))))
-        .contains("1 bug costs 10 of 10 points in 2 tests.\n");
+        .contains("1 problem costs 10 of 10 points in 2 tests.\n");
   }
 
   @Test
@@ -238,7 +238,7 @@ class ReportTest {
                 grading(
                     failed(lesson("A01", "T", 1), finding("max-law", "should be 1", null)),
                     failed(lesson("A02", "T", 1), finding("max-law", "p0 answers 1", "P.java:1")))))
-        .contains("1 bug costs 10 of 10 points in 2 tests.\n");
+        .contains("1 problem costs 10 of 10 points in 2 tests.\n");
   }
 
   @Test
@@ -257,8 +257,8 @@ class ReportTest {
         .endsWith(
             """
 
-            4  bug 4                                                              10 points
-            5  bug 5                                                               5 points
+            4  E01: bug 4                                                         10 points
+            5  F01: bug 5                                                          5 points
 
             Topic                     tests        points    lost to 1      2      3   more
             One                    0 of   9       0 /  45           25     20      .      .
@@ -295,7 +295,7 @@ class ReportTest {
                 grading(
                     failed(lesson("A01", "T", 1), lost),
                     failed(lesson("A02", "T", 1), unsearched))))
-        .contains("1 bug costs 10 of 10 points in 2 tests.");
+        .contains("1 problem costs 10 of 10 points in 2 tests.");
   }
 
   @ParameterizedTest
@@ -313,7 +313,7 @@ class ReportTest {
                     failed(
                         lesson("A02", "T", 1),
                         finding(other, "another", otherLine).because(otherCause)))))
-        .contains("1 bug costs 10 of 10 points in 2 tests.");
+        .contains("1 problem costs 10 of 10 points in 2 tests.");
   }
 
   @Test
@@ -327,7 +327,8 @@ class ReportTest {
                     failed(
                         lesson("F02", "Forgetting", 1), finding("agreement", "late", "P.java:2")))))
         .contains(
-            "\n1  p0 changed a decision\n   early\n", "\n2  Two values were chosen\n   late\n");
+            "\n1  B01: p0 changed a decision\n   early\n",
+            "\n2  F01: Two values were reported as chosen\n   late\n");
   }
 
   @Test

@@ -99,7 +99,7 @@ final class VarsReport {
     if (!recording.covers(at.event)) {
       throw new DebugException(recording.notices().get(0));
     }
-    return "\nNo line is proved faulty, so here is the whole failing step.\n"
+    return "\nNo line is proved faulty, so here are the lines and variables of one step.\n"
         + StepText.notices(debugger.notices())
         + lines(at)
         + (madeNoProgress() ? waits(at) : "");

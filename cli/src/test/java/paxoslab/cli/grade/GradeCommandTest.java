@@ -512,7 +512,7 @@ class GradeCommandTest {
         .contains("3 submissions: 2 graded, 1 needs a look; ")
         .contains(
             "look at Eve E_19: no PaxosPeer.java of package paxoslab.student; it has no Java");
-    String comment = "<p>Paxos Lab: \u201c1 bug costs 10 of 15 points in 1 test\u201d</p>";
+    String comment = "<p>Paxos Lab: \u201c1 problem costs 10 of 15 points in 1 test\u201d</p>";
     assertThat(root.resolve("r/moodle.csv"))
         .hasContent(
             head

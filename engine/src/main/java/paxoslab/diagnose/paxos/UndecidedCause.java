@@ -121,12 +121,12 @@ public record UndecidedCause(InstanceLog log) {
     return lost.diagnosis(Cause.ROUNDS_ALIKE, text, lost.latest().last());
   }
 
-  /** Such as {@code prepare 3 at 40 ms (p0 and p1 promised: a majority)}. */
+  /** Such as {@code prepare 3 at 40 ms (a majority: p0 and p1 promised)}. */
   private String text(BallotAttempt attempt) {
     Phase phase = attempt.latest();
-    String majority = log.isMajority(phase) ? ": a majority" : "";
+    String majority = log.isMajority(phase) ? "a majority: " : "";
     return "%s %d at %s (%s%s)"
         .formatted(
-            phase, attempt.ballot, VirtualTime.of(phase.last().t()), phase.outcome(log), majority);
+            phase, attempt.ballot, VirtualTime.of(phase.last().t()), majority, phase.outcome(log));
   }
 }

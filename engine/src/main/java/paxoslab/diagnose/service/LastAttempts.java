@@ -121,7 +121,7 @@ public final class LastAttempts {
     counts.forEach(
         (type, byOutcome) ->
             byOutcome.forEach(
-                (outcome, count) -> parts.add("%d %s %s".formatted(count, type, outcome.words))));
+                (outcome, count) -> parts.add("%d × %s %s".formatted(count, type, outcome.words))));
     return last.size() < 2
         ? Optional.empty()
         : Optional.of(

@@ -138,7 +138,7 @@ class InstanceLogTest {
 
     expect(
         Cause.DECISION_UNREPORTED,
-        "p0 sent accept 3 at 0 s (p0 and p1 accepted: a majority) but does not report CHOSEN");
+        "p0 sent accept 3 at 0 s (a majority: p0 and p1 accepted) but does not report CHOSEN");
   }
 
   @Test

@@ -69,7 +69,7 @@ class LabDiagnosisTest {
 
     assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow())
         .contains(
-            "c0's last 3 completed RPCs", "1 Any rejected", "2 Any answered after the timeout")
+            "c0's last 3 completed RPCs", "1 × Any rejected", "2 × Any answered after the timeout")
         .doesNotContain("lost");
   }
 
