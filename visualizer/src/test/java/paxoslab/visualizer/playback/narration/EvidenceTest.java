@@ -166,7 +166,7 @@ class EvidenceTest {
   void aVerdictIsReadAtAGlance() throws IOException {
     Map<String, String> verdicts =
         Map.of(
-            "docs/gallery/03-why-promises", "Two values were chosen",
+            "docs/gallery/03-why-promises", "Two values were reported as chosen",
             "docs/gallery/16-stale-get", "c1 read \"\" after c0 had written \"a\"",
             "docs/gallery/18-early-reply", "p1 didn't report what it had accepted",
             "labs/backup/gallery/split-brain", "c0 got 5 after c1 had got 6",
