@@ -163,7 +163,8 @@ class LabsTest {
   @Test
   void serverThatKeepsAShardToItselfIsNamed() {
     assertThat(failure("shards", "shard-outside-the-log", "W06", 1).text())
-        .isEqualTo("g2c acknowledged shard 0, but g2a, in the same group, still rejects c1's get(a).");
+        .isEqualTo(
+            "g2c acknowledged shard 0, but g2a, in the same group, still rejects c1's get(a).");
   }
 
   @Test
