@@ -271,7 +271,7 @@ public final class Debugger {
       notices.add(
           new Notice(
               Notice.Kind.REFERENCE,
-              "The code below your servers is closed: its lines and variables are not shown."));
+              "The code below your servers is private: its lines and variables are not shown."));
     }
     if (!run.code.tooLarge().isEmpty()) {
       notices.add(
