@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,8 +42,9 @@ class CourseHelpTest {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"lock\"}");
 
     assertThat(help("--help")).contains("--only H03").doesNotContain("Run your store");
+    Set<String> present = lab.commandLine().getSubcommands().keySet();
     for (String command : COMMANDS) {
-      if (lab.commandLine().getSubcommands().containsKey(command)) {
+      if (present.contains(command)) {
         assertThat(help(command, "--help"))
             .as(command)
             .doesNotContainIgnoringCase("paxos:", "part A", "part B", "ballot", "propos");
@@ -65,8 +67,9 @@ class CourseHelpTest {
   void studentsOfPaxosAloneReadNothingOfOtherLabs() throws IOException {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"A\"}");
 
+    Set<String> present = lab.commandLine().getSubcommands().keySet();
     for (String command : COMMANDS) {
-      if (lab.commandLine().getSubcommands().containsKey(command)) {
+      if (present.contains(command)) {
         assertThat(help(command, "--help"))
             .as(command)
             .doesNotContainIgnoringCase(

@@ -103,8 +103,9 @@ public record Bundle(
     }
     List<String> unreadable = List.copyOf(leaks.unreadable());
     files.putAll(jars.files());
-    String folder = folder(files);
-    files.put(LabFiles.NAME, LabFiles.of(files, Optional.of(made)).text());
+    LabFiles listed = LabFiles.of(files, Optional.of(made));
+    String folder = folder(files, listed);
+    files.put(LabFiles.NAME, listed.text());
     List<String> untracked =
         ProjectFiles.untracked(root).stream().filter(path -> isHandedOut(path, untaught)).toList();
     return new Bundle(folder, files, leftOut, problems, untracked, unreadable, staff.files());
@@ -164,12 +165,12 @@ public record Bundle(
     return contents.keySet();
   }
 
-  private static String folder(Map<String, byte[]> files) {
+  private static String folder(Map<String, byte[]> files, LabFiles listed) {
     String version =
         StudentProject.version(files.getOrDefault(StudentProject.POM, new byte[0]))
             .map(number -> "-" + number)
             .orElse("");
-    return NAME + version + "-" + LabFiles.checksum(files);
+    return NAME + version + "-" + listed.checksum();
   }
 
   /** The zip, with one folder on top; the same bytes for the same files. */

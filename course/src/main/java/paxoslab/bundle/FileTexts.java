@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import paxoslab.intake.DecodedText;
@@ -14,13 +15,10 @@ public final class FileTexts {
   /** Control characters that text has no use for; a PDF may lack them and still be unreadable. */
   private static final Pattern BINARY = Pattern.compile("[\\x01-\\x07\\x0e-\\x19]|\\A%PDF-");
 
-  /**
-   * What web pages, notebooks, terminal logs and numbered listings put between the words. The
-   * lookahead only saves trying each alternative at each character.
-   */
+  /** What web pages, notebooks, terminal logs and numbered listings put between the words. */
   private static final Pattern MARKUP =
       Pattern.compile(
-          "(?m)(?=[<&\\\\\\e\\d]|^ )(?:</?[a-z][^<>\\n]*>|&#?\\w+;|\\\\(?:[nrt]|u\\p{XDigit}{4})|\\e\\[[\\d;]*m|^ *\\d+\\b)");
+          "(?m)</?[a-z][^<>\\n]*>|&#?\\w+;|\\\\(?:[nrt]|u\\p{XDigit}{4})|\\e\\[[\\d;]*m|^ *\\d+\\b");
 
   private FileTexts() {}
 
@@ -44,9 +42,32 @@ public final class FileTexts {
     String bytewise = new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
     return Stream.of(of(content), bytewise)
         .distinct()
-        .flatMap(text -> Stream.of(text, MARKUP.matcher(text).replaceAll(" ")))
+        .flatMap(text -> Stream.of(text, withoutMarkup(text)))
         .distinct()
         .toList();
+  }
+
+  /** Tries the pattern only where it can begin, which is much faster than a search. */
+  private static String withoutMarkup(String text) {
+    Matcher markup = MARKUP.matcher(text).useAnchoringBounds(false).useTransparentBounds(true);
+    StringBuilder plain = new StringBuilder();
+    int copied = 0;
+    char before = '\n';
+    for (int at = 0; at < text.length(); at++) {
+      char c = text.charAt(at);
+      boolean mayBegin =
+          c == '<'
+              || c == '&'
+              || c == '\\'
+              || c == '\033'
+              || ((c == ' ' || (c >= '0' && c <= '9')) && (before < ' ' || before > '~'));
+      if (mayBegin && at >= copied && markup.region(at, text.length()).lookingAt()) {
+        plain.append(text.substring(copied, at)).append(' ');
+        copied = markup.end();
+      }
+      before = c;
+    }
+    return copied == 0 ? text : plain.append(text.substring(copied)).toString();
   }
 
   /** False for a picture, a document or an archive, whose words a search can't see. */

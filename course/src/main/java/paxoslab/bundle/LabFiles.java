@@ -88,7 +88,11 @@ record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
 
   /** Some digits that other files, or other contents of these, don't give. */
   static String checksum(Map<String, byte[]> files) {
-    return ZipFile.sha256(of(files, Optional.empty()).text()).substring(0, DIGITS);
+    return of(files, Optional.empty()).checksum();
+  }
+
+  String checksum() {
+    return ZipFile.sha256(new LabFiles(sums, Optional.empty()).text()).substring(0, DIGITS);
   }
 
   boolean isUntouched(String path, byte[] content) {

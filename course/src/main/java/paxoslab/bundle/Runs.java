@@ -1,17 +1,13 @@
 package paxoslab.bundle;
 
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /** Sequences of words that must not leave the staff's tree, and the source of each. */
 final class Runs {
@@ -27,19 +23,23 @@ final class Runs {
   /** The first words of a run: few texts have those, and only there all runs are compared. */
   private static final int BEGINNING = 3;
 
+  private static final int FILTER_BITS = 1 << 22;
+
   private final Map<Integer, Map<String, String>> originByRun = new TreeMap<>();
-  private final Set<String> beginnings = new HashSet<>();
-  private final Set<String> firstWords = new HashSet<>();
+
+  /** The hashes of all that is guarded, and of its beginnings. Only these runs are compared. */
+  private final BitSet filter = new BitSet(FILTER_BITS);
+
   private final Set<String> common = new LinkedHashSet<>();
 
-  private final Map<List<String>, String> originByFile = new HashMap<>();
+  private final Map<String, String> originByFile = new HashMap<>();
 
   /** Where a text has guarded words, and which; line 0 is the text as a whole. */
   record Hit(int line, String what) {}
 
   /** Permits a text: students know its runs anyway. */
   void allow(String text) {
-    TextTokens words = TextTokens.of(text);
+    TextTokens words = new TextTokens(text);
     for (int length = SHORTEST; length <= LENGTH; length++) {
       for (int i = 0; i + length <= words.size(); i++) {
         common.add(words.run(i, length));
@@ -49,7 +49,7 @@ final class Runs {
 
   /** Guards a text; one of fewer than {@link #SHORTEST} words is too short to be guarded. */
   void guard(String origin, String text) {
-    TextTokens words = TextTokens.of(text);
+    TextTokens words = new TextTokens(text);
     int length = Math.min(LENGTH, words.size());
     if (length < SHORTEST) {
       return;
@@ -58,101 +58,59 @@ final class Runs {
     for (int i = 0; i + length <= words.size(); i++) {
       String run = words.run(i, length);
       if (!common.contains(run)) {
-        runs.putIfAbsent(run, origin + ":" + words.lines().get(i));
-        addBeginning(words, i);
+        runs.putIfAbsent(run, origin + ":" + words.line(i));
+        addToFilter(words, i, length);
       }
     }
   }
 
   /** Guards a phrase of any length, but of three words at least. */
   void guardPhrase(String origin, String phrase) {
-    TextTokens words = TextTokens.of(phrase);
-    addBeginning(words, 0);
+    TextTokens words = new TextTokens(phrase);
+    addToFilter(words, 0, words.size());
     originByRun
         .computeIfAbsent(words.size(), l -> new LinkedHashMap<>())
         .putIfAbsent(words.run(0, words.size()), origin);
   }
 
-  private void addBeginning(TextTokens words, int from) {
-    firstWords.add(words.words().get(from));
-    beginnings.add(words.run(from, BEGINNING));
+  private void addToFilter(TextTokens words, int from, int length) {
+    filter.set(bit(words, from, BEGINNING));
+    filter.set(bit(words, from, length));
   }
 
   /** Guards a file against whole copies only: its parts resemble files that students get. */
   void guardFile(String origin, String text) {
-    TextTokens words = TextTokens.of(text);
+    TextTokens words = new TextTokens(text);
     if (words.size() >= LENGTH) {
-      originByFile.putIfAbsent(words.words(), origin);
+      originByFile.putIfAbsent(words.run(0, words.size()), origin);
+      addToFilter(words, 0, words.size());
     }
   }
 
   Optional<Hit> find(String text) {
-    TextTokens words = TextTokens.of(text);
+    TextTokens words = new TextTokens(text);
     for (int i = 0; i + BEGINNING <= words.size(); i++) {
-      if (!firstWords.contains(words.words().get(i))
-          || !beginnings.contains(words.run(i, BEGINNING))) {
+      if (!filter.get(bit(words, i, BEGINNING))) {
         continue;
       }
       for (Map.Entry<Integer, Map<String, String>> runs : originByRun.entrySet()) {
         int length = runs.getKey();
-        if (i + length <= words.size()) {
+        if (i + length <= words.size() && filter.get(bit(words, i, length))) {
           String run = words.run(i, length);
           String origin = runs.getValue().get(run);
           if (origin != null) {
-            return Optional.of(new Hit(words.lines().get(i), "\"" + run + "\" is from " + origin));
+            return Optional.of(new Hit(words.line(i), "\"" + run + "\" is from " + origin));
           }
         }
       }
     }
-    return Optional.ofNullable(originByFile.get(words.words()))
-        .map(file -> new Hit(0, "a copy of " + file));
+    return filter.get(bit(words, 0, words.size()))
+        ? Optional.ofNullable(originByFile.get(words.run(0, words.size())))
+            .map(file -> new Hit(0, "a copy of " + file))
+        : Optional.empty();
   }
 
-  /**
-   * The words of a text, with their lines. Punctuation, layout, case and comment marks don't count,
-   * so that a copy stays a copy even if it was reformatted or commented out; package and import
-   * lines are left out, because they are alike everywhere.
-   *
-   * @param words in lower case
-   * @param lines the line of each word, from 1
-   */
-  record TextTokens(List<String> words, List<Integer> lines) {
-    private static final Pattern HEAD =
-        Pattern.compile("\\s*(?:package|import(?:\\s+static)?)\\s+[\\w.]+(?:\\.\\*)?;\\s*");
-
-    static TextTokens of(String text) {
-      List<String> words = new ArrayList<>();
-      List<Integer> lines = new ArrayList<>();
-      int number = 0;
-      for (String line : text.lines().toList()) {
-        number++;
-        if (line.indexOf(';') >= 0 && HEAD.matcher(line).matches()) {
-          continue;
-        }
-        int start = 0;
-        for (int end = 0; end <= line.length(); end++) {
-          if (end == line.length() || !isInWord(line.charAt(end))) {
-            if (start < end) {
-              words.add(line.substring(start, end).toLowerCase(Locale.ROOT));
-              lines.add(number);
-            }
-            start = end + 1;
-          }
-        }
-      }
-      return new TextTokens(words, lines);
-    }
-
-    private static boolean isInWord(char c) {
-      return c < 128 && (c == '_' || Character.isLetterOrDigit(c));
-    }
-
-    int size() {
-      return words.size();
-    }
-
-    String run(int from, int length) {
-      return String.join(" ", words.subList(from, from + length));
-    }
+  private static int bit(TextTokens words, int from, int length) {
+    return words.hash(from, length) & (FILTER_BITS - 1);
   }
 }

@@ -110,7 +110,7 @@ record StaffTexts(Runs runs, Set<String> types, Set<String> hidden, Set<String> 
   }
 
   private static void guardTitle(Runs runs, String of, String title) {
-    if (Runs.TextTokens.of(title).size() >= TELLING_TITLE) {
+    if (new TextTokens(title).size() >= TELLING_TITLE) {
       runs.guardPhrase("the title of " + of, title);
     }
   }

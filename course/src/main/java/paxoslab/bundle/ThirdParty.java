@@ -1,16 +1,18 @@
 package paxoslab.bundle;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
 /**
  * The notices and licences of the libraries that a packaged lab brings, as their jars hold them.
@@ -75,10 +77,17 @@ final class ThirdParty {
 
   private static List<String> texts(byte[] jar) throws IOException {
     List<String> texts = new ArrayList<>();
-    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(jar))) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+    // A stream would inflate every class on the way.
+    try (ZipFile zip =
+        ZipFile.builder()
+            .setSeekableByteChannel(new SeekableInMemoryByteChannel(jar))
+            .setIgnoreLocalFileHeader(true)
+            .get()) {
+      for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
         if (NOTICE.matcher(entry.getName()).matches()) {
-          texts.add(text(zip.readAllBytes()));
+          try (InputStream in = zip.getInputStream(entry)) {
+            texts.add(text(in.readAllBytes()));
+          }
         }
       }
     }

@@ -42,6 +42,8 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
               + "\\s?(Z|[+-]\\d\\d(?::?\\d\\d)?)",
           Pattern.CASE_INSENSITIVE);
 
+  private static final Pattern OFFSET = Pattern.compile("^([+-]\\d\\d):?(\\d\\d)$");
+
   public static DateColumn of(List<String> cells, CourseZone zone) {
     List<Optional<Instant>> dayFirst = cells.stream().map(c -> moment(c, false, zone)).toList();
     List<Optional<Instant>> monthFirst = cells.stream().map(c -> moment(c, true, zone)).toList();
@@ -94,8 +96,14 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
     Matcher time = WITH_OFFSET.matcher(text.strip());
     String iso =
         time.matches()
-            ? "%s-%s-%sT%s".formatted(time.group(1), time.group(2), time.group(3), time.group(4))
-                + time.group(5).replaceFirst("^([+-]\\d\\d):?(\\d\\d)$", "$1:$2")
+            ? time.group(1)
+                + "-"
+                + time.group(2)
+                + "-"
+                + time.group(3)
+                + "T"
+                + time.group(4)
+                + OFFSET.matcher(time.group(5)).replaceFirst("$1:$2")
             : text;
     try {
       return Optional.of(OffsetDateTime.parse(iso));

@@ -4,6 +4,7 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The columns of a roster, with the names that platforms give them. */
@@ -31,6 +32,11 @@ public enum RosterColumn {
   LATE_DAYS("late_days"),
   REPLY_TO("reply_to");
 
+  /** In a class of its own, because the constants above are created first and need it. */
+  private static final class Signs {
+    static final Pattern OTHER = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]");
+  }
+
   private final List<String> names;
 
   RosterColumn(String... names) {
@@ -49,9 +55,8 @@ public enum RosterColumn {
 
   /** The letters and digits of a text, the same for all ways of writing them. */
   public static String plain(String text) {
-    return Normalizer.normalize(text, Normalizer.Form.NFKC)
-        .toLowerCase(Locale.ROOT)
-        .replaceAll("[^\\p{L}\\p{M}\\p{N}]", "");
+    String lower = Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+    return Signs.OTHER.matcher(lower).replaceAll("");
   }
 
   public static boolean isName(String name) {

@@ -23,6 +23,8 @@ import paxoslab.sim.World;
 import paxoslab.trace.Folders;
 
 class DigestsTest {
+  private static final String BUILD = Digests.ofLab("1");
+
   @TempDir private Path folder;
 
   private void write(ZipOutputStream zip, String name, String text) throws IOException {
@@ -50,10 +52,10 @@ class DigestsTest {
   void changeInAnyModuleChangesTheDigestOfTheLab(Class<?> ofModule) throws Exception {
     Path module = Path.of(ofModule.getProtectionDomain().getCodeSource().getLocation().toURI());
     Path copy = copyOf(module);
-    assertThat(digestWith(copy)).isEqualTo(Digests.ofLab("1"));
+    assertThat(digestWith(copy)).isEqualTo(BUILD);
 
     Files.writeString(copy.resolve(ofModule.getName().replace('.', '/') + "Added.class"), "");
-    assertThat(digestWith(copy)).isNotEqualTo(Digests.ofLab("1"));
+    assertThat(digestWith(copy)).isNotEqualTo(BUILD);
   }
 
   private Path copyOf(Path module) throws IOException {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.HostFactory;
@@ -29,14 +30,25 @@ public record Grader(Solution solution, RunOptions options, HostFactory factory)
   }
 
   public Grading grade(List<LessonMethod> lessons, GradingListener listener) {
+    return grade(lessons, listener, new Shortener()::shorten);
+  }
+
+  /** The same points, without the search for the shortest failing runs, which only reports show. */
+  public Grading score(List<LessonMethod> lessons, GradingListener listener) {
+    return grade(lessons, listener, (runner, result) -> result);
+  }
+
+  private Grading grade(
+      List<LessonMethod> lessons,
+      GradingListener listener,
+      BiFunction<LessonRunner, LessonResult, LessonResult> shortener) {
     List<LessonResult> results = new ArrayList<>();
     Set<List<String>> mistakes = new HashSet<>();
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(solution, pool, factory);
-      Shortener shortener = new Shortener();
       for (LessonMethod lesson : lessons) {
         listener.begins(lesson, results.size(), lessons.size());
-        LessonResult result = shortener.shorten(runner, runner.run(lesson, options));
+        LessonResult result = shortener.apply(runner, runner.run(lesson, options));
         listener.ended(result);
         results.add(withNewMistake(result, mistakes));
       }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.UUID;
 
 /** Writes files that are either complete or, if writing fails, what they were before. */
@@ -32,9 +33,19 @@ public final class WholeFile {
     write(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** Writes a file that even a power cut leaves complete; this takes the disk a moment. */
+  /**
+   * Writes a file that even a power cut leaves complete. This takes the disk a moment, so a file
+   * that already has this content is left alone.
+   */
   public static void writeSafely(Path file, byte[] content) throws IOException {
-    write(file, out -> out.write(content), true);
+    boolean same =
+        Files.isRegularFile(file)
+            && Files.isReadable(file)
+            && Files.size(file) == content.length
+            && Arrays.equals(Files.readAllBytes(file), content);
+    if (!same) {
+      write(file, out -> out.write(content), true);
+    }
   }
 
   private static void write(Path file, Content content, boolean safely) throws IOException {

@@ -3,7 +3,9 @@ package paxoslab.store;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import paxoslab.graded.GradedSuite;
 import paxoslab.restart.RestartSuite;
 import paxoslab.runner.LessonMethod;
@@ -18,8 +20,15 @@ public enum Part {
   /** Paxos on peers that crash and come back; part C, running it, has no lessons. */
   D;
 
+  /** Read once, because a course asks for them for each of its labs. */
+  private static final Map<Part, List<LessonMethod>> LESSONS = new ConcurrentHashMap<>();
+
   /** Its lessons, by stage and id. */
   public List<LessonMethod> lessons() {
+    return LESSONS.computeIfAbsent(this, Part::read);
+  }
+
+  private List<LessonMethod> read() {
     return switch (this) {
       case A -> GradedSuite.lessons();
       case B -> StoreSuite.lessons();

@@ -323,10 +323,9 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
   }
 
   private String rows(Part part) {
+    Set<String> hidden = hidden();
     List<LessonMethod> lessons =
-        course.taught(Assignment.of(part)).stream()
-            .filter(l -> !hidden().contains(l.id()))
-            .toList();
+        course.taught(Assignment.of(part)).stream().filter(l -> !hidden.contains(l.id())).toList();
     StringBuilder rows = new StringBuilder();
     lessons.stream()
         .collect(

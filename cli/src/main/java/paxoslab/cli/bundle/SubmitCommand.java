@@ -221,7 +221,7 @@ public final class SubmitCommand extends ZipCommand {
   private void printPoints(Solution submission, List<LessonMethod> lessons, String name) {
     String total;
     try (Progress progress = progress()) {
-      Grading grading = new Grader(submission, RunOptions.defaults()).grade(lessons, progress);
+      Grading grading = new Grader(submission, RunOptions.defaults()).score(lessons, progress);
       total =
           new Report(palette(), again(solution), lesson -> Optional.empty()).total(name, grading);
     }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -71,14 +72,17 @@ public record CourseFile(
     List<Assignment> all = labs.isEmpty() ? PAXOS : List.copyOf(labs);
     List<LessonMethod> own = own(named.lessons(), all, root);
     CourseFile lessons = new CourseFile(Optional.empty(), own, all, Map.of(), weights);
+    List<LessonMethod> known = lessons.all();
     Map<String, CourseRubric> rubrics = new HashMap<>();
     for (Assignment lab : labs) {
-      rubrics.put(lab.name(), lessons.rubric(file, lab, root));
+      rubrics.put(lab.name(), CourseRubric.read(file, lab.name(), lessons.of(lab), known, root));
     }
     CourseRubric rubric =
         graded == null
-            ? CourseRubric.read(file, lessons.all(), lessons.all(), root)
-            : lessons.rubric(file, graded, root);
+            ? CourseRubric.read(file, known, known, root)
+            : labs.contains(graded)
+                ? Objects.requireNonNull(rubrics.get(graded.name()))
+                : lessons.rubric(file, graded, root);
     return new CourseFile(Optional.of(rubric), own, all, rubrics, weights);
   }
 
@@ -108,12 +112,15 @@ public record CourseFile(
 
   private CourseRubric rubric(Path file, Assignment graded, Path root) throws IOException {
     List<LessonMethod> suite = of(graded);
-    List<LessonMethod> known = Stream.of(suite, all()).flatMap(List::stream).distinct().toList();
+    List<LessonMethod> known = Stream.concat(suite.stream(), all().stream()).toList();
     return CourseRubric.read(file, graded.name(), suite, known, root);
   }
 
   /** Compiles the project's lessons only if the file names one: most courses have none. */
   private static List<LessonMethod> own(Set<String> lessons, List<Assignment> labs, Path root) {
+    if (lessons.isEmpty()) {
+      return List.of();
+    }
     Set<String> named = new HashSet<>(lessons);
     Part.all().forEach(lesson -> named.remove(lesson.id()));
     labs.forEach(lab -> lab.lessons().forEach(lesson -> named.remove(lesson.id())));

@@ -13,11 +13,13 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -49,6 +51,19 @@ class AutograderCommandTest {
   @TempDir private Path root;
   private Lab lab;
   private Path base;
+
+  /** The autograder with default options, which takes a second to pack. */
+  private static byte[] plain;
+
+  private static String printed;
+
+  @BeforeAll
+  static void packOnce(@TempDir Path project) throws IOException {
+    Lab packing = new Lab(project);
+    assertThat(packing.run("autograder", "out.zip")).isZero();
+    plain = Files.readAllBytes(project.resolve("out.zip"));
+    printed = packing.out();
+  }
 
   @BeforeEach
   void open() throws IOException {
@@ -156,7 +171,7 @@ class AutograderCommandTest {
 
   @Test
   void withoutASubmissionThereIsNoResultAndOneLineThatSaysWhy() throws Exception {
-    lab.run("autograder", "out.zip");
+    Files.write(root.resolve("out.zip"), plain);
     install();
 
     assertThat(grade()).isEqualTo(2);
@@ -167,8 +182,8 @@ class AutograderCommandTest {
 
   @Test
   void scriptsAreToBeRunAndNoSourceIsInIt() throws IOException {
-    assertThat(lab.run("autograder", "out.zip")).isZero();
-    assertThat(lab.out())
+    Files.write(root.resolve("out.zip"), plain);
+    assertThat(printed)
         .containsPattern("out\\.zip: \\d+ files, ")
         .containsPattern("sha256    [0-9a-f]{64}")
         .contains("visible seeds only");
@@ -209,11 +224,12 @@ class AutograderCommandTest {
 
   @Test
   void theSameBuildGivesTheSameBytes() throws IOException {
-    lab.run("autograder", "out.zip");
-    byte[] first = Files.readAllBytes(root.resolve("out.zip"));
+    Files.writeString(root.resolve("out.zip"), "an older one");
 
     assertThat(lab.run("autograder", "--force", "out.zip")).isZero();
-    assertThat(root.resolve("out.zip")).hasBinaryContent(first);
+    assertThat(Arrays.mismatch(Files.readAllBytes(root.resolve("out.zip")), plain))
+        .as("the first byte that differs")
+        .isEqualTo(-1);
   }
 
   @Test

@@ -40,24 +40,29 @@ class ExploreOptionsTest {
 
   @Test
   void courseWithoutHintsHidesRuleAndLineUnlessTheUserAsks() throws IOException {
-    String search = "--jobs 1 --solution " + HandedIn.promiseBreaker(root, "bob");
+    // A bug that the first run shows, because each search shrinks its run.
+    Path peer = HandedIn.correct(root, "bob").resolve("PaxosPeer.java");
+    Files.writeString(
+        peer, Files.readString(peer).replace("AcceptArgs(seq, n, v)", "AcceptArgs(seq, n, 7)"));
+    String search = "--jobs 1 --proposers 1 --solution " + peer.getParent();
     course("{\"hints\": \"none\"}");
 
     assertThat(explore(ExitStatus.FAILED, search))
-        .doesNotContain("promise-kept", "PaxosPeer.java:");
+        .doesNotContain("value-proposed", "PaxosPeer.java:");
     assertThat(explore(ExitStatus.FAILED, search + " --hints rule"))
-        .contains("promise-kept", "PaxosPeer.java:");
+        .contains("value-proposed", "PaxosPeer.java:");
     Files.writeString(
         root.resolve("1.json"), explore(ExitStatus.FAILED, search + " --shard 1/1 --json"));
     assertThat(explore(ExitStatus.FAILED, "--merge 1.json"))
-        .doesNotContain("promise-kept", "PaxosPeer.java:");
+        .doesNotContain("value-proposed", "PaxosPeer.java:");
   }
 
   @Test
   void anotherLabFollowsTheCourseAndWarnsOfTheOptionsForPaxos() throws IOException {
     writeLock();
     Path server = root.resolve("labs/lock/reference/LockServer.java");
-    Files.writeString(server, Files.readString(server).replace("done == null ||", "true ||"));
+    Files.writeString(
+        server, Files.readString(server).replace("SwapReply(text)", "SwapReply(\"?\")"));
     String search = "--lab lock --solution reference";
     String none = explore(ExitStatus.FAILED, search + " --hints none");
     assertThat(explore(ExitStatus.FAILED, search)).isNotEqualTo(none);

@@ -279,13 +279,16 @@ public record CourseRubric(
   }
 
   private static String line(LessonMethod lesson, ToIntFunction<LessonMethod> points) {
-    return "%s %d %d %b %s %s"
-        .formatted(
-            lesson.id(),
-            points.applyAsInt(lesson),
-            lesson.seeds(),
-            lesson.partial(),
-            lesson.bounds(),
-            new TreeSet<>(lesson.noted()));
+    return lesson.id()
+        + " "
+        + points.applyAsInt(lesson)
+        + " "
+        + lesson.seeds()
+        + " "
+        + lesson.partial()
+        + " "
+        + lesson.bounds()
+        + " "
+        + new TreeSet<>(lesson.noted());
   }
 }

@@ -58,7 +58,7 @@ public final class RubricReader {
   private final String file;
   private final Map<String, LessonMethod> suite = new LinkedHashMap<>();
   private final Set<String> known;
-  private final List<RuleEntry> rules = new ArrayList<>(Rules.ALL);
+  private final List<LessonMethod> knownTests;
 
   /** All due dates that the file has, for the offsets in which they are written. */
   private final List<OffsetDateTime> dueDates = new ArrayList<>();
@@ -75,11 +75,18 @@ public final class RubricReader {
     this.protocols = protocols;
     this.known = known.stream().map(LessonMethod::id).collect(Collectors.toSet());
     suite.forEach(lesson -> this.suite.put(lesson.id(), lesson));
-    known.stream()
+    this.knownTests = known;
+  }
+
+  /** The rules that the file may name. Few files name any, so they are collected on demand. */
+  private List<RuleEntry> rules() {
+    List<RuleEntry> rules = new ArrayList<>(Rules.ALL);
+    knownTests.stream()
         .map(LessonMethod::lab)
         .filter(Objects::nonNull)
         .distinct()
         .forEach(lab -> rules.addAll(lab.laws()));
+    return rules;
   }
 
   private static Set<String> fields(String names) {
@@ -186,7 +193,7 @@ public final class RubricReader {
         share,
         or(solo.whole("peers", 0), 6),
         Bounds.USUAL.with(Bounds.Changes.in(bounds)),
-        top.has("laws") ? top.laws(rules) : null,
+        top.has("laws") ? top.laws(rules()) : null,
         words(top, "leaveOut"),
         stages,
         lessons,

@@ -32,7 +32,7 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionFinder;
-import paxoslab.store.StoreSuite;
+import paxoslab.store.Part;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 
@@ -122,10 +122,10 @@ class SubmissionGraderTest {
     assumeTrue(Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES)));
     Path path = HandedIn.storeOnAPromiseBreaker(folder, "bob");
 
-    GradeResult other = gradeStore(path, SolutionFinder.find("reference", root));
+    GradeResult other = gradeOnly("L01", path, SolutionFinder.find("reference", root));
 
     assertThat(other.earned()).isEqualTo(other.points()).isPositive();
-    assertThat(gradeStore(path, null).earned()).as("on its own peers").isZero();
+    assertThat(gradeOnly("L01", path, null).earned()).as("on its own peers").isZero();
   }
 
   /** The staff's peers aren't the student's: neither to play again on, nor to look into. */
@@ -136,7 +136,7 @@ class SubmissionGraderTest {
     assumeTrue(Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES)));
     Path path = HandedIn.storeThatReadsNothing(folder, "bob");
 
-    GradeResult other = gradeStore(path, SolutionFinder.find("reference", root));
+    GradeResult other = gradeOnly("L01", path, SolutionFinder.find("reference", root));
 
     assertThat(other.graded()).isEqualTo(new GradedPart("B", "reference"));
     GradeResult.Told told = part(other, "L01").failure().told();
@@ -150,7 +150,7 @@ class SubmissionGraderTest {
         .isNotEmpty()
         .allMatch(line -> line.matches("Kv(Server|StoreClient)\\.java:\\d+"));
     // Last, because it replaces the trace.
-    GradeResult own = gradeStore(path, null);
+    GradeResult own = gradeOnly("L01", path, null);
     assertThat(own.graded()).isEqualTo(new GradedPart("B", "own"));
     String block = part(own, "L01").failure().told().blocks().get("full");
     assertThat(block).contains("--debug\n").doesNotContain("used the reference");
@@ -165,9 +165,8 @@ class SubmissionGraderTest {
     return event instanceof TraceEvent.Log log ? log.at() : null;
   }
 
-  private GradeResult gradeStore(Path path, Solution peers) throws IOException {
-    List<LessonMethod> lessons =
-        StoreSuite.lessons().stream().filter(l -> l.id().equals("L01")).toList();
+  private GradeResult gradeOnly(String id, Path path, Solution peers) throws IOException {
+    List<LessonMethod> lessons = LessonMethod.named(id, Part.all());
     GradingSettings job =
         new GradingSettings("lab 1", CourseRubric.SUITE, lessons, null, 600, peers);
     return new SubmissionGrader(job, compiler(), ChildLimits.DEFAULT, () -> 0)
@@ -194,7 +193,7 @@ class SubmissionGraderTest {
 
   @Test
   void whatOnlyThePeersProcessSeesIsMarkedSo() throws IOException {
-    GradeResult result = grade(HandedIn.lockHolder(folder, "eve"), null, "out");
+    GradeResult result = gradeOnly("A01", HandedIn.lockHolder(folder, "eve"), null);
 
     PartResult failed = part(result, "A01");
     assertThat(failed.failure().rule()).isEqualTo("lock-held-while-waiting");

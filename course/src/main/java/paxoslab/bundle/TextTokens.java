@@ -1,0 +1,105 @@
+package paxoslab.bundle;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
+
+/**
+ * The words of a text, with their lines. Punctuation, layout, case and comment marks don't count,
+ * so that a copy stays a copy even if it was reformatted or commented out; package and import lines
+ * are left out, because they are alike everywhere.
+ *
+ * <p>A bundle has millions of words, so they are kept as offsets and hashes, not as strings.
+ */
+final class TextTokens {
+  private static final Pattern HEAD =
+      Pattern.compile("\\s*(?:package|import(?:\\s+static)?)\\s+[\\w.]+(?:\\.\\*)?;\\s*");
+
+  /** Setting this bit makes an ASCII letter lower case. */
+  private static final int LOWER_CASE = 0x20;
+
+  private final String text;
+  private int[] starts = new int[64];
+  private int[] hashes = new int[64];
+  private int[] lines = new int[64];
+  private int size;
+
+  TextTokens(String text) {
+    this.text = text;
+    int line = 1;
+    int lineStart = 0;
+    int firstOfLine = 0;
+    for (int at = 0; at <= text.length(); at++) {
+      int start = at;
+      int hash = 0;
+      char c;
+      while (isInWord(c = at < text.length() ? text.charAt(at) : '\n')) {
+        hash = 31 * hash + (c | LOWER_CASE);
+        at++;
+      }
+      if (start < at) {
+        add(start, hash, line);
+      }
+      if (c == '\n' || (c == '\r' && !text.startsWith("\n", at + 1))) {
+        if (firstOfLine < size && isHead(starts[firstOfLine], lineStart, at)) {
+          size = firstOfLine;
+        }
+        line++;
+        lineStart = at + 1;
+        firstOfLine = size;
+      }
+    }
+  }
+
+  private boolean isHead(int firstWord, int start, int end) {
+    return (text.startsWith("package", firstWord) || text.startsWith("import", firstWord))
+        && HEAD.matcher(text).region(start, end).matches();
+  }
+
+  private void add(int start, int hash, int line) {
+    if (size == starts.length) {
+      starts = Arrays.copyOf(starts, 2 * size);
+      hashes = Arrays.copyOf(hashes, 2 * size);
+      lines = Arrays.copyOf(lines, 2 * size);
+    }
+    starts[size] = start;
+    hashes[size] = hash;
+    lines[size++] = line;
+  }
+
+  private static boolean isInWord(char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
+  }
+
+  int size() {
+    return size;
+  }
+
+  /** The line of a word, from 1. */
+  int line(int word) {
+    return lines[word];
+  }
+
+  /** Some consecutive words, in lower case and with single spaces. */
+  String run(int from, int length) {
+    StringJoiner run = new StringJoiner(" ");
+    for (int word = from; word < from + length; word++) {
+      int end = starts[word];
+      while (end < text.length() && isInWord(text.charAt(end))) {
+        end++;
+      }
+      run.add(text.substring(starts[word], end));
+    }
+    return run.toString().toLowerCase(Locale.ROOT);
+  }
+
+  /** Equal for equal {@linkplain #run runs}. */
+  int hash(int from, int length) {
+    int hash = 0;
+    for (int word = from; word < from + length; word++) {
+      hash = 1_000_003 * hash + hashes[word];
+    }
+    return hash;
+  }
+}
