@@ -122,7 +122,7 @@ class ExploreShardsTest {
     assertRefused("is damaged", "--merge", "bad.json");
     assertRefused("nope.json: no such file", "--merge", "nope.json");
     assertRefused("'3/2' is not a shard", "--shard", "3/2");
-    assertRefused("--exhaustive has none", "--shard", "1/2", "--exhaustive");
+    assertRefused("--exhaustive uses none", "--shard", "1/2", "--exhaustive");
     assertRefused("--merge runs nothing", "--merge", "1.json", "--shard", "1/2");
   }
 

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import paxoslab.cli.LabCommands;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /** Says whether a line of shell would do something here, without doing it. */
@@ -52,6 +53,8 @@ final class Commands {
     launcher = text(root.resolve("lab"));
     for (CommandSpec spec : elsewhere.commands()) {
       if (!lab.getSubcommands().containsKey(spec.name())) {
+        // As Main does for every command.
+        spec.addOption(OptionSpec.builder("--help").usageHelp(true).build());
         lab.addSubcommand(spec.name(), new CommandLine(spec));
       }
     }
