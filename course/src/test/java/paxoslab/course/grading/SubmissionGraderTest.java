@@ -54,7 +54,9 @@ class SubmissionGraderTest {
                 Submissions.of(List.of(HandedIn.correct(shared, "ada"))).get(0),
                 shared,
                 (label, index, of) -> PROGRESS.add(label + " " + index + "/" + of));
-    promiseBreaker = grade(HandedIn.promiseBreaker(shared, "bob"), "hush", shared, () -> 0);
+    // The shortest test that shows this bug: a failing run is shrunk through the child process.
+    promiseBreaker =
+        grade(job("B23", "hush", null), HandedIn.promiseBreaker(shared, "bob"), shared, () -> 0);
   }
 
   private GradeResult grade(Path path, String secret, String out) throws IOException {
@@ -63,13 +65,13 @@ class SubmissionGraderTest {
 
   private GradeResult grade(Path path, String secret, String out, LongSupplier nanos)
       throws IOException {
-    return grade(path, secret, Files.createDirectories(folder.resolve(out)), nanos);
+    return grade(HandedIn.job(secret), path, Files.createDirectories(folder.resolve(out)), nanos);
   }
 
-  private static GradeResult grade(Path path, String secret, Path into, LongSupplier nanos)
+  private static GradeResult grade(GradingSettings job, Path path, Path into, LongSupplier nanos)
       throws IOException {
     Submission submission = Submissions.of(List.of(path)).get(0);
-    return new SubmissionGrader(HandedIn.job(secret), compiler(), ChildLimits.DEFAULT, nanos)
+    return new SubmissionGrader(job, compiler(), ChildLimits.DEFAULT, nanos)
         .grade(submission, into, (label, index, of) -> {});
   }
 
@@ -166,27 +168,28 @@ class SubmissionGraderTest {
   }
 
   private GradeResult gradeOnly(String id, Path path, Solution peers) throws IOException {
-    List<LessonMethod> lessons = LessonMethod.named(id, Part.all());
-    GradingSettings job =
-        new GradingSettings("lab 1", CourseRubric.SUITE, lessons, null, 600, peers);
-    return new SubmissionGrader(job, compiler(), ChildLimits.DEFAULT, () -> 0)
-        .grade(Submissions.of(List.of(path)).get(0), folder, (label, index, of) -> {});
+    return grade(job(id, null, peers), path, folder, () -> 0);
+  }
+
+  private static GradingSettings job(String id, String secret, Solution peers) {
+    return new GradingSettings(
+        "lab 1", CourseRubric.SUITE, LessonMethod.named(id, Part.all()), secret, 600, peers);
   }
 
   @Test
   void brokenPromiseIsToldOnceWithARunThatCanBeRead() throws IOException {
     GradeResult result = promiseBreaker;
 
-    PartResult failed = part(result, "B05");
+    PartResult failed = part(result, "B23");
     assertThat(failed.earned()).isZero();
     assertThat(failed.failure().rule()).isEqualTo("promise-kept");
     assertThat(failed.failure().told().blocks().get("none")).contains("What broke");
     assertThat(failed.failure().told().blocks().get("none")).doesNotContain("The rule");
-    assertThat(failed.failure().told().blocks().get("full")).contains("The rule", "./lab view B05");
+    assertThat(failed.failure().told().blocks().get("full")).contains("The rule", "./lab view B23");
     Path trace = shared.resolve(failed.failure().told().trace());
     assertThat(TraceReader.read(trace).trace().failure()).isPresent();
-    PartResult again = part(result, "B05 secret");
-    assertThat(again.failure().sameAs()).isEqualTo("B05");
+    PartResult again = part(result, "B23 secret");
+    assertThat(again.failure().sameAs()).isEqualTo("B23");
     assertThat(again.failure().told()).isNull();
     assertThat(result.leaderboard()).as("only correct peers are compared").isEmpty();
   }
@@ -199,7 +202,7 @@ class SubmissionGraderTest {
     assertThat(failed.failure().rule()).isEqualTo("lock-held-while-waiting");
     assertThat(failed.failure().attested()).isTrue();
     assertThat(failed.attested()).as("what A01 expects, messages show").isFalse();
-    assertThat(part(promiseBreaker, "B05").failure().attested()).isFalse();
+    assertThat(part(promiseBreaker, "B23").failure().attested()).isFalse();
   }
 
   @Test
