@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -67,32 +68,52 @@ public final class HarnessCompiler {
 
   /** The same for the sources of several folders; messages name files from the first one. */
   static Map<String, byte[]> compile(String name, List<Path> folders, List<Path> sources) {
+    List<Path> jars =
+        folders.stream().map(folder -> folder.resolve(COMPILED)).filter(Files::exists).toList();
+    Map<String, byte[]> classes = compile(name, folders.get(0), sources, jars, List.of());
+    jars.forEach(jar -> classes.putAll(ClassFiles.inJar(jar)));
+    return classes;
+  }
+
+  /**
+   * Compiles only some sources of a lab. Of the others, javac reads the signatures that it needs.
+   *
+   * @param folder the lab's, whose name is that of its package
+   */
+  static Map<String, byte[]> compileOnly(String name, Path folder, List<Path> sources) {
+    String labs = folder.resolveSibling(".").toString();
+    return compile(
+        name, folder, sources, List.of(), List.of("-implicit:none", "-sourcepath", labs));
+  }
+
+  private static Map<String, byte[]> compile(
+      String name, Path folder, List<Path> sources, List<Path> compiled, List<String> more) {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     if (compiler == null) {
       throw new SolutionException("this Java has no compiler; use a JDK, 17 or newer");
     }
     DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
-    List<Path> compiled =
-        folders.stream().map(folder -> folder.resolve(COMPILED)).filter(Files::exists).toList();
+
     String classPath =
         System.getProperty("java.class.path")
             + compiled.stream().map(jar -> File.pathSeparator + jar).collect(joining());
+    boolean plain = compiled.isEmpty() && more.isEmpty();
     List<String> options =
-        compiled.isEmpty() ? Javac.options() : Javac.options("-classpath", classPath);
+        new ArrayList<>(plain ? Javac.options() : Javac.options("-classpath", classPath));
+    options.addAll(more);
     try (StandardJavaFileManager files =
             compiler.getStandardFileManager(found, Locale.ROOT, StandardCharsets.UTF_8);
-        Memory memory = new Memory(compiled.isEmpty() ? Javac.libraries(compiler) : files)) {
+        Memory memory = new Memory(plain ? Javac.libraries(compiler) : files)) {
       var units = files.getJavaFileObjectsFromPaths(sources);
       if (!compiler.getTask(null, memory, found, options, null, units).call()) {
         throw new SolutionException(
             found.getDiagnostics().stream()
                 .filter(error -> error.getKind() == Diagnostic.Kind.ERROR)
-                .map(error -> "\n  " + inWords(folders.get(0), error))
+                .map(error -> "\n  " + inWords(folder, error))
                 .collect(joining("", name + " does not compile", "")));
       }
       Map<String, byte[]> classes = new LinkedHashMap<>();
       memory.classes.forEach((type, bytes) -> classes.put(type, bytes.toByteArray()));
-      compiled.forEach(jar -> classes.putAll(ClassFiles.inJar(jar)));
       return classes;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

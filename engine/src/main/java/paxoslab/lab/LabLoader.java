@@ -96,11 +96,7 @@ final class LabLoader {
     }
     Model model = new LabModel(shown, lab.model(), lab.client().type());
     DeclaredLaws.check(shown, lab);
-    Sentences.check(shown, lab);
-    lab.words()
-        .forEach((type, sentence) -> Words.keys(type).forEach(key -> Words.add(key, sentence)));
-    lab.reportWords()
-        .forEach((type, label) -> Words.keys(type).forEach(key -> Words.addForReports(key, label)));
+    registerLabels(shown, lab);
     return new InstalledLab(
         name,
         InstalledLab.title(folder, name),
@@ -114,8 +110,17 @@ final class LabLoader {
         below);
   }
 
+  /** From now on the lab's messages have its labels. */
+  static void registerLabels(String shown, Lab lab) {
+    Sentences.check(shown, lab);
+    lab.words()
+        .forEach((type, sentence) -> Words.keys(type).forEach(key -> Words.add(key, sentence)));
+    lab.reportWords()
+        .forEach((type, label) -> Words.keys(type).forEach(key -> Words.addForReports(key, label)));
+  }
+
   /** Compiles a lab, together with the one that it continues. */
-  private static Map<String, byte[]> compile(String shown, Path origin, Path folder, Path kept) {
+  static Map<String, byte[]> compile(String shown, Path origin, Path folder, Path kept) {
     if (sources(folder).isEmpty()) {
       throw new SolutionException(shown + " has no Java file; ./lab new NAME writes a whole lab");
     }
@@ -137,7 +142,7 @@ final class LabLoader {
                 () -> digest, () -> HarnessCompiler.compile(shown, folders, sources)));
   }
 
-  private static List<Path> sources(Path folder) {
+  static List<Path> sources(Path folder) {
     return HarnessCompiler.sources(folder).stream()
         .filter(file -> !SOLUTIONS.contains(folder.relativize(file).getName(0).toString()))
         .filter(file -> !hasMoved(folder, file))
@@ -183,7 +188,7 @@ final class LabLoader {
     return other;
   }
 
-  private static Map<String, String> texts(Path folder, List<Path> sources) {
+  static Map<String, String> texts(Path folder, List<Path> sources) {
     Map<String, String> texts = new TreeMap<>();
     for (Path source : sources) {
       try {
@@ -197,7 +202,7 @@ final class LabLoader {
     return texts;
   }
 
-  private static Lab declaration(String shown, List<Class<?>> classes) {
+  static Lab declaration(String shown, List<Class<?>> classes) {
     List<Class<?>> labs =
         classes.stream()
             .filter(type -> Lab.class.isAssignableFrom(type))

@@ -32,6 +32,9 @@ public final class Labs {
   /** What is compiled once a process. */
   private static final Map<Loaded, InstalledLab> LOADED = new ConcurrentHashMap<>();
 
+  /** The labs that have been loaded only for showing runs, by name. */
+  private static final Map<String, LabOutline> OUTLINES = new ConcurrentHashMap<>();
+
   private Labs() {}
 
   /** The names of the labs, in order. */
@@ -162,14 +165,38 @@ public final class Labs {
     }
   }
 
+  /**
+   * Like {@link #use(Header, Path)}, but loads only what is needed to show the run, which is
+   * faster.
+   */
+  public static void useToShow(Header run, Path root) {
+    for (String name : List.of(run.lab(), run.params().getOrDefault(Header.ON, ""))) {
+      Path folder = folders(root).get(name);
+      if (folder != null && loaded(name).isEmpty()) {
+        try {
+          OUTLINES.computeIfAbsent(name, any -> LabOutline.load(folder, OutputFolder.of(root)));
+        } catch (RuntimeException e) {
+          // The lab may be laid out so that only all of its sources compile together.
+          use(run, root);
+        }
+      }
+    }
+  }
+
   /** What a lab declares, if it has been loaded. */
   public static Optional<Lab> declaration(String name) {
-    return loaded(name).map(InstalledLab::declaration);
+    return loaded(name)
+        .map(InstalledLab::declaration)
+        .or(() -> outline(name).map(LabOutline::declaration));
   }
 
   /** The service of a lab as if it ran on one machine, if the lab has been loaded. */
   public static Optional<Model> model(String name) {
-    return loaded(name).map(InstalledLab::model);
+    return loaded(name).map(InstalledLab::model).or(() -> outline(name).map(LabOutline::model));
+  }
+
+  private static Optional<LabOutline> outline(String name) {
+    return Optional.ofNullable(OUTLINES.get(name));
   }
 
   private static Optional<InstalledLab> loaded(String name) {

@@ -42,11 +42,12 @@ public record Code(Map<String, List<String>> files, boolean changed, boolean sta
   /** Looks for the sources that a run names. */
   public static Code find(Header header) {
     Path root = ProjectRoot.ofProcess();
-    Labs.use(header, root);
     String wanted = header.solution();
     if (wanted == null) {
+      Labs.useToShow(header, root);
       return NONE;
     }
+    Labs.use(header, root);
     Sources sources;
     try {
       // Of servers on another solution's peers, only the servers are the student's.
