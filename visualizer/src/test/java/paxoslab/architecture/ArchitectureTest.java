@@ -1,7 +1,6 @@
 package paxoslab.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -191,8 +191,33 @@ class ArchitectureTest {
 
   @Test
   void packagesHaveNoCycles() {
-    slices().matching("paxoslab.(*)..").should().beFreeOfCycles().check(main);
-    slices().matching("paxoslab.(**)").should().beFreeOfCycles().check(main);
+    assertThat(inCycles(name -> name)).isEmpty();
+    assertThat(inCycles(name -> name.split("\\.", 3)[1])).as("top-level packages").isEmpty();
+  }
+
+  /**
+   * The imports among the slices that are in a cycle, or lead to one. ArchUnit's own rule takes
+   * seconds, as it describes every dependency of every class.
+   *
+   * @param slice gives the slice of a package
+   */
+  private static Map<String, Set<String>> inCycles(UnaryOperator<String> slice) {
+    Map<String, Set<String>> imports = new TreeMap<>();
+    for (JavaClass type : main) {
+      String from = slice.apply(type.getPackageName());
+      type.getDirectDependenciesFromSelf().stream()
+          .map(use -> use.getTargetClass().getBaseComponentType().getPackageName())
+          .filter(name -> name.startsWith("paxoslab."))
+          .map(slice)
+          .filter(to -> !to.equals(from))
+          .forEach(imports.computeIfAbsent(from, any -> new TreeSet<>())::add);
+    }
+    for (int before = -1; before != imports.size(); ) {
+      before = imports.size();
+      imports.values().forEach(used -> used.retainAll(imports.keySet()));
+      imports.values().removeIf(Set::isEmpty);
+    }
+    return imports;
   }
 
   @Test

@@ -68,6 +68,18 @@ final class HelpPane extends StackPane {
   private final HBox columns = Styles.styled(new HBox(), "over", "keys");
 
   HelpPane() {
+    setVisible(false);
+    // Even while hidden, its size would push the player bar out of a small window.
+    setMinSize(0, 0);
+    setOnMouseClicked(e -> setVisible(false));
+    // Hidden labels would be styled with every new window and theme.
+    visibleProperty().addListener((o, was, is) -> fill());
+  }
+
+  private void fill() {
+    if (!getChildren().isEmpty()) {
+      return;
+    }
     List<String> groups = List.of(KEYS.strip().split("\\n\\n"));
     VBox left = new VBox();
     VBox right = new VBox();
@@ -76,11 +88,8 @@ final class HelpPane extends StackPane {
     }
     columns.getChildren().addAll(left, right);
     columns.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
+    fit();
     getChildren().add(columns);
-    setVisible(false);
-    // Even while hidden, its size would push the player bar out of a small window.
-    setMinSize(0, 0);
-    setOnMouseClicked(e -> setVisible(false));
     // All keys are to be seen, in a small window too.
     layoutBoundsProperty().addListener((o, was, is) -> fit());
   }

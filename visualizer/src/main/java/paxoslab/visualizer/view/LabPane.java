@@ -7,6 +7,7 @@ import java.util.function.Function;
 import javafx.application.Platform;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.BorderPane;
@@ -28,6 +29,7 @@ import paxoslab.visualizer.view.whatif.Branches;
 import paxoslab.visualizer.view.whatif.WhatIfHost;
 import paxoslab.visualizer.view.widgets.Appearance;
 import paxoslab.visualizer.view.widgets.Background;
+import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Copying;
 import paxoslab.visualizer.view.widgets.Notice;
@@ -86,7 +88,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
         new Screens(player, lecture, notice, settings, debuggers, branches, remote, this::switched);
     top = new TopBar(this, course);
     bar = new PlayerBar(player, this::focus);
-    getStylesheets().add(Styles.SHEET);
+
     getStyleClass().add("lab");
     setTop(new VBox(top, news));
     Copying.offerIn(this);
@@ -106,6 +108,13 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     // Letters for a class follow the screen's size.
     screens.layoutBoundsProperty().addListener((o, was, is) -> Platform.runLater(this::moved));
     setStyle(Styles.of(theme()));
+  }
+
+  /** A scene for it. JavaFX would look up a style sheet of the pane again for each of its nodes. */
+  Scene inScene(double width, double height) {
+    Scene scene = new Scene(this, width, height, CanvasPainter.color(theme().ground()));
+    scene.getStylesheets().add(Styles.SHEET);
+    return scene;
   }
 
   /** In a small window texts are smaller, in a large one larger. */
@@ -173,7 +182,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
       display(recorded);
       lecture.open(file);
     } else {
-      display(revealed(RunScreen.of(branch.timeline())));
+      display(revealed(run().branch(branch.timeline())));
     }
     player.goTo(index);
   }

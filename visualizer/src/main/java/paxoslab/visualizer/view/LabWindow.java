@@ -27,7 +27,6 @@ import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.playback.source.CourseHints;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.whatif.Branches;
-import paxoslab.visualizer.view.widgets.CanvasPainter;
 
 /**
  * The visualizer's window. Named parameters: {@code trace}, {@code at}, {@code present}, {@code
@@ -107,7 +106,7 @@ public final class LabWindow extends Application {
     Rectangle2D screen = Screen.getPrimary().getVisualBounds();
     double width = present ? screen.getWidth() : Math.min(WIDTH, screen.getWidth());
     double height = present ? screen.getHeight() : Math.min(HEIGHT, screen.getHeight());
-    Scene scene = new Scene(pane, width, height, CanvasPainter.color(pane.theme().ground()));
+    Scene scene = pane.inScene(width, height);
     stage.setTitle(course);
     stage.setScene(scene);
     stage.setMaximized(present);

@@ -7,7 +7,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveRun;
@@ -58,7 +57,7 @@ final class TopBar extends HBox {
   private MenuButton more(LabPane window, Controls controls, Screens screens) {
     MenuButton menu = new MenuButton("", Icon.MORE.node());
     menu.setAccessibleText("More");
-    menu.setTooltip(new Tooltip("More"));
+    Styles.tooltip(menu, "More");
     MenuItem story = Styles.item("Export the violation as a page", controls.files()::tellStory);
     MenuItem quiz = Styles.item("Quiz (Q)", screens::toggleQuiz);
     List<MenuItem> ofRun =

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.trace.Trace;
@@ -18,11 +19,16 @@ import paxoslab.visualizer.playback.Timeline;
 class LongRunTest {
   private static final int EVENTS = 30_000;
 
-  @TempDir private Path directory;
+  @TempDir private static Path directory;
+  private static TraceReader.Result read;
+
+  @BeforeAll
+  static void writeAndRead() throws IOException {
+    read = TraceReader.read(written("a.jsonl.gz", EVENTS));
+  }
 
   @Test
-  void readerTakesItAndItHasTheLengthThatWasAskedFor() throws IOException {
-    TraceReader.Result read = TraceReader.read(written("a.jsonl.gz", EVENTS));
+  void readerTakesItAndItHasTheLengthThatWasAskedFor() {
 
     assertThat(read.warnings()).isEmpty();
     assertThat(read.trace().events()).hasSize(EVENTS);
@@ -31,7 +37,7 @@ class LongRunTest {
 
   @Test
   void sameLengthGivesTheSameRunAndAShorterOneItsBeginning() throws IOException {
-    Trace run = TraceReader.read(written("a.jsonl.gz", EVENTS)).trace();
+    Trace run = read.trace();
 
     assertThat(TraceReader.read(written("b.jsonl.gz", EVENTS)).trace()).isEqualTo(run);
     assertThat(TraceReader.read(written("c.jsonl.gz", 1_000)).trace().events())
@@ -39,8 +45,8 @@ class LongRunTest {
   }
 
   @Test
-  void itHoldsWhatRunsHold() throws IOException {
-    Timeline timeline = new Timeline(TraceReader.read(written("a.jsonl.gz", EVENTS)).trace());
+  void itHoldsWhatRunsHold() {
+    Timeline timeline = new Timeline(read.trace());
 
     Map<Class<?>, Long> kinds =
         timeline.trace().events().stream()
@@ -59,7 +65,7 @@ class LongRunTest {
     assertThat(timeline.arrows().stream().filter(a -> a.end() - a.start() > 1_000)).isNotEmpty();
   }
 
-  private Path written(String name, int events) throws IOException {
+  private static Path written(String name, int events) throws IOException {
     Path file = directory.resolve(name);
     TraceWriter.write(file, sink -> LongRun.write(events, sink));
     return file;

@@ -3,12 +3,14 @@ package paxoslab.visualizer.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.visualizer.view.Toolkit.whatIf;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,10 +33,17 @@ class OpenerTest {
   private RunScreen before;
   private Opener opener;
 
+  @TempDir static Path shared;
+
+  @BeforeAll
+  static void writeTrace() throws IOException {
+    TraceWriter.write(shared.resolve("long.jsonl"), LongSample.of(EVENTS));
+  }
+
   @BeforeEach
-  void writeTraceAndShowAnother() throws Exception {
+  void copyTraceAndShowAnother() throws Exception {
     trace = directory.resolve("long.jsonl");
-    TraceWriter.write(trace, LongSample.of(EVENTS));
+    Files.copy(shared.resolve("long.jsonl"), trace);
     Toolkit.inWindow(
         directory,
         window -> {

@@ -60,7 +60,7 @@ class RemoteTest {
     inLecture(
         pane -> {
           Stage stage = new Stage();
-          stage.setScene(pane.getScene());
+          stage.setScene(Toolkit.ownScene(pane));
           press(pane, KeyCode.F11);
           assertThat(stage.isFullScreen()).isTrue();
           press(pane, KeyCode.F11);

@@ -16,6 +16,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.Pane;
 import org.testfx.util.WaitForAsyncUtils;
 import paxoslab.cli.run.Debuggers;
 import paxoslab.config.ProjectRoot;
@@ -26,12 +27,16 @@ import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.whatif.Branches;
 import paxoslab.visualizer.view.whatif.WhatIfProbe;
+import paxoslab.visualizer.view.widgets.Styles;
 
 /** The toolkit, which starts once, whichever test comes first; and windows in it. */
 public final class Toolkit {
   static final Path GALLERY = ProjectRoot.ofProcess().resolve("docs/gallery");
 
   private static boolean running;
+
+  /** JavaFX caches styles by a scene's root, so each new window replaces the last one in this. */
+  private static Pane root;
 
   private Toolkit() {}
 
@@ -80,9 +85,27 @@ public final class Toolkit {
   static LabPane window(
       Path directory, Path gallery, Branches.Opener opener, DebuggerPane.Opener debuggers) {
     LabPane pane = new LabPane("Paxos Lab", gallery, new Settings(directory), opener, debuggers);
-    Scene scene = new Scene(pane, 1280, 720);
-    layout((LabPane) scene.getRoot());
+    if (root == null) {
+      root = new Pane();
+      new Scene(root, 1280, 720).getStylesheets().add(Styles.SHEET);
+    }
+    pane.setManaged(false);
+    pane.resize(1280, 720);
+    root.getChildren().setAll(pane);
+    root.requestFocus();
     return pane;
+  }
+
+  /**
+   * Moves a window into a scene of its own, as the application has it. A stage needs that, and so
+   * does a snapshot: after one, a scene keeps every node that changes.
+   */
+  static Scene ownScene(LabPane pane) {
+    root.getChildren().remove(pane);
+    pane.setManaged(true);
+    Scene scene = pane.inScene(1280, 720);
+    layout(pane);
+    return scene;
   }
 
   /** Does something in a new window that keeps its files in a directory. */
@@ -96,6 +119,7 @@ public final class Toolkit {
 
   static void show(LabPane pane, Trace run) {
     pane.show(RunScreen.of(new Timeline(run)));
+    layout(pane);
   }
 
   static WhatIfProbe whatIf(LabPane pane) {

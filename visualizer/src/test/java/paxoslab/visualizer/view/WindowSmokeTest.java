@@ -47,7 +47,7 @@ class WindowSmokeTest {
         () -> {
           Branches.Opener opener = run -> WhatIf.of(run, null, directory);
           pane = Toolkit.window(directory, Toolkit.GALLERY, opener);
-          stage.setScene(pane.getScene());
+          stage.setScene(Toolkit.ownScene(pane));
           stage.show();
           pane.opener.open(trace, 0);
           stage.toFront();

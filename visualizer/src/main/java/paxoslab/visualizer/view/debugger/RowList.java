@@ -130,19 +130,26 @@ class RowList extends ListView<Row> {
     private final HBox body = Styles.growing(Styles.styled(new HBox(), "body"));
     private final HBox notes = Styles.styled(new HBox(), "notes");
     private final HBox box = new HBox(arrow, head, body, notes);
-    private final Tooltip full = new Tooltip();
+
     private final List<String> plain = List.copyOf(getStyleClass());
 
     RowCell() {
-      full.setWrapText(true);
-      full.setMaxWidth(720);
-      full.setShowDuration(Duration.INDEFINITE);
+
       body.setMinWidth(0);
       body.setPrefWidth(0);
       setPrefWidth(0);
       setOnMouseClicked(e -> click(e, Row::action));
       arrow.setOnMouseClicked(e -> click(e, Row::toggle));
-      setOnMouseEntered(e -> setTooltip(isCutOff() ? full : null));
+      setOnMouseEntered(e -> setTooltip(isCutOff() ? fullText() : null));
+    }
+
+    private Tooltip fullText() {
+      Tooltip full = new Tooltip();
+      full.textProperty().bind(accessibleTextProperty());
+      full.setWrapText(true);
+      full.setMaxWidth(720);
+      full.setShowDuration(Duration.INDEFINITE);
+      return full;
     }
 
     private boolean isCutOff() {
@@ -195,8 +202,7 @@ class RowList extends ListView<Row> {
       notes.setMaxWidth(Math.max(notesShare, 0.4) * width);
       box.setPadding(new Insets(0, 0, 0, INDENT * row.depth()));
       box.setPrefWidth(width);
-      full.setText(row.toString());
-      setAccessibleText(full.getText());
+      setAccessibleText(row.toString());
       setGraphic(box);
     }
 

@@ -87,7 +87,7 @@ public final class LanesView extends CanvasView {
     setFocusTraversable(true);
     paxos.setId("messages");
     paxos.setFocusTraversable(false);
-    paxos.setTooltip(new Tooltip("The messages between the servers"));
+    Styles.tooltip(paxos, "The messages between the servers");
     paxos.setOnAction(e -> unfold());
     Styles.shown(paxos, false);
     getChildren().add(paxos);

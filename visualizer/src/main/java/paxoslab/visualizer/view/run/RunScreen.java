@@ -40,6 +40,14 @@ public record RunScreen(
     return of(timeline, Code.find(timeline.trace().header()), true);
   }
 
+  /**
+   * The next run of a what-if or of a run by hand. Reading the sources again would slow each step.
+   */
+  public RunScreen branch(Timeline next) {
+    boolean same = next.trace().header().equals(timeline.trace().header());
+    return same ? of(next, code, true) : of(next);
+  }
+
   private static RunScreen of(Timeline timeline, Code code, boolean namesLine) {
     Diagram diagram = new Diagram(timeline, CanvasPainter.measure());
     return new RunScreen(

@@ -109,6 +109,9 @@ final class CompareView extends BorderPane {
 
   /** Gives the words beside the pictures the largest letters that have room. */
   private void fit() {
+    if (!tales.isVisible()) {
+      return;
+    }
     double high = runs.getHeight() / (above.isVisible() ? 2 : 1);
     double wide = WORDS * getWidth();
     int size = SMALLEST + (int) (getWidth() * LARGER);
@@ -165,7 +168,7 @@ final class CompareView extends BorderPane {
     below.tell(words.lower());
     Styles.shown(tales, !words.lower().equals(RunSummary.NONE));
     Styles.shown(above, other != null && !words.upper().equals(RunSummary.NONE));
-    runs.getStyleClass().setAll(tales.isVisible() ? "two" : "one");
+    Styles.toggle(runs, "two", tales.isVisible());
     Styles.shown(upper, above.isVisible());
     fit();
   }

@@ -2,6 +2,7 @@ package paxoslab.visualizer.view.widgets;
 
 import java.util.function.Function;
 import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,11 @@ public class CanvasView extends StackPane {
 
   /** The settings of the window that it is in; null while it is in none. */
   public final @Nullable Appearance window() {
-    return getScene() != null && getScene().getRoot() instanceof Appearance window ? window : null;
+    Node node = this;
+    while (node != null && !(node instanceof Appearance)) {
+      node = node.getParent();
+    }
+    return (Appearance) node;
   }
 
   @Override

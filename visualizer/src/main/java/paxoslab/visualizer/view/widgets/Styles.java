@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Control;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
@@ -123,10 +124,20 @@ public final class Styles {
       @Nullable Icon icon, String text, String name, Runnable action, String... styles) {
     Button button = styled(new Button(text, icon == null ? null : icon.node()), styles);
     button.setAccessibleText(name);
-    button.setTooltip(new Tooltip(name));
+    tooltip(button, name);
     button.setOnAction(e -> action.run());
     button.setMinWidth(Button.USE_PREF_SIZE);
     return button;
+  }
+
+  /** Gives a control a tooltip once the mouse enters it: each is a window, and slow to build. */
+  public static void tooltip(Control control, String text) {
+    control.setOnMouseEntered(
+        e -> {
+          if (control.getTooltip() == null) {
+            control.setTooltip(new Tooltip(text));
+          }
+        });
   }
 
   /** Makes a box act as a button. A button's own text would not know how wide it may be. */
