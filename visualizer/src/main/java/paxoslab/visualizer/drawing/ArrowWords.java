@@ -56,7 +56,7 @@ final class ArrowWords extends Marks {
       return arrow.kind() == Kind.REPLY ? reply + " lost" : lost(arrow);
     } else if (arrow.copy()) {
       boolean whole = timeline.isPaxos() || label.kind() == MessageLabel.Kind.REFUSAL;
-      return "a copy of " + (isYes(arrow) ? YES : whole ? plan.label(arrow) : label.brief());
+      return "duplicate of " + (isYes(arrow) ? YES : whole ? plan.label(arrow) : label.brief());
     } else if (!plan.number(arrow).isEmpty()) {
       return plan.number(arrow);
     }
@@ -77,7 +77,7 @@ final class ArrowWords extends Marks {
           .collect(Collectors.joining("", label.name(), ""));
     } else if (label.kind() == MessageLabel.Kind.PROMISE && !label.value().isEmpty()) {
       // The request says already what is promised; the value that comes with it is news.
-      return plan.instance(arrow) + "had " + label.ballot() + " " + label.value();
+      return plan.instance(arrow) + "reports " + label.ballot() + " " + label.value();
     }
     // In a proof, a number in brackets would be taken for the reason.
     boolean distracts =

@@ -230,12 +230,12 @@ final class EventMarks extends Marks {
       return stopped(e, timeline);
     } else if (e instanceof TraceEvent.Restart r) {
       boolean blank = Disks.of(timeline).at(i, r.peer()).isEmpty();
-      return r.memory() ? "is back" : blank ? "is back, knows nothing" : "restarts";
+      return r.memory() ? "resumes" : blank ? "restarts, empty disk" : "restarts";
     } else if (e instanceof TraceEvent.Timeout) {
       // What proves something there has nothing to do with the wait.
       return evidence.contains(i) ? "" : unanswered(i);
     } else if (e instanceof TraceEvent.Deaf d) {
-      return d.deaf() ? "gets no requests" : "gets them again";
+      return d.deaf() ? "receives no requests" : "receives requests again";
     } else if (e instanceof TraceEvent.Note n) {
       // A lecture has words of its own.
       return look.isForClass() ? "" : n.shown();

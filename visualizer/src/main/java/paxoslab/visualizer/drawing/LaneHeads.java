@@ -331,7 +331,7 @@ final class LaneHeads extends Marks {
     return timeline
         .last(lastVote(), lane, Origins::isCrash)
         .filter(event -> !(event instanceof TraceEvent.Restart back && back.memory()))
-        .map(e -> e instanceof TraceEvent.Kill ? EventMarks.stopped(e, timeline) : "is back");
+        .map(e -> e instanceof TraceEvent.Kill ? EventMarks.stopped(e, timeline) : "restarted");
   }
 
   /** What a peer's store and disk hold. */
@@ -340,7 +340,7 @@ final class LaneHeads extends Marks {
     store.keySet().removeAll(ServerTable.of(timeline).heads());
     store.replaceAll((key, value) -> ServerStores.of(timeline).quoted(value, VALUE));
     // The trace shows what a server has learned, and not whether it has applied that.
-    store.forEach((key, value) -> line("by log", key + " = " + value, false, theme.text()));
+    store.forEach((key, value) -> line("log", key + " = " + value, false, theme.text()));
     for (Disks.Entry entry : Disks.of(timeline).at(lastVote(), lane)) {
       boolean changed = entry.changed() == plan.present();
       if (entry.safe() != null && !timeline.isPaxos()) {

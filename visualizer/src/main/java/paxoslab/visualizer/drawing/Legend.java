@@ -34,6 +34,9 @@ final class Legend extends Marks {
   /** The first messages of a long run show all kinds that it has. */
   private static final int FIRST = 5_000;
 
+  /** A trace has no server's memory, and a buggy server may hold something else. */
+  private static final Entry INFERRED = new Entry("state inferred from messages", 0, at -> {});
+
   private final List<Entry> entries = new ArrayList<>();
   private double unit;
 
@@ -43,6 +46,7 @@ final class Legend extends Marks {
     if (ShardHistory.of(timeline).isPresent() && look.strip() == null) {
       int faint = theme.faint(theme.muted(), 0.3);
       line("another " + ShardHistory.of(timeline).get().declared().word(), faint, 0);
+      entries.add(INFERRED);
       return;
     }
     BitSet shown = plan.shown();
@@ -59,7 +63,7 @@ final class Legend extends Marks {
     boolean decided = timeline.foldsPaxos() || seen.contains(Phase.DECIDE);
     String time = Roles.of(timeline).time();
     if (timeline.hasClients() && time.isEmpty()) {
-      line(phases || decided ? "client's" : "message", theme.phase(Phase.STORE), 0);
+      line(phases || decided ? "client message" : "message", theme.phase(Phase.STORE), 0);
     }
     boolean dots = look.strip() != null && look.endsNow() && timeline.isPaxosAlone();
     if (dots) {
@@ -72,13 +76,16 @@ final class Legend extends Marks {
     if (decided && !dots) {
       line(look.strip() == null ? "decided" : "decision", theme.decided(), 0);
     }
+    if (seen.contains(Phase.FORGET)) {
+      line("done", theme.phase(Phase.FORGET), 0);
+    }
     if (drawn.stream().anyMatch(Arrow::rejected)) {
       line("rejected", theme.reject(), 0);
     }
     if (look.isByHand() && !look.parts()) {
       // There each message has its word, and so has its loss.
       sign("learn", at -> sketch.diamond(at, 8 * unit, theme.decided()));
-      line("on its way", theme.second(), 4);
+      line("in flight", theme.second(), 4);
       line("reply not needed", theme.muted(), 0);
       return;
     }
@@ -93,7 +100,7 @@ final class Legend extends Marks {
         sign("timeout", at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));
       }
     } else if (look.kept() == null || sketch.hasDashes()) {
-      line(look.proof() == null ? "on its way" : "on its way, or to come", theme.second(), 4);
+      line(look.proof() == null ? "in flight" : "in flight, or later", theme.second(), 4);
     }
     IntFunction<String> name =
         i -> timeline.laneName(i) + (timeline.killedAt(i) < plan.present() ? " (stopped)" : "");
@@ -105,11 +112,11 @@ final class Legend extends Marks {
     boolean table = look.strip() == null && view.area().x() > LaneHeads.names(sketch, timeline);
     ServerLog log = ServerTable.of(timeline).log();
     if (!log.isEmpty()) {
-      String known = log.hasSlots() ? "chosen" : "committed";
-      entries.add(new Entry("filled: known to be " + known, 0, at -> {}));
+      String filled = log.hasSlots() ? "majority or decision seen" : "reported as committed";
+      entries.add(new Entry("filled: " + filled, 0, at -> {}));
     }
-    if (table && !timeline.isPaxos()) {
-      entries.add(new Entry("table: state as messages show it", 0, at -> {}));
+    if (table ? !Holdings.areVotes(timeline) : look.strip() == null && view.ribbon() > 0) {
+      entries.add(INFERRED);
     } else if (table
         && Holdings.areVotes(timeline)
         && !Forgetting.of(timeline).isTopic(plan.present())

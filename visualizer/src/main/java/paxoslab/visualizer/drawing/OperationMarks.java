@@ -2,7 +2,6 @@ package paxoslab.visualizer.drawing;
 
 import java.util.List;
 import java.util.stream.Stream;
-import paxoslab.rules.Rules;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -76,9 +75,9 @@ final class OperationMarks extends Marks {
 
   /** True once a client was told what no order of the operations allows. */
   private boolean isWrong(ClientOperation one) {
-    return plan.findings().stream()
-        .filter(f -> f.law() != null ? !f.rule().equals(Rules.LESSON.id()) : Findings.isOfAnswer(f))
-        .anyMatch(f -> isAnswered(one) && timeline.indexOf(f) == one.result());
+    return isAnswered(one)
+        && plan.findings().stream()
+            .anyMatch(f -> Findings.accusesResult(f, one.result(), timeline));
   }
 
   private Box box(ClientOperation one) {
@@ -191,8 +190,8 @@ final class OperationMarks extends Marks {
 
   /** True if a client is told something wrong in the end: the row has one name from the start. */
   private boolean endsWrong() {
-    Stream<Integer> ends = Operations.of(timeline).all().stream().map(ClientOperation::result);
-    return object.repeated().isEmpty() && ends.anyMatch(timeline.findingIndexes()::contains);
+    return object.repeated().isEmpty()
+        && Operations.of(timeline).all().stream().anyMatch(one -> one.isWrong(timeline));
   }
 
   private Box piece(int i, double top) {
@@ -245,8 +244,10 @@ final class OperationMarks extends Marks {
     sketch.frame(held, 3, 0, theme.violation());
     double end = Math.min(held.right() - sketch.px(2 * PAD), from.x());
     sketch.blame(from, new Point(Math.max(held.x(), end), held.y() - sketch.px(3)), 0);
-    boolean over = place + 1 < object.values().size();
-    String when = over ? ", and it was over before " + client + " asked" : "";
+    ClientOperation next =
+        place + 1 < object.values().size() ? object.values().get(place + 1).by() : null;
+    boolean stale = next != null && !next.isPending() && next.result() < wrong.call();
+    String when = stale ? ", which was already stale" : "";
     if (object.repeated().isEmpty()) {
       note(held.x(), top, client + " " + got + " this" + when);
     }

@@ -71,7 +71,7 @@ record StepLabel(Kind kind, String text) {
     boolean refused =
         timeline.arrows().ending(index).anyMatch(a -> a.refusal(timeline).isPresent());
     if (own != null && (own.copy() || own.isDelayed(timeline))) {
-      String text = (own.copy() ? "the copy" : "1 s late") + (refused ? ", rejected" : "");
+      String text = (own.copy() ? "duplicate" : "1 s late") + (refused ? ", rejected" : "");
       return new StepLabel(own.copy() ? Kind.OTHER : Kind.LATE, text);
     } else if (refused && (own != null || !timeline.isPaxos())) {
       return of("rejects");
@@ -109,7 +109,7 @@ record StepLabel(Kind kind, String text) {
     MessageLabel label = MessageLabel.of(sent, timeline);
     boolean same = first != null && label.equals(MessageLabel.of(first, timeline));
     return same && differs && asks && timeline.lane(request) == timeline.lane(index)
-        ? new StepLabel(Kind.RETRY, "second try")
+        ? new StepLabel(Kind.RETRY, "retry")
         : new StepLabel(Kind.MESSAGE, label.text());
   }
 }

@@ -211,7 +211,7 @@ final class WhatIfArrows extends Marks {
       double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS : CROSS);
       sketch.add(new Mark.Cross(to, size, 0.4 * size, told ? theme.text() : ink(arrow)));
       labels.reserve(Box.around(to, 2 * size, 2 * size));
-      say(to, Side.AFTER, !told ? "" : lost ? "lost" : "unheard");
+      say(to, Side.AFTER, !told ? "" : lost ? "lost" : "receiver down");
       if (!told && look.parts() && arrow.isLost() && plan.isWith(strip.message(), arrow.start())) {
         labels.at(to, size, Side.AFTER, "lost" + whither, font, theme.second(), TELLS);
       }
@@ -244,7 +244,7 @@ final class WhatIfArrows extends Marks {
     }
     boolean copy = arrow.copy() && isChosen(arrow);
     if ((copy || !arrow.isHeard()) && !numbered && !timeline.isClient(arrow.to())) {
-      say(lane, Side.MIDDLE, copy ? "the copy" : "too late");
+      say(lane, Side.MIDDLE, copy ? "duplicate" : "too late");
     }
   }
 
@@ -435,7 +435,7 @@ final class WhatIfArrows extends Marks {
   private String name(Arrow arrow) {
     return !arrow.copy()
         ? original(arrow)
-        : timeline.isPaxos() ? "a copy" : "a copy of " + original(arrow);
+        : timeline.isPaxos() ? "duplicate" : "duplicate of " + original(arrow);
   }
 
   private String original(Arrow arrow) {
@@ -452,7 +452,7 @@ final class WhatIfArrows extends Marks {
       case PROMISE ->
           label.value().isEmpty()
               ? plan.label(arrow)
-              : sender + " had " + label.value() + " at " + label.ballot();
+              : sender + " reports " + label.value() + " at " + label.ballot();
       case REFUSAL -> timeline.isPaxos() ? plan.instance(arrow) + label.brief() : label.text();
       case HEARTBEAT -> label.brief();
       default -> plan.label(arrow);

@@ -42,7 +42,7 @@ final class WhatIfMarks extends Marks {
       Point from = view.at(strip.message(), chosen.get(0).from());
       Point to = from.plus(view.columnWidth(), (view.y(chosen.get(0).to()) - from.y()) / 3);
       sketch.dashed(from, to, 3, 4, theme.text());
-      labels.at(to, 0, Side.AFTER, "the copy", sketch.font(16, true), theme.text(), 2 * TURN);
+      labels.at(to, 0, Side.AFTER, "duplicate", sketch.font(16, true), theme.text(), 2 * TURN);
     }
     strip.steps().turns().forEach((index, words) -> turn(index, words, false));
     Stream<Arrow> drawn = timeline.arrows().stream().filter(a -> plan.isKept(a.start()));

@@ -58,7 +58,7 @@ record MermaidExporter(Timeline timeline) {
   }
 
   private String finding(Finding finding) {
-    return note(finding.peer(), "BROKEN " + finding.rule() + ": " + finding.text());
+    return note(finding.peer(), "VIOLATION " + finding.rule() + ": " + finding.text());
   }
 
   /** A note over a lane, or for -1 over all. */

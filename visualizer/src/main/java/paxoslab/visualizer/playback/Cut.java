@@ -28,19 +28,18 @@ public record Cut(int start, int end, String text) {
 
   /** All partitions of a run. */
   static List<Cut> all(Timeline run) {
-    BitSet ends = run.where(event -> event instanceof Partition || event instanceof Heal);
+    // A one-way cut adds to the others; a partition replaces them.
+    BitSet ends =
+        run.where(e -> e instanceof Partition p ? !p.groups().contains(">") : e instanceof Heal);
     ends.set(run.size());
     return run.where(Partition.class::isInstance).stream()
         .mapToObj(i -> new Cut(i, ends.nextSetBit(i + 1), ((Partition) run.event(i)).groups()))
         .toList();
   }
 
-  /** Those that hold right after an event: a one-way cut adds to others, a partition ends them. */
+  /** Those that hold right after an event. */
   public static List<Cut> after(int index, Timeline run) {
-    BitSet ends =
-        run.where(e -> e instanceof Partition p ? !p.groups().contains(">") : e instanceof Heal);
-    int since = ends.previousSetBit(index);
-    return run.cuts().stream().filter(cut -> since <= cut.start && cut.start <= index).toList();
+    return run.cuts().stream().filter(cut -> cut.start <= index && index < cut.end).toList();
   }
 
   /** True if it lets nothing pass from one peer to the other. */

@@ -31,10 +31,22 @@ public final class Findings {
   }
 
   /** True for a finding that says that a client got a wrong answer. */
-  public static boolean isOfAnswer(Finding finding) {
+  private static boolean isOfAnswer(Finding finding) {
     return finding.law() == null
         && finding.kind() != Finding.Kind.PROGRESS
         && finding.kind() != Finding.Kind.EXPECTATION;
+  }
+
+  /** True if a violation says that the result which a client gets at an event is wrong. */
+  public static boolean accusesResult(Finding finding, int index, Timeline run) {
+    boolean ofResult =
+        switch (finding.kind()) {
+          case WRONG_ANSWER, REPEATED -> true;
+          case PROGRESS, EXPECTATION -> false;
+          // A violation inside a server is detected at whichever event comes last.
+          case OTHER -> finding.law() != null && finding.evidence().contains(run.event(index).id());
+        };
+    return ofResult && run.indexOf(finding) == index;
   }
 
   /** True if a law tells the steps, or a lab's violation knows which of its steps has the bug. */

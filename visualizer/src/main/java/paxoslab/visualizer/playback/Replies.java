@@ -23,6 +23,11 @@ public final class Replies {
     return !StoreText.isRefusal(message);
   }
 
+  /** True if the request that arrives at an event gets a reply that is not ok. */
+  public static boolean isRejected(int arrival, Timeline run) {
+    return run.answer(arrival).filter(reply -> !isOk(reply.msg())).isPresent();
+  }
+
   /** True for an answer to prepare or accept. */
   public static boolean isOfAcceptor(Record reply) {
     return reply instanceof PrepareReply || reply instanceof AcceptReply;

@@ -96,7 +96,7 @@ class ConsequenceTest {
         .endsWith("The late message comes: p1 rejects it, as it has promised 5");
     Consequence raft = of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
     assertThat(raft.heading())
-        .endsWith("is 1 s late, s2 gets \"b\" into its log another way, 93 ms later");
+        .endsWith("is 1 s late, s2 adds \"b\" to its log another way, 93 ms later");
     assertThat(steps(raft.after()))
         .endsWith("The late message comes: s2 rejects it, as it has reached term 2 by then");
   }
@@ -137,7 +137,7 @@ class ConsequenceTest {
   void noSecondTryIsClaimedOfALeaderThatStops() throws Exception {
     String late = "delay entry \"a\" from s0 to s2 by 1 s";
     Consequence came = of("labs/raft/gallery/03-next-leader", late);
-    assertThat(came.heading()).endsWith("s2 gets \"a\" into its log another way, 370 ms later");
+    assertThat(came.heading()).endsWith("s2 adds \"a\" to its log another way, 370 ms later");
     assertThat(came.detail()).startsWith("s0 stops before it can try again; s1 takes over.");
   }
 
@@ -234,7 +234,7 @@ class ConsequenceTest {
   @Test
   void aFollowerGetsALostEntryLater() throws Exception {
     Consequence came = of("labs/raft/gallery/02-one-word", "drop entry \"a\" from s0 to s2");
-    assertThat(came.heading()).matches(".*s2 gets \"a\" into its log anyway, \\d+ ms later");
+    assertThat(came.heading()).matches(".*s2 adds \"a\" to its log anyway, \\d+ ms later");
     assertThat(came.detail()).isEqualTo("s0 waits, and tries again.");
   }
 
@@ -242,7 +242,7 @@ class ConsequenceTest {
   @Test
   void whatRandomTimeoutsChangeLaterIsNotBlamedOnTheChoice() throws Exception {
     Consequence came = of("labs/raft/gallery/06-repair", "deliver entry \"a\" from s0 to s2 twice");
-    assertThat(came.heading()).endsWith("s2 gets \"a\" into its log all the same");
+    assertThat(came.heading()).endsWith("s2 adds \"a\" to its log all the same");
   }
 
   @Test

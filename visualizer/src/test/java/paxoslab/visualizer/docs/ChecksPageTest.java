@@ -168,7 +168,7 @@ class ChecksPageTest {
               .map(MessageLabel::of)
               .map(MessageLabel::text)
               .orElse("ok")
-              .replaceFirst("promise \\d+, ", "");
+              .replaceFirst("promise \\d+, had", "reports");
       // What proves the finding says what the peer did.
       assertThat(
               // A yes that brings nothing says no more, and a client's bar has its operation.

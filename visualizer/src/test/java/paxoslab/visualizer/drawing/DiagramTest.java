@@ -120,11 +120,11 @@ class DiagramTest {
 
   @Test
   void aPeerThatIsBackHasItsDiskIfThereIsSomethingOnIt() throws IOException {
-    assertThat(texts(draw(gallery("17-all-crash"), 60))).contains("is back, disk only");
+    assertThat(texts(draw(gallery("17-all-crash"), 60))).contains("restarted, disk only");
     TraceBuilder builder = new TraceBuilder("T", "test", 3);
     builder.kill(1);
     int back = builder.restart(1, false);
-    assertThat(texts(draw(builder.build(), back))).contains("is back, knows nothing");
+    assertThat(texts(draw(builder.build(), back))).contains("restarts, empty disk");
   }
 
   @Test
@@ -327,8 +327,8 @@ class DiagramTest {
   @Test
   void aLongWaitIsToldAndAShortOneIsNot() throws IOException {
     assertThat(texts(draw(gallery("05-duel"), 92))).contains("p0 waits 162 ms");
-    assertThat(texts(draw(gallery("08-late-accept"), 71))).contains("14 ms pass");
-    assertThat(texts(draw(gallery("01-one-proposer"), 51))).noneMatch(t -> t.endsWith(" pass"));
+    assertThat(texts(draw(gallery("08-late-accept"), 71))).contains("14 ms later");
+    assertThat(texts(draw(gallery("01-one-proposer"), 51))).noneMatch(t -> t.endsWith("s later"));
   }
 
   @Test
@@ -342,7 +342,7 @@ class DiagramTest {
     Trace run = Samples.adapted(b.build());
     Timeline timeline = new Timeline(run);
     assertThat(timeline.indexOf(run.findings().get(0))).isEqualTo(run.events().size() - 1);
-    assertThat(texts(draw(run, run.events().size() - 1))).contains("nothing more in 30 s");
+    assertThat(texts(draw(run, run.events().size() - 1))).contains("no further event in 30 s");
     assertThat(new Pause(0, timeline.size()).words(timeline))
         .as("after an event that others follow")
         .doesNotContain("nothing more");
@@ -355,7 +355,7 @@ class DiagramTest {
 
   @Test
   void thePromiseThatDecidesTheNextValueSaysSo() throws IOException {
-    assertThat(texts(draw(gallery("02-adoption"), 69))).contains("had 3 \"first\"");
+    assertThat(texts(draw(gallery("02-adoption"), 69))).contains("reports 3 \"first\"");
   }
 
   @Test

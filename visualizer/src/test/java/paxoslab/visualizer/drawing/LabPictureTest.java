@@ -84,13 +84,13 @@ class LabPictureTest {
             "votes for s2",
             "also votes for s0",
             "vote in term 1?",
-            "leads term 1, by 2 of 3 votes");
+            "s2 leads term 1, with 2 of 3 votes");
   }
 
   @Test
   void waitsAndCutsThatProveNothingAreDrawnOnlyInTheWholeRun() throws IOException {
     Timeline run = run("raft", "forgotten-vote");
-    String[] others = {"s0 waits 19 ms", "election timeout", "to disk", "s2 can't reach s0"};
+    String[] others = {"election timeout", "disk sync", "s2 can't reach s0"};
     assertThat(texts(draw(run))).doesNotContain(others);
     assertThat(texts(whole(run))).contains(others);
   }
@@ -225,13 +225,13 @@ class LabPictureTest {
 
   @Test
   void timeThatPassesIsNamedUnlessServersTalkAllTheTime() throws IOException {
-    assertThat(texts(draw(run("counter", "late-copy")))).contains("1.5 s pass");
+    assertThat(texts(draw(run("counter", "late-copy")))).contains("1.5 s later");
     assertThat(pauses(draw(run("backup", "split-brain")))).isEmpty();
   }
 
   private static List<String> pauses(Drawing drawing) {
     return texts(drawing).stream()
-        .filter(text -> text.matches(".* (pass|(waits|trying for) [\\d.]+ m?s)"))
+        .filter(text -> text.matches(".* (m?s later|waits [\\d.]+ m?s)"))
         .toList();
   }
 
@@ -349,15 +349,15 @@ class LabPictureTest {
     proof.add(heard.id());
     Finding knew = found.shownBy(proof, found.where());
     Trace told = new Trace(run.header(), List.of(), run.events(), List.of(knew));
-    assertThat(texts(draw(new Timeline(told)))).contains("g1a hears of configuration 1");
-    assertThat(texts(draw(new Timeline(run)))).doesNotContain("g1a hears of configuration 1");
+    assertThat(texts(draw(new Timeline(told)))).contains("g1a receives configuration 1");
+    assertThat(texts(draw(new Timeline(run)))).doesNotContain("g1a receives configuration 1");
   }
 
   /** As if g1c had lost the key before it handed over the shard, in a run that ends there. */
   @Test
   void aHandOverWithoutTheLatestValueIsSeenAtItsGroup(@TempDir Path folder) throws IOException {
     assertThat(texts(draw(new Timeline(ShardRuns.emptyCopy(folder)))))
-        .contains("g1c hands over an older copy: \"\", not \"1\"")
+        .contains("g1c hands over \"\", not \"1\"")
         .doesNotContain("g2 isn't told that c0's append(a, \"1\") is done");
   }
 
@@ -365,7 +365,7 @@ class LabPictureTest {
   @Test
   void anOlderCopyLeavesWhereTheShardWas(@TempDir Path folder) throws IOException {
     Drawing drawing = draw(new Timeline(ShardRuns.olderCopy(folder)));
-    assertThat(texts(drawing)).contains("g1b hands over an older copy: \"\", not \"1\"");
+    assertThat(texts(drawing)).contains("g1b hands over \"\", not \"1\"");
     List<Mark.Line> sent =
         drawing.marks(Mark.Line.class).stream()
             .filter(line -> line.ink() == THEME.violation() && line.dash() > 0)
@@ -382,7 +382,7 @@ class LabPictureTest {
   void legendExplainsOnlyWhatIsDrawn() throws IOException {
     Timeline run = run("raft", "forgotten-vote");
     assertThat(run.arrows().stream()).anyMatch(arrow -> arrow.outcome() == Arrow.Outcome.LOST);
-    assertThat(texts(draw(run))).contains("on its way").doesNotContain("lost");
+    assertThat(texts(draw(run))).contains("in flight").doesNotContain("lost");
   }
 
   @Test

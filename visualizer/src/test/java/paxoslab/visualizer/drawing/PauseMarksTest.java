@@ -50,7 +50,7 @@ class PauseMarksTest {
             .toList();
     assertThat(waits)
         .extracting(Mark.Words::text)
-        .containsExactly("p0 waits 499 ms", "p0 waits 162 ms");
+        .containsExactly("p0 waits 500 ms", "p0 waits 162 ms");
     assertThat(box(waits.get(0)).right()).isLessThan(waits.get(1).left().x());
   }
 

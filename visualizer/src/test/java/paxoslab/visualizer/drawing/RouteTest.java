@@ -53,11 +53,11 @@ class RouteTest {
     assertThat(lastStop("09-forgetting", 1920, 1080).marks(Mark.Words.class))
         .extracting(Mark.Words::text)
         .contains("phase 1, prepare", "decided")
-        .doesNotContain("on its way", "lost");
+        .doesNotContain("in flight", "lost");
     assertThat(lastStop("10-why-a-majority", 1920, 1080).marks(Mark.Words.class))
         .extracting(Mark.Words::text)
         .contains("phase 1, prepare", "lost")
-        .doesNotContain("decided", "on its way");
+        .doesNotContain("decided", "in flight");
   }
 
   private static boolean begins(Mark.Path way, Box sign) {

@@ -68,7 +68,9 @@ class RowWordsTest {
     Trace run = gallery("17-all-crash");
     assertThat(texts(run, 50)).doesNotContain("crashed, disk only");
     assertThat(texts(run, 57)).contains("crashed, disk only");
-    assertThat(texts(run, 114)).doesNotContain("crashed, disk only").contains("is back, disk only");
+    assertThat(texts(run, 114))
+        .doesNotContain("crashed, disk only")
+        .contains("restarted, disk only");
   }
 
   @Test

@@ -68,7 +68,7 @@ class StorePictureTest {
   @Test
   void aValueThatOnlyTheLogShowsIsNotSaidToBeApplied() {
     Timeline run = new Timeline(StoreSample.healthy());
-    assertThat(texts(draw(run, run.size() - 1))).contains("k by log");
+    assertThat(texts(draw(run, run.size() - 1))).contains("k, from the log");
   }
 
   @Test
@@ -137,7 +137,7 @@ class StorePictureTest {
             .max(Comparator.comparing(mark -> mark.points().get(0).y()))
             .orElseThrow();
     assertThat(head.points().get(0).x()).isGreaterThan(held.left().x());
-    assertThat(texts(drawing)).contains("c1 read this, and it was over before c1 asked");
+    assertThat(texts(drawing)).contains("c1 read this, which was already stale");
     assertThat(texts(draw(run, Operations.of(run).all().get(5).call())))
         .as("not known yet")
         .noneMatch(text -> text.startsWith("c1 read this"));
@@ -207,14 +207,14 @@ class StorePictureTest {
   @Test
   void whatAClientWaitedForIsDrawnAndWhatItWasToldMeanwhile() throws IOException {
     Drawing drawing = lastStop("15-minority");
-    assertThat(texts(drawing)).contains("not done yet", "c0: no reply from s1");
+    assertThat(texts(drawing)).contains("retry", "c0: no reply from s1");
     assertThat(drawing.marks(Mark.Cross.class)).as("lost at the cut, and in the legend").hasSize(3);
   }
 
   @Test
   void aRequestThatIsRepeatedHasItsNumber() throws IOException {
     assertThat(texts(lastStop("14-another-server")))
-        .contains("opId 1", "opId 1 is done already", "opId 2");
+        .contains("opId 1", "opId 1 is already chosen", "opId 2");
     assertThat(texts(lastStop("15-minority"))).noneMatch(text -> text.startsWith("opId"));
   }
 

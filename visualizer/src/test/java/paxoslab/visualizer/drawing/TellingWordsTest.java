@@ -27,9 +27,9 @@ class TellingWordsTest {
         "docs/gallery/11-out-of-order, #2 learned \"last\"",
         "docs/gallery/12-stopped-peer, no done from p2",
         "docs/gallery/09-forgetting, min() = 1",
-        "docs/gallery/17-all-crash, to disk",
+        "docs/gallery/17-all-crash, disk sync",
         "labs/raft/gallery/forgotten-vote, writes to its disk",
-        "docs/gallery/17-all-crash, |is back, knows nothing|",
+        "docs/gallery/17-all-crash, |restarts, empty disk|",
       })
   void pictureSaysWhyTheRunWentOnSo(String name, String words) throws IOException {
     Timeline run =
@@ -43,7 +43,7 @@ class TellingWordsTest {
   /** A lecture keeps the places of all its words, so they have to find room together. */
   @ParameterizedTest
   @CsvSource({
-    "docs/gallery/07-partition, had 4 \"together\"",
+    "docs/gallery/07-partition, reports 4 \"together\"",
     "docs/gallery/15-minority, \"alone\"",
   })
   void lectureSaysWhichValueCountsInTheEnd(String name, String words) throws IOException {

@@ -91,7 +91,7 @@ class WhatIfArrowsTest {
     assertThat(words(12))
         .extracting(Mark.Words::text)
         .contains("lost", "late, to p1", "adopts \"x\"")
-        .anyMatch(text -> text.endsWith("had \"x\" at 3"));
+        .anyMatch(text -> text.endsWith("reports \"x\" at 3"));
   }
 
   @Test
@@ -132,7 +132,7 @@ class WhatIfArrowsTest {
   @Test
   void ofAPrepareThatComesTwiceOnlyTheCopyIsRefused() {
     choose(Kind.TWICE, "prepare 5 from p2 to p1");
-    assertThat(words(12)).extracting(Mark.Words::text).containsOnlyOnce("a copy", "rejects");
+    assertThat(words(12)).extracting(Mark.Words::text).containsOnlyOnce("duplicate", "rejects");
   }
 
   @Test

@@ -40,7 +40,7 @@ class MermaidExporterTest {
   @Test
   void aBrokenRuleIsNotedAtThePeerThatBrokeIt() {
     assertThat(lines(Samples.brokenPromise()))
-        .anyMatch(line -> line.startsWith("Note over n1: BROKEN promise-kept: "));
+        .anyMatch(line -> line.startsWith("Note over n1: VIOLATION promise-kept: "));
   }
 
   @Test

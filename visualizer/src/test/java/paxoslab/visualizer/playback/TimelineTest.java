@@ -99,7 +99,7 @@ class TimelineTest {
   }
 
   @Test
-  void aCutEndsWhereTheNetworkIsHealedOrCutAnew() {
+  void aCutEndsWhereTheNetworkIsHealedAndOutlastsAOneWayCut() {
     int first = builder.partition("0 | 1 2");
     int second = builder.partition("0 > 1");
     int heal = builder.heal();
@@ -108,7 +108,7 @@ class TimelineTest {
     Timeline timeline = new Timeline(builder.build());
     assertThat(timeline.cuts())
         .containsExactly(
-            new Cut(first, second, "0 | 1 2"),
+            new Cut(first, heal, "0 | 1 2"),
             new Cut(second, heal, "0 > 1"),
             new Cut(last, timeline.size(), "0 1 | 2"));
     assertThat(timeline.cuts().get(0).groups()).containsExactly(List.of(0), List.of(1, 2));

@@ -86,7 +86,7 @@ class WhatIfPictureTest {
   @Test
   void theLegendNamesTheSignsOfTheRunsOwnProtocol() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8", true, KeyCode.DIGIT2))
-        .contains("time passes", "filled: known to be committed")
+        .contains("time passes", "filled: reported as committed")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
         .contains("prepare", "accept")
@@ -104,7 +104,7 @@ class WhatIfPictureTest {
   @Test
   void aCopyIsDrawnAlthoughTheRuleBreaksBeforeItArrives() throws Exception {
     assertThat(drawn("labs/raft/gallery/forgotten-vote", false, KeyCode.DIGIT4))
-        .contains("the copy");
+        .contains("duplicate");
   }
 
   @Test

@@ -15,6 +15,9 @@ public final class Labels {
   /** The ink of a label that has its place, but isn't written yet. */
   public static final int LATER = 0x00ffffff;
 
+  /** So far from its beginning the centre of a role's label may be, at scale 1. */
+  private static final double ROLE_REACH = 200;
+
   /** Keeps recent placements: from one event to the next, most drawings have the same labels. */
   public static final class Cache {
     private final Memo<LabelSearch.Input, List<LabelSearch.Placement>> memo = new Memo<>();
@@ -147,16 +150,26 @@ public final class Labels {
    * A leader's role in some lengths. Where one has no room in the ribbon it may stand beside it.
    *
    * @param named the text that stands there instead: it has to name the server
+   * @param hasVotes true if it describes the election, as only the first of a role's texts may
    */
-  public record RoleText(String inside, String named) {}
+  public record RoleText(String inside, String named, boolean hasVotes) {
+    public RoleText(String inside, String named) {
+      this(inside, named, false);
+    }
+  }
 
   /** The first of a leader's texts that has room in or beside its ribbon. */
   public void role(Line lane, Box ribbon, int fill, List<RoleText> texts, Font font, int ink) {
-    Anchor.InRibbon in = inside(lane, ribbon);
-    Anchor beside = new Anchor.BesideRibbon(in, ribbon.height() / 2 + font.size());
+    // Far from where the role begins, a label beside it or with votes would mark an election there.
+    double reach = Math.min(ribbon.width(), area.px(ROLE_REACH));
+    Anchor.InRibbon near = inside(lane, new Box(ribbon.x(), ribbon.y(), reach, ribbon.height()));
+    Anchor beside = new Anchor.BesideRibbon(near, ribbon.height() / 2 + font.size());
+    Anchor in = inside(lane, ribbon);
+    RoleText first = texts.get(0);
     var label =
-        new LabelSearch.Label(texts.get(0).inside(), font, LabelSearch.ROLE, in, null)
-            .orElse(texts.get(0).named(), beside);
+        new LabelSearch.Label(
+                first.inside(), font, LabelSearch.ROLE, first.hasVotes() ? near : in, null)
+            .orElse(first.named(), beside);
     for (RoleText shorter : texts.subList(1, texts.size())) {
       label = label.orElse(shorter.inside(), in).orElse(shorter.named(), beside);
     }

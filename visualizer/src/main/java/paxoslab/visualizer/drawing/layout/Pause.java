@@ -73,28 +73,32 @@ public record Pause(int before, int after) {
     return timeline.time(after) - timeline.time(before);
   }
 
-  /** True if it ends with a node's timer or timeout, so that this node has waited. */
+  /** How long the timer or the call that ends it has run. */
+  private long waited(Timeline timeline) {
+    boolean isTimer = timeline.event(after) instanceof TraceEvent.Timer;
+    int began = isTimer ? timeline.cause(after) : timeline.sent(after);
+    return began < 0 ? 0 : timeline.time(after) - timeline.time(began);
+  }
+
+  /** True if one timer or timeout of a node spans it, so that this node has waited. */
   public boolean isWait(Timeline timeline) {
     TraceEvent next = after < timeline.size() ? timeline.event(after) : null;
     // A leader sends heartbeats all the time, so it doesn't wait.
     return (next instanceof TraceEvent.Timer || next instanceof TraceEvent.Timeout)
-        && !Roles.of(timeline).at(before, next.peer()).leads();
+        && !Roles.of(timeline).at(before, next.peer()).leads()
+        && waited(timeline) >= micros(timeline)
+        && waited(timeline) < micros(timeline) + Math.max(LEAST, micros(timeline) / 10);
   }
 
   /** Such as {@code p0 waits 660 ms}. */
   public String words(Timeline timeline) {
     if (after == timeline.size()) {
       boolean last = timeline.lastOfStep(before) == timeline.size() - 1;
-      return (last ? "nothing more in " : "still waiting after ") + MissedDeadline.of(timeline);
+      return (last ? "no further event in " : "still waiting after ") + MissedDeadline.of(timeline);
     }
     TraceEvent next = timeline.event(after);
-    String time = VirtualTime.of(micros(timeline));
-    if (!isWait(timeline)) {
-      return time + " pass";
-    }
-    IntStream between = IntStream.range(timeline.lastOfStep(before) + 1, after);
-    IntStream own = between.filter(i -> timeline.lane(i) == next.peer());
-    boolean tries = own.anyMatch(i -> timeline.event(i) instanceof TraceEvent.Send);
-    return timeline.laneName(next.peer()) + (tries ? " keeps trying for " : " waits ") + time;
+    return isWait(timeline)
+        ? timeline.laneName(next.peer()) + " waits " + VirtualTime.of(waited(timeline))
+        : VirtualTime.of(micros(timeline)) + " later";
   }
 }

@@ -30,7 +30,7 @@ public final class EventWords {
     } else if (event instanceof TraceEvent.Result r && r.isChosen() && !timeline.hasClients()) {
       return "reports " + ValueLabel.of(r.value(), VALUE, timeline);
     } else if (event instanceof TraceEvent.Call call && call.op().equals("done")) {
-      return "done " + call.seq() + (timeline.hasClients() ? ": it may be forgotten now" : "");
+      return "done " + call.seq();
     }
     int index = timeline.indexOf(event.id());
     String told = labelled(index, timeline).orElseGet(() -> ServerTable.of(timeline).told(index));
@@ -49,13 +49,15 @@ public final class EventWords {
 
   /** The last label that a finding gives to an event's step; a lecture has words of its own. */
   private static Optional<String> labelled(int index, Timeline run) {
+    if (!Stops.of(run).notes().isEmpty()) {
+      return Optional.empty();
+    }
     return Findings.main(run.trace()).stream()
         .flatMap(finding -> finding.steps().stream())
         .filter(step -> !step.label().isEmpty() && run.indexOf(step.event()) >= 0)
         .filter(step -> run.column(run.indexOf(step.event())) == run.column(index))
         .map(Finding.Step::label)
-        .reduce((earlier, later) -> later)
-        .filter(any -> Stops.of(run).notes().isEmpty());
+        .reduce((earlier, later) -> later);
   }
 
   /** An acceptor's answer; what a promise reports is told only where it is wrong. */

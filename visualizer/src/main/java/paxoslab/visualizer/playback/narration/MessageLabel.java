@@ -92,6 +92,10 @@ public record MessageLabel(
 
   /** The label of a message in a run, where a value may stand for a client's operation. */
   public static MessageLabel of(Record message, Timeline run) {
+    return run.cached(List.of(MessageLabel.class, message), () -> inRun(message, run));
+  }
+
+  private static MessageLabel inRun(Record message, Timeline run) {
     MessageLabel label = label(message, value -> ValueLabel.of(value, Wording.LABEL_VALUE, run));
     boolean empty = label.kind == Kind.REQUEST && ServerTable.of(run).isHeartbeat(message);
     return empty ? label.as(Kind.HEARTBEAT, label.text) : label;
@@ -179,7 +183,7 @@ public record MessageLabel(
             ? get.result()
             : message instanceof PutReply put ? put.result() : ((AppendReply) message).result();
     return result == KvResult.RETRY
-        ? plain(Kind.RETRY, "not done yet")
+        ? plain(Kind.RETRY, "retry")
         : plain(Kind.REPLY, StoreText.outcome(message));
   }
 

@@ -106,7 +106,7 @@ public record Milestone(
         List.of(lane, role.number()),
         role.time() + " " + role.number(),
         role.of(run.laneName(lane)),
-        "no new server is in charge",
+        "no new leader takes over",
         index);
   }
 
@@ -126,7 +126,7 @@ public record Milestone(
         new Question(Kind.ENTRY, lane, update.entry()),
         update.entry(),
         entry,
-        who + " gets " + entry + " into its log",
+        who + " adds " + entry + " to its log",
         who + " lacks " + entry,
         index);
   }
@@ -136,7 +136,7 @@ public record Milestone(
     Optional<Value> answer = Optional.ofNullable(result.value());
     String value = answer.map(its -> ValueLabel.of(its, VALUE, run)).orElse("");
     if (result.isStores()) {
-      String words = who + " gets " + (answer.isEmpty() ? "its answer" : "the answer " + value);
+      String words = who + " gets " + (answer.isEmpty() ? "its reply" : "the result " + value);
       return new Milestone(
           new Question(Kind.ANSWER, result.peer(), result.seq()),
           answer,

@@ -100,7 +100,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
     Optional<ClientOperation> asked =
         Operations.of(timeline).at(index).filter(one -> one.call() == index);
     return asked
-        .map(one -> timeline.laneName(one.client()) + " asks for " + one.text(VALUE))
+        .map(one -> timeline.laneName(one.client()) + " calls " + one.text(VALUE))
         .orElseGet(
             () -> new FindingText(finding, timeline).inPicture(new Captions(timeline).at(index)));
   }

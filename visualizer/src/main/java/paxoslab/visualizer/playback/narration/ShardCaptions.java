@@ -36,7 +36,8 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
         .forEach(move -> steps.put(move.arrives(), new Step(hands(move), lost(move), sent(move))));
     for (Effect effect : parts.effects()) {
       if (effect.object().equals(parts.object()) && effect.operation().objects().size() > 1) {
-        String words = "%s makes %s \"%s\"".formatted(who(effect), effect.object(), effect.value());
+        String words =
+            "%s sets %s to \"%s\"".formatted(who(effect), effect.object(), effect.value());
         steps.putIfAbsent(effect.index(), new Step(words, "", effect.index()));
       }
     }
@@ -73,16 +74,21 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
     return parts.groups().get(group).name();
   }
 
-  /** Such as {@code g1a hears of configuration 1}, for one of {@link ShardHistory#news}. */
+  /** Such as {@code g1a receives configuration 1}, for one of {@link ShardHistory#news}. */
   public String hears(int index) {
     Record answer = Objects.requireNonNull(timeline.carries(timeline.sent(index)));
-    return timeline.laneName(timeline.lane(index)) + " hears of " + StoreText.outcome(answer);
+    return timeline.laneName(timeline.lane(index)) + " receives " + StoreText.outcome(answer);
   }
 
   /** The operations of which the next owner doesn't learn that they took effect; "" if of all. */
   public String lost(Move move) {
     Predicate<Effect> missing =
-        e -> e.index() <= move.leaves() && !move.finished().contains(e.id());
+        e ->
+            e.index() <= move.leaves()
+                && move.finished().stream()
+                    .noneMatch(
+                        id ->
+                            id.clientId().equals(e.id().clientId()) && id.opId() >= e.id().opId());
     Stream<Effect> accused = parts.effects().stream().filter(e -> parts.isAccused(e.operation()));
     String lost =
         accused.filter(missing).map(this::who).distinct().collect(Collectors.joining(", "));
@@ -92,10 +98,9 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
   /** An operation has one object, and asks another group for the other one in vain. */
   public String await(Wait wait) {
     ClientOperation one = wait.operation();
-    Stream<String> others = one.objects().stream().filter(its -> !its.equals(wait.object()));
-    String has = others.findFirst().orElse("nothing");
+
     String client = timeline.laneName(one.client());
-    return "%s's %s has %s, and needs %s".formatted(client, one.op(), has, wait.object());
+    return "%s's %s is denied %s".formatted(client, one.op(), wait.object());
   }
 
   /** An object's value in a server's group right after an event; empty for all other groups. */

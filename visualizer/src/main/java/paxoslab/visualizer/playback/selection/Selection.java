@@ -13,17 +13,13 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.api.Request;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
-import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrows;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Origins;
-import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.state.ClientOperation;
@@ -33,7 +29,6 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
-import paxoslab.wire.Messages;
 
 /**
  * The events that a picture shows: those that changed a state which it shows, those that prove what
@@ -44,16 +39,13 @@ public final class Selection {
   /** So many requests for one operation, or operations of one proof, are all drawn. */
   private static final int FEW = 4;
 
-  /** More lost messages are the network's habit, and not why a rule broke. */
-  private static final int FEW_LOST = 3;
-
   /** So many requests show what a node that makes no progress is busy with. */
   private static final int LAST = 6;
 
   private final Timeline timeline;
   private final BitSet effects;
   private final BitSet all;
-  private final BitSet proven;
+  private final Causes causes;
 
   /** The events that bring a decision to a server of a store whose Paxos is folded. */
   private final BitSet decisions;
@@ -71,63 +63,14 @@ public final class Selection {
     for (Finding finding : timeline.trace().findings()) {
       Evidence.of(finding, timeline).numbers().keySet().forEach(told::set);
     }
-    this.proven = ofProof(told);
+    this.causes = new Causes(timeline, told);
     BitSet shown = (BitSet) effects.clone();
     shown.or(told);
     steps().ifPresent(shown::or);
     this.all =
         ShardHistory.of(timeline)
             .map(new Effects(timeline)::ofParts)
-            .orElseGet(() -> complete(whole(originsOf(shown, told))));
-  }
-
-  /**
-   * The messages between a lab's servers that prove what broke although they changed nothing, with
-   * their ends, and the answers to them that are lost. A candidate's lane says what it does, and
-   * nobody waits for the answer to a copy.
-   */
-  private BitSet ofProof(BitSet proof) {
-    BitSet shown = new BitSet();
-    BitSet copies = new BitSet();
-    for (Arrow arrow : timeline.isPaxos() ? List.<Arrow>of() : timeline.arrows()) {
-      int asked = timeline.matter().sentAt(arrow.start());
-      copies.set(Math.max(0, arrow.end()), arrow.copy());
-      if (arrow.end() < proof.length()
-          && !arrow.copy()
-          && !arrow.loopback()
-          && !ServerTable.of(timeline).asksForVote(arrow.start())
-          && (arrow.kind() == Arrow.Kind.REQUEST || !arrow.follows(copies, timeline))
-          && (proof.get(arrow.start()) || (arrow.isLost() && asked >= 0 && proof.get(asked)))) {
-        arrow.addTo(shown);
-      }
-    }
-    timeline.trace().findings().forEach(f -> missed(f).forEach(a -> a.addTo(shown)));
-    return shown;
-  }
-
-  /** Lost messages of a server that broke a law, or of its receiver, since the proof began. */
-  private List<Arrow> missed(Finding finding) {
-    int first = finding.marks().stream().mapToInt(timeline::indexOf).min().orElse(-1);
-    if (finding.law() == null || first < 0) {
-      return List.of();
-    }
-    List<Arrow> lost =
-        timeline.arrows().stream()
-            .filter(arrow -> arrow.isLost() && !arrow.copy() && !arrow.isOfClient(timeline))
-            .filter(arrow -> arrow.start() > first && arrow.end() < timeline.indexOf(finding))
-            .filter(arrow -> arrow.from() == finding.peer() || arrow.to() == finding.peer())
-            .toList();
-    return lost.size() <= FEW_LOST ? lost : List.of();
-  }
-
-  /** True for what a store's servers do until an instance is decided, and after it. */
-  private boolean isInside(int index) {
-    TraceEvent event = timeline.event(index);
-    Request<?> asked = timeline.matter().asked(index);
-    return (asked != null && !Messages.isOfStore(asked))
-        || event instanceof TraceEvent.Timer
-        || (event instanceof Call call && !call.isStores())
-        || (event instanceof TraceEvent.Result result && !result.isStores());
+            .orElseGet(() -> complete(causes.withRounds(causes.of(shown, told))));
   }
 
   /** The indexes of all events that a picture of the whole run shows. */
@@ -268,14 +211,14 @@ public final class Selection {
       // A client that waits should ask the server that takes charge meanwhile.
       int first = topic.stream().mapToInt(i -> i).min().orElse(last);
       Roles.of(timeline).begins(timeline).filter(i -> i > first && i < last).forEach(events::set);
-      BitSet shown = whole(originsOf(events, events));
+      BitSet shown = causes.withRounds(causes.of(events, events));
       shown.or(logs.asked(shown));
       shown.or(logs.effects(shown));
       return complete(shown);
     }
     events.or(logs.writes(topic));
     events.or(logs.majorities(topic));
-    BitSet shown = originsOf(events, events);
+    BitSet shown = causes.of(events, events);
     shown.andNot(logs.idle(topic));
     shown.or(logs.refused(topic));
     // Who is in charge is part of any topic.
@@ -364,6 +307,12 @@ public final class Selection {
    * @param room so many steps can be told apart; if there are more, what led to the topic is shown
    */
   public BitSet lecture(Collection<Integer> topic, int last, int room) {
+    // Each stop asks again.
+    List<Object> key = List.of(Selection.class, List.copyOf(topic), last, room);
+    return (BitSet) timeline.cached(key, () -> ofLecture(topic, last, room)).clone();
+  }
+
+  private BitSet ofLecture(Collection<Integer> topic, int last, int room) {
     if (ShardHistory.of(timeline).isPresent()) {
       return all();
     }
@@ -374,9 +323,9 @@ public final class Selection {
     topic.forEach(told::set);
     topic.forEach(index -> rivals(index).filter(i -> i <= last).forEach(told::set));
     whole.or(told);
-    BitSet shown = originsOf(whole, told);
+    BitSet shown = causes.of(whole, told);
     if (shown.stream().map(timeline::column).distinct().count() <= room) {
-      shown = whole(shown);
+      shown = causes.withRounds(shown);
       shown.or(new Replicated(timeline).asked(shown));
       shown.clear(last + 1, Math.max(last + 1, shown.length()));
       return complete(shown);
@@ -402,63 +351,6 @@ public final class Selection {
     }
     BitSet starts = timeline.where(e -> e instanceof Call other && other.op().equals("start"));
     return starts.stream().filter(i -> ((Call) timeline.event(i)).seq() == own.seq());
-  }
-
-  /**
-   * The same with all that their steps asked of other peers, and with what became of it: each
-   * request is answered, lost or still on its way.
-   */
-  private BitSet whole(BitSet shown) {
-    if (!timeline.isPaxos() || timeline.foldsPaxos()) {
-      return shown;
-    }
-    BitSet decides = timeline.where(e -> e instanceof TraceEvent.Result r && r.isChosen());
-    BitSet asking = new BitSet();
-    shown.stream()
-        .filter(i -> timeline.event(i) instanceof TraceEvent.Send || decides.get(i))
-        .forEach(i -> asking.set(timeline.column(i)));
-    // Who tells others of a decision is seen to decide.
-    decides.stream().filter(i -> asking.get(timeline.column(i))).forEach(shown::set);
-    for (Arrow arrow : timeline.arrows()) {
-      TraceEvent left = timeline.event(arrow.start());
-      boolean votes = arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT;
-      boolean drawn =
-          left instanceof TraceEvent.Reply reply
-              ? (!arrow.loopback() || arrow.rejected())
-                  && Replies.isOfAcceptor(reply.msg())
-                  && shown.get(Math.max(0, timeline.indexOf(reply.cause())))
-              : asking.get(timeline.column(arrow.start())) && (votes || !arrow.loopback());
-      if (drawn) {
-        arrow.addTo(shown);
-      }
-    }
-    return shown;
-  }
-
-  /**
-   * What led to some events.
-   *
-   * @param told the only events of a store's Paxos to show where that is folded
-   */
-  private BitSet originsOf(BitSet events, BitSet told) {
-    IntStream shown = IntStream.concat(events.stream(), proven.stream());
-    BitSet led = Origins.of(timeline, shown.boxed().toList());
-    // A client's request comes out of the bar of its operation.
-    List<Integer> ofClients =
-        led.stream().filter(i -> timeline.isClient(timeline.lane(i))).boxed().toList();
-    Operations.of(timeline).at(ofClients).forEach(one -> led.set(one.call()));
-    if (timeline.isPaxos()) {
-      led.or(new ClientRequests(timeline).lost(led));
-    }
-    if (timeline.foldsPaxos()) {
-      led.or(new ClientRequests(timeline).behind(led));
-      led.stream().filter(i -> isInside(i) && !told.get(i)).forEach(led::clear);
-    }
-    // A peer hears itself at once: that it answers is seen where it does.
-    BitSet own = timeline.where(e -> e instanceof TraceEvent.DeliverReply r && r.from() == r.to());
-    own.andNot(events);
-    led.andNot(own);
-    return led;
   }
 
   /**

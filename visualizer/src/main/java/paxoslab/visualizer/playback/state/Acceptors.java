@@ -25,12 +25,12 @@ import paxoslab.wire.Messages;
  * back, and don't believe what a refusal tells of a promise; a viewer wants both.
  */
 public final class Acceptors {
-  private static final int LOOK_BACK = 5_000;
 
   private final Timeline timeline;
 
   private final ChangingValues<Acceptor, AcceptorState> states =
       new ChangingValues<>(AcceptorState.UNKNOWN);
+  private final BitSet ofInstances = new BitSet();
   private final boolean manyInstances;
 
   private record Acceptor(int instance, int peer) {}
@@ -46,6 +46,7 @@ public final class Acceptors {
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
       book.see(event);
+      ofInstances.set(i, instance(i) >= 0);
       Acceptor told = new Acceptor(told(i, book.handling()), timeline.lane(i));
       if (told.instance() >= 0) {
         states.set(i, told, after(states.at(i, told), event, timeline.matter().asked(i)));
@@ -53,7 +54,7 @@ public final class Acceptors {
         forget(i);
       }
     }
-    manyInstances = areMany(IntStream.range(0, timeline.size()));
+    manyInstances = areMany(ofInstances.stream());
   }
 
   /** What a peer has told in a life that has ended says nothing of what it knows in the next. */
@@ -104,8 +105,8 @@ public final class Acceptors {
 
   /** The instance that is spoken of last at or before an event; -1 for none. */
   public int lastInstance(int index) {
-    IntStream recent = IntStream.rangeClosed(0, Math.min(index, LOOK_BACK)).map(i -> index - i);
-    return recent.map(this::instance).filter(one -> one >= 0).findFirst().orElse(-1);
+    int last = ofInstances.previousSetBit(index);
+    return last < 0 ? -1 : instance(last);
   }
 
   public boolean manyInstances() {

@@ -1,6 +1,8 @@
 package paxoslab.visualizer.playback.state;
 
 import java.util.List;
+import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.wire.Brief;
 
@@ -27,6 +29,13 @@ public record ClientOperation(
     String words) {
   public boolean isPending() {
     return result < 0;
+  }
+
+  /** True if a violation says that its result is wrong. */
+  public boolean isWrong(Timeline run) {
+    return !isPending()
+        && run.trace().findings().stream()
+            .anyMatch(found -> Findings.accusesResult(found, result, run));
   }
 
   public boolean isRead() {

@@ -20,7 +20,7 @@ import paxoslab.wire.Value;
  * @param client the lane of the client that got a wrong answer; -1 for none
  * @param since the index of the event with which the group has the value
  * @param late the message that brought it a second time; empty if none did
- * @param words such as {@code g1b hands over an older copy: "1", not "11"}; "" for an answer
+ * @param words such as {@code g1b hands over "1", not "11"}; "" for an answer
  */
 public record Difference(
     int index,
@@ -38,7 +38,8 @@ public record Difference(
     TraceEvent event = finding == null ? null : run.run().event(finding.at()).orElse(null);
     if (event instanceof TraceEvent.Result result
         && finding != null
-        && (finding.law() != null || finding.rule().equals(LabRules.LINEARIZABLE.id()))
+        && !finding.rule().equals(LabRules.ONCE.id())
+        && Findings.accusesResult(finding, run.indexOf(result.id()), run)
         && result.value() instanceof Value.Text answer) {
       return run.run()
           .event(result.cause())
@@ -60,10 +61,11 @@ public record Difference(
             .filter(move -> move.to() == group && move.parts().contains(part))
             .filter(move -> move.arrives() < index)
             .max(Comparator.comparing(Move::arrives));
-    // A move is to blame if it came after the last change, and the answer isn't what that made.
+    // A move is to blame if it came after the last change, and carried the wrong value.
     ShardHistory.Effect effect = parts.latest(object, index - 1).orElse(null);
     int differs = effect == null || effect.value().equals(value) ? run.size() : effect.index();
-    Optional<Move> blamed = last.filter(move -> move.arrives() > differs);
+    Optional<Move> blamed =
+        last.filter(move -> move.arrives() > differs && value.equals(move.values().get(object)));
     int since = blamed.map(Move::arrives).orElse(index);
     Optional<Move> late = blamed.filter(parts.copies()::contains);
     return new Difference(index, group, client, object, value, since, late, "");
@@ -83,7 +85,7 @@ public record Difference(
     }
     String old = move.values().getOrDefault(object, value);
     String who = run.laneName(send.from());
-    String words = "%s hands over an older copy: \"%s\", not \"%s\"".formatted(who, old, value);
+    String words = "%s hands over \"%s\", not \"%s\"".formatted(who, old, value);
     int since = parts.arrived(object, index - 1).map(Move::arrives).orElse(index);
     return Optional.of(
         parts.copies().contains(move)

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
@@ -44,7 +44,7 @@ public record ObjectHistory(String name, List<Held> values) {
     String key = AccusedObjects.of(timeline).main();
     Optional<Held> repetition = repetition(timeline);
     // Where a repetition explains all results, the object really held what the clients were told.
-    Set<Integer> wrong = repetition.isPresent() ? Set.of() : timeline.findingIndexes();
+    Predicate<ClientOperation> wrong = one -> repetition.isEmpty() && one.isWrong(timeline);
     List<Held> effects = new ArrayList<>(repetition.stream().toList());
     String written = "";
     List<ClientOperation> writes =
@@ -53,7 +53,7 @@ public record ObjectHistory(String name, List<Held> values) {
             .sorted(Comparator.comparingInt(replay::effect))
             .toList();
     for (ClientOperation one : writes) {
-      String got = wrong.contains(one.result()) ? replay.rightAnswer(one) : answer(timeline, one);
+      String got = wrong.test(one) ? replay.rightAnswer(one) : answer(timeline, one);
       if (!got.isEmpty()) {
         written = one.after(written);
         String value = timeline.isPaxos() ? Wording.quoted(written, Integer.MAX_VALUE) : got;
@@ -70,8 +70,14 @@ public record ObjectHistory(String name, List<Held> values) {
     }
     boolean told =
         timeline.isPaxos() || writes.stream().allMatch(one -> returnsState(timeline, one));
+    // A write without a reply may have taken effect, and replies may leave in another order.
+    boolean complete =
+        timeline.isPaxos()
+            || repetition.isPresent()
+            || writes.stream().filter(wrong.negate()).allMatch(replay::confirms);
     boolean proves =
-        Findings.isOfAnswers(timeline.trace())
+        complete
+            && Findings.isOfAnswers(timeline.trace())
             && timeline.trace().findings().stream().allMatch(finding -> agrees(finding, timeline));
     return new ObjectHistory(key, told && proves ? values : List.of());
   }

@@ -210,7 +210,7 @@ public final class Operations {
   }
 
   /**
-   * How often servers have been asked for an operation, such as {@code asked b0 58 times}; "" for a
+   * How often servers have been asked for an operation, such as {@code 58 requests to b0}; "" for a
    * few times.
    *
    * @param last the index of the last event that counts, unless a finding says that it never ends
@@ -233,9 +233,9 @@ public final class Operations {
     boolean grouped = groups.size() == 1 && timeline.trace().header().groups().size() > 1;
     String whom =
         servers.size() == 1
-            ? servers.get(0) + " "
-            : grouped ? groups.get(0).map(group -> group.name() + " ").orElse("") : "";
-    return "asked " + whom + asked.size() + " times" + (waits ? " in vain" : "");
+            ? " to " + servers.get(0)
+            : grouped ? groups.get(0).map(group -> " to " + group.name()).orElse("") : "";
+    return asked.size() + " requests" + whom + (waits ? ", no result" : "");
   }
 
   /** That a client's request comes to a server when it is done already; "" for all else. */
@@ -245,7 +245,7 @@ public final class Operations {
       return "";
     }
     int done = chosenAt(asked.operation());
-    return done >= 0 && done < index ? "opId " + asked.id().opId() + " is done already" : "";
+    return done >= 0 && done < index ? "opId " + asked.id().opId() + " is already chosen" : "";
   }
 
   /**

@@ -2,6 +2,7 @@ package paxoslab.visualizer.playback.state;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,18 +25,34 @@ final class Records {
 
   /** The values of one type in a value, however deep, and beginning with itself. */
   static <T extends Value> Stream<T> within(@Nullable Value value, Class<T> type) {
-    Stream<Value> parts =
-        value instanceof Value.Struct record
-            ? record.fields().stream().map(Value.Field::value)
-            : value instanceof Value.Sequence list ? list.items().stream() : Stream.empty();
-    return Stream.concat(
-        Stream.ofNullable(value).filter(type::isInstance).map(type::cast),
-        parts.flatMap(part -> within(part, type)));
+    Stream.Builder<T> found = Stream.builder();
+    collect(value, type, found);
+    return found.build();
+  }
+
+  /** Uses loops, because it visits every message of a run. */
+  private static <T> void collect(@Nullable Value value, Class<T> type, Consumer<T> found) {
+    if (type.isInstance(value)) {
+      found.accept(type.cast(value));
+    }
+    if (value instanceof Value.Struct record) {
+      for (Value.Field field : record.fields()) {
+        collect(field.value(), type, found);
+      }
+    } else if (value instanceof Value.Sequence list) {
+      for (Value item : list.items()) {
+        collect(item, type, found);
+      }
+    }
   }
 
   static @Nullable Value part(Value.Struct record, String name) {
-    Stream<Value.Field> named = record.fields().stream().filter(field -> field.name().equals(name));
-    return named.map(Value.Field::value).findFirst().orElse(null);
+    for (Value.Field field : record.fields()) {
+      if (field.name().equals(name)) {
+        return field.value();
+      }
+    }
+    return null;
   }
 
   static Optional<Integer> number(Value.Struct record, String name) {

@@ -8,7 +8,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Labs;
-import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
@@ -16,7 +15,8 @@ import paxoslab.visualizer.playback.Timeline;
 
 /**
  * Which server of a lab is in charge, as far as it knows, and in which view or term it is. Its
- * messages tell: it follows the highest number that it has sent or received.
+ * messages tell: it follows the highest number that it has sent or received, unless the next
+ * message that it sends shows that it has not adopted that number.
  */
 public final class Roles {
   private final ChangingValues<Integer, Role> roles = new ChangingValues<>(Role.NONE);
@@ -63,9 +63,7 @@ public final class Roles {
                 .filter(lab -> !lab.leaders().isEmpty())
                 .or(() -> Labs.declaration(base)));
     Map<Integer, Integer> timeouts = timeline.isPaxos() ? Map.of() : timeouts(timeline);
-    // A server that breaks a rule in an old term hasn't adopted the later ones that it was told.
-    int accused = timeline.trace().failure().map(Finding::at).map(timeline::indexOf).orElse(-1);
-    int stale = charge.after(Role.NONE, "", "", timeline.carries(accused)).number();
+    int[] nextOwn = timeline.isPaxos() ? new int[0] : nextOwnNumbers(timeline);
     for (int i = 0; i < timeline.size() && !timeline.isPaxos(); i++) {
       int lane = timeline.lane(i);
       int own = timeouts.getOrDefault(i, i);
@@ -75,15 +73,38 @@ public final class Roles {
         String sender = timeline.laneName(timeline.lane(sent));
         Role next =
             charge.after(at(i, lane), timeline.laneName(lane), sender, timeline.carries(sent));
-        boolean ignores =
-            sent != own && stale >= 0 && i < accused && lane == timeline.lane(accused);
-        roles.set(i, lane, ignores && next.number() > stale ? at(i, lane) : next);
+        boolean ignores = sent != own && next.number() > nextOwn[i];
+        roles.set(i, lane, ignores ? at(i, lane) : next);
       } else if (timeline.event(i) instanceof TraceEvent.Kill) {
         roles.set(i, lane, Role.NONE);
       }
     }
     Stream<String> times = roles.keys().stream().map(lane -> at(Integer.MAX_VALUE, lane).time());
     time = times.filter(its -> !its.isEmpty()).findFirst().orElse("");
+  }
+
+  /**
+   * By event, the number in the first message that its server sends because of this event or a
+   * later one, before it crashes; the largest int if there is none. A message that only waited for
+   * the disk says nothing about what arrived meanwhile.
+   */
+  private int[] nextOwnNumbers(Timeline timeline) {
+    int[] numbers = new int[timeline.size()];
+    Map<Integer, Integer> byTrigger = new HashMap<>();
+    Map<Integer, Integer> byLane = new HashMap<>();
+    for (int i = timeline.size() - 1; i >= 0; i--) {
+      int number = charge.after(Role.NONE, "", "", timeline.carries(i)).number();
+      if (number >= 0) {
+        byTrigger.put(Origins.trigger(timeline, i), number);
+      }
+      if (timeline.event(i) instanceof TraceEvent.Kill) {
+        byLane.remove(timeline.lane(i));
+      } else if (byTrigger.containsKey(i)) {
+        byLane.put(timeline.lane(i), byTrigger.remove(i));
+      }
+      numbers[i] = byLane.getOrDefault(timeline.lane(i), Integer.MAX_VALUE);
+    }
+    return numbers;
   }
 
   /**

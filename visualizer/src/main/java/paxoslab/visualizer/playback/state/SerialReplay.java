@@ -44,6 +44,12 @@ record SerialReplay(Timeline timeline) {
     return answer(between(0, effect(operation)), operation);
   }
 
+  /** False if one machine would give an operation another result than its client got. */
+  boolean confirms(ClientOperation operation) {
+    String right = rightAnswer(operation);
+    return right.isEmpty() || right.equals(result(timeline, operation));
+  }
+
   /**
    * The second effect of an operation that explains a wrong result: with the operation repeated
    * where a server answered it again, the model gives exactly that result.

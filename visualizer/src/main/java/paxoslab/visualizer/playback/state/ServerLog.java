@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -185,13 +186,26 @@ public sealed class ServerLog permits SlotLog {
     commits.set(index, lane, own ? count : Math.max(count, committed(index, lane)));
   }
 
-  /** A server answers a client, which shows that it knows what a majority has to be committed. */
-  void answer(int index, int lane, List<Integer> servers, int term) {
-    IntStream have = servers.stream().mapToInt(other -> shared(at(index, lane), at(index, other)));
+  /**
+   * A server replies to a client, which shows that it has committed that operation's entry, if a
+   * majority has it. It shows nothing about later entries.
+   */
+  void answer(
+      int index, int lane, RequestedOperation.Id operation, List<Integer> servers, int term) {
+    List<Entry> log = at(index, lane);
+    IntStream have = servers.stream().mapToInt(other -> shared(log, at(index, other)));
     int median = have.sorted().skip((servers.size() - 1) / 2).findFirst().orElse(0);
     // Copies of an earlier term's entry don't show that.
-    int since = median == 0 ? -1 : at(index, lane).get(median - 1).number();
-    commit(index, lane, since >= 0 && since < term ? 0 : median, false);
+    int since = median == 0 ? -1 : log.get(median - 1).number();
+    if (since < 0 || since >= term) {
+      IntStream.range(0, median)
+          .filter(
+              place ->
+                  log.get(place).value() instanceof Value.Struct entry
+                      && RequestedOperation.id(entry).equals(Optional.of(operation)))
+          .findFirst()
+          .ifPresent(place -> commit(index, lane, place + 1, false));
+    }
   }
 
   /** So many of its first entries a server knows to be committed right after an event. */

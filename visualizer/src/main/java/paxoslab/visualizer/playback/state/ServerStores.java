@@ -129,7 +129,7 @@ public final class ServerStores {
    * has applied that, unless an answer tells.
    */
   String heading(String key) {
-    return reads.stream().anyMatch(read -> read.key().equals(key)) ? key : key + " by log";
+    return reads.stream().anyMatch(read -> read.key().equals(key)) ? key : key + ", from the log";
   }
 
   /** The value of each key at a server, right after an event. */

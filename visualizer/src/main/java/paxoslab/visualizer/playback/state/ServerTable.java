@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.StoreText;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Sentences;
-import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Replies;
@@ -40,28 +41,24 @@ public final class ServerTable {
   /** By the type of the record that tells them. */
   private final Map<String, List<Column>> columns = new HashMap<>();
 
-  /** By the type of a record that stands for a log's first entries: the part that counts them. */
-  private final Map<String, String> snapshots = new HashMap<>();
-
   /** By lane and place. */
   private final ChangingValues<List<Integer>, Cell> cells = new ChangingValues<>(Cell.EMPTY);
 
   private final SlotColumns slots;
 
-  private ServerLog log = new ServerLog("", "");
+  private final LogColumns entries;
+  private final ServerLog log;
 
   /**
    * A column that a lab declares.
    *
-   * @param place its index among the heads, or -1 for the log
+   * @param place its index among the heads
    * @param part the part of the record that stands there
-   * @param with the part that says in which term it counts, or how many entries come before; "" for
-   *     none
-   * @param committed the part that says how many entries of the log are committed; "" for none
+   * @param term the part that says in which term it counts; "" for none
    */
-  private record Column(int place, String part, String with, String committed) {
+  private record Column(int place, String part, String term) {
     boolean isVote() {
-      return place >= 0 && !with.isEmpty();
+      return !term.isEmpty();
     }
   }
 
@@ -73,9 +70,6 @@ public final class ServerTable {
   private record Cell(String text, int until) {
     static final Cell EMPTY = new Cell("–", Integer.MAX_VALUE);
   }
-
-  /** Entries of a log, and how many come before them. */
-  private record Span(int before, List<Value> entries) {}
 
   public static ServerTable of(Timeline timeline) {
     return timeline.cached(ServerTable.class, () -> new ServerTable(timeline));
@@ -93,78 +87,66 @@ public final class ServerTable {
     if (!declared.isEmpty() && !time.isEmpty()) {
       heads.add(time);
     }
+    Map<String, MatchResult> logs = new TreeMap<>();
+    Map<String, String> snapshots = new HashMap<>();
     // A map may have another order each time.
-    declared.entrySet().stream()
-        .sorted(Map.Entry.comparingByValue())
-        .forEach(
-            record ->
-                Sentences.BETWEEN
-                    .splitAsStream(record.getValue())
-                    .forEach(form -> column(record.getKey().getSimpleName(), form, time)));
-    slots.heads().findFirst().ifPresent(head -> log = new SlotLog(head, time));
+    for (var record : declared.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
+      String type = record.getKey().getSimpleName();
+      for (String words : Sentences.BETWEEN.splitAsStream(record.getValue()).toList()) {
+        Matcher form = Sentences.COLUMN.matcher(words);
+        if (slots.declare(type, words) || !form.matches()) {
+          continue;
+        } else if (form.group(1).endsWith(" up to")) {
+          snapshots.put(type, form.group(2));
+        } else if ("after".equals(form.group(3))) {
+          logs.put(type, form.toMatchResult());
+        } else {
+          declare(type, form);
+        }
+      }
+    }
+    String head = logs.values().stream().map(form -> form.group(1)).findFirst().orElse("");
+    this.log =
+        slots
+            .heads()
+            .findFirst()
+            .<ServerLog>map(its -> new SlotLog(its, time))
+            .orElseGet(() -> new ServerLog(head, time));
+    this.entries = new LogColumns(timeline, log, logs, snapshots);
     for (int i = 0; i < timeline.size() && !declared.isEmpty(); i++) {
       see(i, timeline.event(i));
+      entries.see(i);
       if (log instanceof SlotLog withHoles) {
         slots.see(i, withHoles);
       }
     }
   }
 
-  private void column(String type, String words, String time) {
-    Matcher declared = Sentences.COLUMN.matcher(words);
-    if (!slots.declare(type, words) && declared.matches()) {
-      String head = declared.group(1);
-      boolean isLog = "after".equals(declared.group(3));
-      if (head.endsWith(" up to")) {
-        snapshots.put(type, declared.group(2));
-        return;
-      }
-      if (isLog) {
-        log = new ServerLog(head, time);
-      } else if (!heads.contains(head)) {
-        heads.add(head);
-      }
-      String with = Objects.requireNonNullElse(declared.group(4), "");
-      String committed = Objects.requireNonNullElse(declared.group(5), "");
-      columns
-          .computeIfAbsent(type, any -> new ArrayList<>())
-          .add(new Column(isLog ? -1 : heads.indexOf(head), declared.group(2), with, committed));
+  private void declare(String type, MatchResult form) {
+    String head = form.group(1);
+    if (!heads.contains(head)) {
+      heads.add(head);
     }
+    columns
+        .computeIfAbsent(type, any -> new ArrayList<>())
+        .add(
+            new Column(
+                heads.indexOf(head), form.group(2), Objects.requireNonNullElse(form.group(4), "")));
   }
 
   private void see(int index, TraceEvent event) {
     if (event instanceof TraceEvent.Send send) {
-      tell(index, send.from(), send.from(), (Record) send.msg());
-    } else if (event instanceof TraceEvent.Deliver got && !isRefused(index)) {
-      // It may answer a client before it answers the server from which it has the entries.
-      Record request = timeline.carries(timeline.sent(index));
-      Span sent = span(request);
-      // A yes that breaks a rule doesn't show that the server has the earlier entries.
-      if (sent != null && (sent.before() <= log.at(index, got.to()).size() || !isAccused(index))) {
-        tell(index, got.to(), got.from(), request);
-        correct(index, got, sent.before() + sent.entries().size());
-      }
+      fill(index, send.from(), (Record) send.msg());
     } else if (event instanceof TraceEvent.Reply reply && Replies.isOk(reply.msg())) {
-      Record asked = (Record) timeline.matter().asked(index);
-      tell(index, reply.from(), reply.from(), reply.msg());
-      if (timeline.isClient(reply.to())) {
-        int term = Roles.of(timeline).at(index, reply.from()).number();
-        log.answer(index, reply.from(), timeline.peerLanes(), term);
-      }
-      if (span(asked) == null) {
-        tell(index, reply.from(), reply.from(), asked);
-      }
+      fill(index, reply.from(), reply.msg());
+      fill(index, reply.from(), (Record) timeline.matter().asked(index));
     } else if (event instanceof TraceEvent.Disk write && write.op() == TraceEvent.DiskOp.WRITE) {
-      inSnapshot(write.value())
-          .filter(count -> count != log.inSnapshot(index, write.peer()))
-          .ifPresent(count -> log.snapshot(index, write.peer(), count));
       if (timeline.trace().failure().isPresent()) {
         keepVote(index, write);
       }
     } else if (event instanceof TraceEvent.Kill kill) {
-      Disks disks = Disks.of(timeline);
       var saved =
-          disks.at(index, kill.peer()).stream()
+          Disks.of(timeline).at(index, kill.peer()).stream()
               .flatMap(entry -> Records.within(entry.safe(), Value.Text.class))
               .map(Value.Text::text)
               .toList();
@@ -173,14 +155,19 @@ public final class ServerTable {
         cells.set(
             index, List.of(kill.peer(), place), saved.contains(cell.text()) ? cell : Cell.EMPTY);
       }
-      if (disks.forgets(index) && timeline.run().comesBack(kill)) {
-        List<Disks.Entry> disk = disks.at(index, kill.peer());
-        disk.stream()
-            .flatMap(entry -> inSnapshot(entry.safe()).stream())
-            .max(Integer::compare)
-            .ifPresent(count -> log.snapshot(index, kill.peer(), count));
-        log.crash(index, kill.peer(), disk);
-      }
+    }
+  }
+
+  private void fill(int index, int lane, @Nullable Record message) {
+    Value.Struct record = Records.body(message);
+    if (record == null || timeline.isClient(lane)) {
+      return;
+    }
+    for (Column column : columns(message)) {
+      Value told = Records.part(record, column.part());
+      String text = told instanceof Value.Text name ? name.text() : String.valueOf(told);
+      int until = Records.number(record, column.term()).orElse(Integer.MAX_VALUE);
+      cells.set(index, List.of(lane, column.place()), new Cell(text, until));
     }
   }
 
@@ -193,86 +180,12 @@ public final class ServerTable {
     String whom = cells.at(index, vote).text();
     boolean stays =
         Records.within(write.value(), Value.Text.class).anyMatch(t -> t.text().equals(whom));
-    if (stays && isVoteColumn(heads.size() - 1) && cause >= 0 && isRefused(cause)) {
+    if (stays
+        && isVoteColumn(heads.size() - 1)
+        && cause >= 0
+        && Replies.isRejected(cause, timeline)) {
       cells.set(index, vote, new Cell(whom, Roles.of(timeline).at(index, write.peer()).number()));
     }
-  }
-
-  /** How many entries the snapshot in a value stands for; empty if it holds none. */
-  private Optional<Integer> inSnapshot(@Nullable Value written) {
-    return Records.within(written, Value.Struct.class)
-        .map(its -> Records.number(its, snapshots.getOrDefault(Value.shortType(its.type()), "")))
-        .flatMap(Optional::stream)
-        .max(Integer::compare);
-  }
-
-  /** The entries in a message; null unless it continues a log. */
-  private @Nullable Span span(@Nullable Record message) {
-    Column column =
-        columns(message).stream().filter(its -> its.place() < 0).findFirst().orElse(null);
-    Value.Struct told = Records.body(message);
-    if (told == null || column == null) {
-      return null;
-    }
-    return Records.part(told, column.part()) instanceof Value.Sequence entries
-        ? new Span(Math.max(0, Records.number(told, column.with()).orElse(0)), entries.items())
-        : null;
-  }
-
-  /**
-   * A server may say yes to entries, and do something else with its log: keep its own in their
-   * place, or delete those behind them. Then it refuses the next message that continues them.
-   *
-   * @param count the number of the last entry that it is sent
-   */
-  private void correct(int index, TraceEvent.Deliver got, int count) {
-    int same = log.unchanged(index, got.to());
-    boolean replaces = same < log.at(index - 1, got.to()).size();
-    if (replaces && (lacksMore(index, got, same) || writesOwn(index, got, same))) {
-      log.keep(index, got.to());
-    } else if (lacksMore(index, got, count)) {
-      log.cut(index, got.to(), count);
-    }
-  }
-
-  /** True if, in a step of a proof, a server writes the entry that it should have replaced. */
-  private boolean writesOwn(int index, TraceEvent.Deliver got, int place) {
-    Value own = log.at(index - 1, got.to()).get(place).value();
-    return timeline.trace().findings().stream().anyMatch(one -> one.marks().contains(got.id()))
-        && RunIndex.all(timeline.trace().events(), TraceEvent.Disk.class)
-            .filter(write -> write.cause() == got.id() && write.value() != null)
-            .reduce((earlier, later) -> later)
-            .stream()
-            .flatMap(write -> Records.within(write.value(), Value.Struct.class))
-            .anyMatch(own::equals);
-  }
-
-  /** True if a server next denies that it has more than so many of its leader's entries. */
-  private boolean lacksMore(int index, TraceEvent.Deliver got, int count) {
-    List<ServerLog.Entry> own = log.at(index, got.to());
-    List<ServerLog.Entry> leaders = log.at(index, got.from());
-    Roles roles = Roles.of(timeline);
-    for (int i = index + 1; i < timeline.size() && count < own.size(); i++) {
-      if (timeline.event(i) instanceof TraceEvent.Deliver next && next.to() == got.to()) {
-        Span span = span(timeline.carries(timeline.sent(i)));
-        int before = span == null ? 0 : span.before();
-        if (!roles.at(i, got.to()).equals(roles.at(index, got.to()))) {
-          return false;
-        } else if (before > count && next.from() == got.from()) {
-          return before <= ServerLog.shared(own, leaders) && isRefused(i);
-        }
-      }
-    }
-    return false;
-  }
-
-  private boolean isAccused(int arrival) {
-    int answer = timeline.answer(arrival).map(TraceEvent::id).orElse(TraceEvent.NONE);
-    return timeline.trace().findings().stream().anyMatch(finding -> finding.at() == answer);
-  }
-
-  private boolean isRefused(int arrival) {
-    return timeline.answer(arrival).filter(reply -> !Replies.isOk(reply.msg())).isPresent();
   }
 
   private List<Column> columns(@Nullable Record message) {
@@ -286,28 +199,13 @@ public final class ServerTable {
     return columns.values().stream().flatMap(List::stream);
   }
 
-  private void tell(int index, int lane, int source, @Nullable Record message) {
-    Value.Struct record = Records.body(message);
-    if (record != null && !timeline.isClient(lane)) {
-      columns(message).forEach(column -> tell(index, lane, source, record, column));
-    }
-  }
-
-  private void tell(int index, int lane, int source, Value.Struct record, Column column) {
-    Value told = Records.part(record, column.part());
-    int with = Records.number(record, column.with()).orElse(Integer.MAX_VALUE);
-    if (column.place() >= 0) {
-      String text = told instanceof Value.Text name ? name.text() : String.valueOf(told);
-      cells.set(index, List.of(lane, column.place()), new Cell(text, with));
-    } else if (told instanceof Value.Sequence entries) {
-      log.put(index, lane, source, with, entries.items());
-      Records.number(record, column.committed())
-          .ifPresent(count -> log.commit(index, lane, count, lane == source));
-    }
-  }
-
   /** Such as {@code voted for s2}: what a server does at an event; "" if no column tells. */
   public String told(int index) {
+    // Each frame of a page or an animation asks again.
+    return timeline.cached(List.of(ServerTable.class, index), () -> describe(index));
+  }
+
+  private String describe(int index) {
     int lane = timeline.lane(index);
     return IntStream.range(0, lane < 0 ? 0 : heads.size())
         .filter(this::isDeclared)
@@ -330,8 +228,7 @@ public final class ServerTable {
 
   /** True for a request that would extend a log, but has no entries. */
   public boolean isHeartbeat(Record message) {
-    Span span = span(message);
-    return (span != null && span.entries().isEmpty()) || slots.isEmpty(message);
+    return entries.isEmpty(message) || slots.isEmpty(message);
   }
 
   /** True for a request that proposes values for slots, and for all that becomes of it. */
@@ -344,7 +241,7 @@ public final class ServerTable {
     return allColumns().anyMatch(its -> its.place() == place && its.isVote());
   }
 
-  /** The words for a server's answer to a client, such as {@code answers 5}. */
+  /** The words for a server's answer to a client, such as {@code replies 5}. */
   private String answered(int index) {
     if (!timeline.answersClient(index) || !(timeline.carries(index) instanceof LabReply reply)) {
       return "";
@@ -354,7 +251,7 @@ public final class ServerTable {
       return ShardHistory.of(timeline).isPresent() ? server + " rejects" : "rejects";
     }
     // Parts that move show what their objects hold.
-    return ShardHistory.of(timeline).isPresent() ? "" : "answers " + StoreText.outcome(reply);
+    return ShardHistory.of(timeline).isPresent() ? "" : "replies " + StoreText.outcome(reply);
   }
 
   /** False for the column of terms or views, which all messages tell. */
@@ -367,6 +264,10 @@ public final class ServerTable {
    * to its request to be the one that a column names; "" if it never asked for this term.
    */
   public String votes(int index, int lane) {
+    return timeline.cached(List.of(ServerTable.class, index, lane), () -> countVotes(index, lane));
+  }
+
+  private String countVotes(int index, int lane) {
     int term = Roles.of(timeline).at(index, lane).number();
     Set<Integer> voters = new HashSet<>(Set.of(lane));
     Predicate<TraceEvent> asks =

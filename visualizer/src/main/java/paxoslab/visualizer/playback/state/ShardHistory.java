@@ -2,6 +2,7 @@ package paxoslab.visualizer.playback.state;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +44,7 @@ public final class ShardHistory {
   private final List<Move> copies = new ArrayList<>();
   private final List<Wait> waits = new ArrayList<>();
   private final List<Effect> effects = new ArrayList<>();
+  private final BitSet rejecting = new BitSet();
   private final AccusedObjects topic;
 
   /** The values that the objects have now, while the run is read. */
@@ -126,6 +128,9 @@ public final class ShardHistory {
     }
     // Where the run ends, parts may have left their owner without having arrived.
     Map.copyOf(offers).forEach((target, offer) -> move(target, offer, timeline.size()));
+    timeline.trace().findings().stream()
+        .flatMapToInt(this::refusals)
+        .forEach(index -> rejecting.set(groupOf(timeline.lane(index))));
   }
 
   /** The history of a run whose lab has parts, if the run is about an object in one of them. */
@@ -234,7 +239,7 @@ public final class ShardHistory {
     boolean again = effects.stream().anyMatch(e -> e.id().equals(id));
     boolean known = effects.stream().anyMatch(e -> e.id().equals(id) && e.group() == group);
     // Whoever asks again gets an answer again: that has no effect, unless a finding says so.
-    if (operation != null && !known && (!again || isAccused(operation))) {
+    if (operation != null && !known && (!again || isRepeated(operation))) {
       String before = values.getOrDefault(its, "");
       boolean appends = new SerialReplay(timeline).accumulates(operation);
       if (!last.equals(its) && operation.objects().contains(last)) {
@@ -247,6 +252,13 @@ public final class ShardHistory {
       }
       effects.add(new Effect(operation, id, its, group, index, values.get(its), again));
     }
+  }
+
+  private boolean isRepeated(ClientOperation operation) {
+    return timeline.trace().findings().stream()
+        .filter(finding -> finding.kind() == Finding.Kind.REPEATED)
+        .anyMatch(
+            finding -> AccusedObjects.accused(finding, timeline).equals(Optional.of(operation)));
   }
 
   /**
@@ -386,9 +398,7 @@ public final class ShardHistory {
 
   /** True if a violation's proof has a rejection by a group, which may never have had a part. */
   public boolean rejects(int group) {
-    return timeline.trace().findings().stream()
-        .flatMapToInt(this::refusals)
-        .anyMatch(index -> groupOf(timeline.lane(index)) == group);
+    return rejecting.get(group);
   }
 
   /** The indexes of the groups' answers that keep a client waiting in vain. */

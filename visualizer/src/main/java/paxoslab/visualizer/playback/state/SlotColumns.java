@@ -130,7 +130,7 @@ final class SlotColumns {
       voters.add(heard.to());
     }
     if (2 * voters.size() > timeline.peerLanes().size()) {
-      log.learn(index, heard.to(), slot.number(), slot.value());
+      log.learn(index, heard.to(), slot.number(), slot.value(), "majority for");
     }
   }
 
@@ -138,7 +138,7 @@ final class SlotColumns {
     int lane = timeline.lane(index);
     slots(message).stream()
         .filter(Slot::chosen)
-        .forEach(slot -> log.learn(index, lane, slot.number(), slot.value()));
+        .forEach(slot -> log.learn(index, lane, slot.number(), slot.value(), "learns"));
     Value.Struct body = Records.body(message);
     MatchResult form = body == null ? null : chosenUpTo.get(Value.shortType(body.type()));
     if (body != null && form != null) {
@@ -148,7 +148,7 @@ final class SlotColumns {
       for (int slot = 1; slot <= last; slot++) {
         ServerLog.Entry entry = own.get(slot - 1);
         if (!entry.isHole() && !entry.chosen() && entry.number() == ballot) {
-          log.learn(index, lane, slot, entry.value());
+          log.learn(index, lane, slot, entry.value(), "learns");
         }
       }
     }

@@ -63,12 +63,12 @@ final class SlotLog extends ServerLog {
     place(index, lane, slot, entry, action, verb);
   }
 
-  /** A server knows that a value is chosen. */
-  void learn(int index, int lane, int slot, Value value) {
+  /** A server is told that a value is chosen, or has the votes that show it. */
+  void learn(int index, int lane, int slot, Value value, String verb) {
     Entry old = in(index, lane, slot);
     Entry entry =
         new Entry(Records.label(value), old.value().equals(value) ? old.number() : -1, value, true);
-    place(index, lane, slot, entry, Action.COMMITS, "learns");
+    place(index, lane, slot, entry, Action.COMMITS, verb);
   }
 
   private void place(int index, int lane, int slot, Entry entry, Action action, String verb) {
@@ -134,5 +134,6 @@ final class SlotLog extends ServerLog {
 
   /** Only messages show which slots are chosen. */
   @Override
-  void answer(int index, int lane, List<Integer> servers, int term) {}
+  void answer(
+      int index, int lane, RequestedOperation.Id operation, List<Integer> servers, int term) {}
 }

@@ -99,7 +99,7 @@ class EvidenceTest {
     List<Integer> both = List.of(asked, answered);
     Finding finding = new Finding("progress", Severity.BOUND, answered, 9, text, both, null);
     Evidence proof = Evidence.of(finding, new Timeline(trace));
-    assertThat(proof.words().get(1)).isEqualTo("c0 asks for swap(a, b)");
+    assertThat(proof.words().get(1)).isEqualTo("c0 calls swap(a, b)");
     assertThat(proof.words().get(0)).endsWith("they may wait for each other");
     assertThat(proof.numbers().values()).containsExactlyInAnyOrder(0, 1);
   }

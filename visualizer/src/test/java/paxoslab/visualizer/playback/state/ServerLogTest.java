@@ -16,6 +16,14 @@ class ServerLogTest {
     return Arrays.stream(words).map(word -> (Value) new Value.Text(word)).toList();
   }
 
+  private static Value write(int opId) {
+    return new Value.Struct(
+        "Entry",
+        List.of(
+            new Value.Field("clientId", new Value.Text("c0")),
+            new Value.Field("opId", new Value.Scalar(opId))));
+  }
+
   private List<String> texts(int index, int lane) {
     return log.at(index, lane).stream().map(ServerLog.Entry::text).toList();
   }
@@ -94,10 +102,13 @@ class ServerLogTest {
   }
 
   @Test
-  void anAnswerToAClientShowsWhatAMajorityHas() {
-    log.put(1, 0, 0, 0, entries("a", "b"));
-    log.put(2, 1, 0, 0, entries("a"));
-    log.answer(3, 0, List.of(0, 1, 2), 1);
+  void aReplyToAClientCommitsItsEntryAndNoLaterOne() {
+    List<Value> writes = List.of(write(1), write(2), write(3));
+    log.put(1, 0, 0, 0, writes);
+    log.put(2, 1, 0, 0, writes.subList(0, 2));
+    log.answer(
+        2, 0, new RequestedOperation.Id("c0", 3), List.of(0, 1, 2), 1); // No majority has it.
+    log.answer(3, 0, new RequestedOperation.Id("c0", 1), List.of(0, 1, 2), 1);
     assertThat(log.committed(2, 0)).isZero();
     assertThat(log.committed(3, 0)).isEqualTo(1);
   }

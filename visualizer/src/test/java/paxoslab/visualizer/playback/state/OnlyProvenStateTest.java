@@ -1,0 +1,106 @@
+package paxoslab.visualizer.playback.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import paxoslab.config.ProjectRoot;
+import paxoslab.lab.Labs;
+import paxoslab.rules.LabRules;
+import paxoslab.rules.Severity;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.TraceFile;
+
+/** A diagram doesn't credit a server with what a correct one would have done. */
+class OnlyProvenStateTest {
+  private static final Path ROOT = ProjectRoot.ofProcess();
+  private static final String ONE_WORD = "raft/gallery/02-one-word";
+
+  @TempDir Path directory;
+
+  /** A gallery's run, with each line of its file edited. */
+  private Timeline edited(String run, UnaryOperator<String> edit) throws IOException {
+    List<String> lines = Files.readAllLines(ROOT.resolve("labs/" + run + ".jsonl"));
+    Path file = Files.write(directory.resolve("run.jsonl"), lines.stream().map(edit).toList());
+    Labs.use(TraceFile.header(file), ROOT);
+    return new Timeline(TraceFile.open(file).trace());
+  }
+
+  private Timeline recorded(String run) throws IOException {
+    return edited(run, line -> line);
+  }
+
+  private static Timeline until(Timeline run, int last, Finding... findings) {
+    Trace whole = run.trace();
+    return new Timeline(
+        new Trace(
+            whole.header(), List.of(), whole.events().subList(0, last + 1), List.of(findings)));
+  }
+
+  private static String withNumber(String line, String field, int number) {
+    return line.replaceFirst(
+        "(\"" + field + "\":\\{\"type\":\"int\",\"value\":)\\d+", "$1" + number);
+  }
+
+  @Test
+  void aServerThatRepliesInItsOldTermHasNotAdoptedTheNewOne() throws IOException {
+    Timeline run =
+        edited(
+            ONE_WORD,
+            line ->
+                line.matches(".*\"reply\",\"rpc\":\\d+,\"from\":1,.*")
+                    ? withNumber(line, "term", 0)
+                    : line);
+    int lastReply = run.where(e -> e instanceof TraceEvent.Reply r && r.from() == 1).length() - 1;
+    assertThat(Roles.of(run).at(lastReply, 1).number()).isZero();
+    assertThat(Roles.of(run).at(lastReply, 2).number()).isEqualTo(1);
+  }
+
+  @Test
+  void entriesThatAServerNeitherAcknowledgesNorWritesAreNotInItsLog() throws IOException {
+    Timeline run = recorded(ONE_WORD);
+    ServerLog log = ServerTable.of(run).log();
+    int arrives =
+        IntStream.range(0, run.size())
+            .filter(i -> !log.at(i, 1).isEmpty())
+            .findFirst()
+            .orElseThrow();
+    assertThat(ServerTable.of(until(run, arrives)).log().at(arrives, 1)).isEmpty();
+  }
+
+  @Test
+  void aFollowerCommitsNothingBeyondTheEntriesOfTheRequest() throws IOException {
+    Timeline run = edited(ONE_WORD, line -> withNumber(line, "leaderCommit", 9));
+    ServerLog log = ServerTable.of(run).log();
+    assertThat(log.committed(run.size(), 1)).isPositive().isEqualTo(log.at(run.size(), 1).size());
+  }
+
+  @Test
+  void aViolationThatIsOnlyDetectedAtAResultDoesNotMakeThatResultWrong() throws IOException {
+    Timeline run = recorded("counter/gallery/01-one-client");
+    ClientOperation last = Operations.of(run).all().get(1);
+    int at = run.event(last.result()).id();
+    Finding inside = new Finding("save-restore", Severity.HARD, at, 0, "", List.of(), null);
+    Finding wrong = Finding.of(LabRules.LINEARIZABLE, "").at(at, last.client());
+    assertThat(last.isWrong(until(run, last.result(), inside))).isFalse();
+    assertThat(last.isWrong(until(run, last.result(), wrong))).isTrue();
+  }
+
+  @Test
+  void theValuesOfAnObjectAreShownOnlyIfTheRepliesAccountForAll() throws IOException {
+    // Here "y" is executed, but its client gets no reply.
+    assertThat(ObjectHistory.of(recorded("multipaxos/gallery/02-hole")).values()).isEmpty();
+    assertThat(ObjectHistory.of(recorded("multipaxos/gallery/01-steady-state")).values())
+        .extracting(ObjectHistory.Held::value)
+        .containsExactly("", "\"a\"", "\"ab\"");
+  }
+}
