@@ -225,7 +225,7 @@ public final class Debugger {
 
     List<Notice> notices = new ArrayList<>();
     int end = run.replay.divergence.orElse(Integer.MAX_VALUE);
-    String name = nodes.everybody().get(node);
+    String name = nodes.name(node);
     if (tape.turns.size() < own.size()) {
       end = Math.min(end, own.get(tape.turns.size()).event());
       notices.add(

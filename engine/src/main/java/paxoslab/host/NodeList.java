@@ -1,7 +1,5 @@
 package paxoslab.host;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -48,10 +46,7 @@ public record NodeList(List<String> names, List<String> clients) {
     return names.size() + clients.size();
   }
 
-  /** The names of all nodes, by index. */
-  public List<String> everybody() {
-    List<String> all = new ArrayList<>(names);
-    all.addAll(clients);
-    return Collections.unmodifiableList(all);
+  public String name(int node) {
+    return isClient(node) ? clients.get(node - names.size()) : names.get(node);
   }
 }

@@ -155,7 +155,9 @@ final class JavaOutline {
   private String next() {
     while (at < code.length()) {
       char c = code.charAt(at);
-      if (code.startsWith("//", at)) {
+      if (Character.isWhitespace(c) || c == '\uFEFF') {
+        step();
+      } else if (code.startsWith("//", at)) {
         skipLine();
       } else if (code.startsWith("/*", at)) {
         skipTo("*/", at + 2, false);
@@ -163,8 +165,6 @@ final class JavaOutline {
         skipTo("\"\"\"", at + 3, true);
       } else if (c == '"' || c == '\'') {
         skipTo(String.valueOf(c), at + 1, true);
-      } else if (Character.isWhitespace(c) || c == '\uFEFF') {
-        step();
       } else {
         int from = at++;
         while (Character.isJavaIdentifierPart(c)

@@ -74,7 +74,7 @@ class ModelRunTest {
   })
   void faultIsNoticedByItsRule(Fault fault, String rule) {
     Set<String> noticed = new TreeSet<>();
-    for (int seed = 0; seed < 200; seed++) {
+    for (int seed = 0; seed < 200 && !noticed.contains(rule); seed++) {
       Checks.run(play(seed, fault)).forEach(f -> noticed.add(f.rule()));
     }
     assertThat(noticed).contains(rule);

@@ -202,7 +202,7 @@ final class NodeExecutor {
   }
 
   String name() {
-    return cast.everybody().get(me);
+    return cast.name(me);
   }
 
   void setTimer(long micros, Runnable action) {

@@ -65,7 +65,7 @@ public record StudentObjects(
       return ofLab(loaded, names, me, env, watch);
     } else if (cast.isClient(me)) {
       Class<?>[] parameters = {List.class, String.class, Env.class};
-      String id = cast.everybody().get(me);
+      String id = cast.name(me);
       Object client = construct(loaded.clientClass(), parameters, names, id, env);
       return new StudentObjects(null, null, (KvClient) client, null);
     }

@@ -9,9 +9,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
@@ -21,6 +24,9 @@ import paxoslab.api.Env;
 /** The student's classes as trees, and their inheritance, including that of JDK types. */
 final class StudentClasses {
   static final String REQUEST = "paxoslab/api/Request";
+
+  /** The classes of the JDK and the student API, which are the same for every solution. */
+  private static final Map<String, ClassNode> LIBRARY = new ConcurrentHashMap<>();
 
   private final Map<String, ClassNode> nodes = new LinkedHashMap<>();
   private final Map<String, Set<String>> supertypes = new LinkedHashMap<>();
@@ -124,19 +130,24 @@ final class StudentClasses {
     ClassNode known = foreign.get(internalName);
     if (known == null) {
       byte[] ofLab = api.get(internalName.replace('/', '.'));
-      known = ofLab == null ? read(internalName) : Lines.tree(ofLab, ClassReader.SKIP_CODE);
+      known = ofLab == null ? library(internalName) : Lines.tree(ofLab, ClassReader.SKIP_CODE);
       foreign.put(internalName, known);
     }
     return known;
   }
 
-  private static ClassNode read(String internalName) {
+  private static ClassNode library(String internalName) {
+    return Objects.requireNonNullElseGet(
+        LIBRARY.computeIfAbsent(internalName, StudentClasses::read), ClassNode::new);
+  }
+
+  private static @Nullable ClassNode read(String internalName) {
     ClassLoader loader =
         internalName.startsWith("paxoslab/")
             ? Env.class.getClassLoader()
             : ClassLoader.getPlatformClassLoader();
     try (InputStream in = loader.getResourceAsStream(internalName + ".class")) {
-      return in == null ? new ClassNode() : Lines.tree(in.readAllBytes(), ClassReader.SKIP_CODE);
+      return in == null ? null : Lines.tree(in.readAllBytes(), ClassReader.SKIP_CODE);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
