@@ -38,6 +38,11 @@
     <lab.skipOwnTests>false</lab.skipOwnTests>
     <!-- How many JVMs share out the test classes. -->
     <lab.forks>1</lab.forks>
+    <!-- Whether a JVM runs two test classes at a time. A module whose tests allow it sets
+         lab.parallel to this. A second thread is cheaper than a second JVM, which would load and
+         compile all code again. -->
+    <lab.parallelModules>true</lab.parallelModules>
+    <lab.parallel>false</lab.parallel>
     <!-- When a JVM of tests is given up, in seconds; 0: never, so that a student can debug. -->
     <lab.testSeconds>0</lab.testSeconds>
     <!-- Tests are over before the optimizing compiler pays: with it they take twice the CPU time.
@@ -159,6 +164,15 @@
             <argLine>${lab.lineFeed} ${lab.jvmArguments} ${lab.staffJvmArguments}</argLine>
             <forkCount>${lab.forks}</forkCount>
             <forkedProcessTimeoutInSeconds>${lab.testSeconds}</forkedProcessTimeoutInSeconds>
+            <properties>
+              <configurationParameters>
+                junit.jupiter.execution.parallel.enabled = ${lab.parallel}
+                junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                junit.jupiter.execution.parallel.config.strategy = fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
+              </configurationParameters>
+            </properties>
             <systemPropertyVariables>
               <lab.root>${lab.root}</lab.root>
               <lab.nightly>${lab.nightly}</lab.nightly>
@@ -320,7 +334,6 @@
         <lab.skipHarnessTests>false</lab.skipHarnessTests>
         <lab.reportPhase>none</lab.reportPhase>
         <lab.tests>%regex[.*/(graded|store)/.*Lessons.class]</lab.tests>
-        <lab.forks>2</lab.forks>
         <lab.testSeconds>1800</lab.testSeconds>
         <!-- Without the optimizing compiler the code cache has only 48 MB. Hundreds of solutions
              overflow it, and the JVM would keep discarding and recompiling the same code.
@@ -374,6 +387,9 @@
       <id>nightly</id>
       <properties>
         <lab.nightly>true</lab.nightly>
+        <!-- These tests run long enough to pay for a second JVM, and need a heap each. -->
+        <lab.forks>2</lab.forks>
+        <lab.parallelModules>false</lab.parallelModules>
         <lab.random.runs>40000</lab.random.runs>
         <lab.testSeconds>0</lab.testSeconds>
         <!-- Checks of Error Prone's that are off everywhere; what a single class does on purpose is

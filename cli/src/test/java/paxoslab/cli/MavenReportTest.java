@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +46,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 
 /** Lessons as JUnit tests: the engine is given properties, as Maven gives them. */
+@Isolated("replaces System.out and system properties")
 class MavenReportTest {
   @TempDir private Path root;
   private final Map<String, String> before = new LinkedHashMap<>();

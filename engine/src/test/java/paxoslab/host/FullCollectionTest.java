@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Under the serial collector, with which the lab and its tests run. */
+@Isolated("counts collections")
 class FullCollectionTest {
   @Test
   void releasedValueIsCollectedAlthoughJavaDropsRequests() {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import paxoslab.host.local.LocalHost;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
@@ -19,6 +20,7 @@ import paxoslab.solution.Solution;
 import paxoslab.wire.Value;
 
 /** Threads: how many there are, and how often the baton goes from one to another. */
+@Isolated("fills the heap")
 public class StageTest {
   private static final String CALLS_IN_CALLBACKS =
       """

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.HostFactory;
 import paxoslab.host.PeerSource;
@@ -15,6 +16,7 @@ import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 
 /** Peers that fill the memory in one lesson after another don't take minutes. */
+@Isolated("fills the heap")
 class FilledMemoryTest {
   private static final String FILLS =
       """

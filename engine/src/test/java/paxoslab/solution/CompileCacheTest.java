@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Classes that are kept from one start of the lab to the next. */
+@Isolated("changes a system property")
 class CompileCacheTest {
   private static final String NAME = "paxoslab.student.PaxosPeer";
 

@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import paxoslab.api.AcceptArgs;
 
+@Isolated("changes the default locale")
 class TraceWriterTest {
   @TempDir private Path dir;
 

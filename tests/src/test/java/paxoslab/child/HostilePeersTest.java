@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.graded.GradedSuite;
@@ -28,6 +29,7 @@ import paxoslab.trace.Finding;
  * <p>Played is one attack of each kind, in a nightly build every one.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Isolated("counts the child processes")
 class HostilePeersTest {
   /** As in grading, but small. */
   private static final ChildLimits LIMITS = new ChildLimits(4 << 20, 32 << 20, 2, 30, 60, 64);

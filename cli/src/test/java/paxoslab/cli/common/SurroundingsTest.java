@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("changes the default locale")
 class SurroundingsTest {
   private static boolean coloured(boolean terminal, Map<String, String> environment) {
     Path here = Path.of("");

@@ -18,6 +18,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.child.ChildCompiler;
@@ -45,6 +46,7 @@ import paxoslab.solution.bytecode.Refusal;
  * refuses is scanned in any case, and {@code EndlessPeersTest} plays what ends by a limit.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Isolated("counts the child processes")
 class HostileSubmissionsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final Path ATTACKS = ROOT.resolve("course/src/test/hostile");
