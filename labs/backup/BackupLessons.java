@@ -200,7 +200,7 @@ class BackupLessons {
     bank.await();
   }
 
-  @Lesson(id = "V11", points = 7, seeds = 12, title = "Your servers with a scripted view service")
+  @Lesson(id = "V11", points = 7, seeds = 12, title = "Views change quickly, and replies are late")
   void viewsChange(@Servers(value = 4, clients = 3) Service<Teller> bank) {
     HonestViews views = new HonestViews();
     Storm storm = bank.storm(List.of(1, 2, 3), (same, server) -> views);

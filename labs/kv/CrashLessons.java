@@ -19,7 +19,7 @@ import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 
 /** Servers lose their memory, and come back. */
-@Topic(value = "Servers crash", stage = 3)
+@Topic(value = "Servers crash", title = "Crashes", stage = 3)
 class CrashLessons {
   @Lesson(id = "J07", points = 5, title = "Servers crash one after another")
   void oneAfterTheOther(@Servers(value = 1, clients = 2) Service<Store> store) {

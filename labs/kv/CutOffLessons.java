@@ -12,7 +12,7 @@ import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
 
 /** One of three servers can't reach the others. */
-@Topic(value = "A server is cut off", stage = 2)
+@Topic(value = "A server is cut off", title = "Partitions", stage = 2)
 class CutOffLessons {
   @Lesson(id = "J05", points = 5, seeds = 3, title = "Clients continue with the majority")
   void othersGoOn(@Servers(value = 1, clients = 2) Service<Store> store) {

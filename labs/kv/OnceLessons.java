@@ -15,7 +15,7 @@ import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
 
 /** All servers are there, and the network may lose what clients send. */
-@Topic(value = "One store on three servers", stage = 1)
+@Topic(value = "One store on three servers", title = "The state machine, exactly once", stage = 1)
 class OnceLessons {
   @Lesson(id = "J01", points = 4, seeds = 3, title = "One client writes and reads")
   void oneClient(@Servers(value = 1, clients = 1) Service<Store> store) {
@@ -26,7 +26,7 @@ class OnceLessons {
     readAll(store);
   }
 
-  @Lesson(id = "J02", points = 4, seeds = 3, title = "Three concurrent clients")
+  @Lesson(id = "J02", points = 4, seeds = 3, title = "Concurrent clients; save and restore")
   void threeClients(@Servers(value = 1, clients = 3) Service<Store> store) {
     work(store, 1);
     work(store, 2);

@@ -10,7 +10,7 @@ import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 import shards.api.ShardedStore;
 
-@Topic(value = "Everything at once", stage = 3)
+@Topic(value = "Everything at once", title = "Migration under faults", stage = 3)
 class AtOnceLessons {
   static final List<String> KEYS = List.of("a", "b", "c");
 

@@ -54,7 +54,7 @@ class CrashLessons {
     expectShort(raft);
   }
 
-  @Lesson(id = "U09", points = 5, seeds = 9, title = "Your server with scripted snapshots")
+  @Lesson(id = "U09", points = 5, seeds = 9, title = "Installing snapshots from scripted leaders")
   void anySnapshot(@Servers(value = 3, clients = 3) Service<Writer> raft) {
     raft.storm(0, HonestRaft::withSnapshots).withCrashes().play();
     fill(raft, 0, MANY);

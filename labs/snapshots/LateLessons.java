@@ -22,7 +22,7 @@ import raft.api.SnapshotArgs;
 import raft.api.Writer;
 
 /** Messages arrive that a snapshot has overtaken. */
-@Topic(value = "Late messages", stage = 2)
+@Topic(value = "Late messages", title = "Stale messages", stage = 2)
 class LateLessons {
   @Lesson(id = "U05", points = 5, seeds = 2, title = "Duplicate entries arrive after a snapshot")
   void lateEntries(@Servers(value = 3, clients = 3) Service<Writer> raft) {

@@ -25,7 +25,7 @@ import raft.api.WriteArgs;
 import raft.api.Writer;
 
 /** Servers drop the beginning of their logs, and followers that lack it get a snapshot. */
-@Topic(value = "Short logs", stage = 1)
+@Topic(value = "Short logs", title = "Taking and sending snapshots", stage = 1)
 class ShortLogLessons {
   @Lesson(id = "U01", points = 5, seeds = 2, title = "Logs stay short")
   void shortLogs(@Servers(value = 3, clients = 1) Service<Writer> raft) {

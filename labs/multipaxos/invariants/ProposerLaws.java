@@ -47,7 +47,7 @@ final class ProposerLaws {
             .asks("Did {p} reuse a slot, or a ballot?")
             .sends(AcceptArgs.class, this::checkUnique),
         Law.of("holes-filled", "A new leader fills each hole in the log.")
-            .from("Paxos Made Simple, 3")
+            .from("Paxos Made Simple, section 3")
             .asks("What does {p} propose in a slot that no promise mentions?")
             .sends(AcceptArgs.class, this::recordProposals) // last, so the others see what is new
             .stalls(this::explainHole));

@@ -100,7 +100,7 @@ class DiskLessons {
     raft.await();
   }
 
-  @Lesson(id = "T25", points = 4, seeds = 9, title = "Your server crashes among scripted servers")
+  @Lesson(id = "T25", points = 4, seeds = 9, title = "Persistence, against scripted servers")
   void othersGoOn(@Servers(value = 5, clients = 3) Service<Writer> raft) {
     raft.storm(0, HonestRaft::new).withCrashes().play();
   }

@@ -89,7 +89,7 @@ class ElectionLessons {
     leaderAfter(term(raft), raft);
   }
 
-  @Lesson(id = "T08", points = 4, seeds = 8, title = "Your server with scripted candidates")
+  @Lesson(id = "T08", points = 4, seeds = 8, title = "Voting rules, against scripted candidates")
   void others(@Servers(value = 5, clients = 1) Service<Writer> raft) {
     raft.storm(0, HonestRaft::new).withoutClients().play();
   }

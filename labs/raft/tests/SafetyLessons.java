@@ -54,7 +54,7 @@ class SafetyLessons {
     raft.await();
   }
 
-  @Lesson(id = "T19", points = 4, seeds = 8, title = "Your server with scripted, conflicting logs")
+  @Lesson(id = "T19", points = 4, seeds = 8, title = "Conflicting logs from scripted servers")
   void differentLogs(@Servers(value = 5, clients = 3) Service<Writer> raft) {
     raft.storm(0, HonestRaft::new).play();
   }

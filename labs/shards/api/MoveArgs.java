@@ -2,6 +2,6 @@ package shards.api;
 
 import paxoslab.api.Request;
 
-/** A group gets a shard, until the next join or leave. If it isn't a member, nothing changes. */
+/** Assigns a shard to a group, if that is a member. Later rebalancing may move it again. */
 public record MoveArgs(int clientId, int opId, int shard, int group)
     implements Request<ChangeReply>, Change {}

@@ -128,7 +128,7 @@ class HandoutTest {
         part.lessons().stream()
             .collect(
                 Collectors.groupingBy(
-                    LessonMethod::topic, LinkedHashMap::new, Collectors.toList()));
+                    LessonMethod::topicTitle, LinkedHashMap::new, Collectors.toList()));
     List<String> rows = new ArrayList<>(List.of("| topic | tests | points |", "|---|---|---|"));
     topics.forEach((topic, lessons) -> rows.add(row(topic, ids(lessons), lessons)));
     rows.add(row("all", String.valueOf(part.lessons().size()), part.lessons()));

@@ -243,7 +243,7 @@ public final class Debugger {
       notices.add(
           new Notice(
               Notice.Kind.NO_CODE,
-              "The test scripts %s, so none of your code runs there.".formatted(name)));
+              "The test acts as %s, so none of your code runs there.".formatted(name)));
     }
     run.replay.divergence.ifPresent(event -> notices.add(divergence(event)));
     notices.addAll(aboutCode(run));

@@ -55,7 +55,7 @@ record Block(Explanation told) {
     List<Step> steps = told.story();
 
     String stars = isMarked() ? "; * marks the evidence" : "";
-    return paragraph("Not your code", told.played())
+    return paragraph("Scripted", told.played())
         + (told.run.isEmpty() ? "" : paragraph("Shortest run", told.run + stars))
         + (told.whole || steps.isEmpty() ? "" : MARGIN + "Key events\n")
         + story()

@@ -66,8 +66,8 @@ public record Divergence(int event, String text) {
         // The same event at another time is no difference that a reader sees.
         if (!fails.equals(instead)) {
           String text =
-              "This run passes if one random choice changes. The runs differ from event %d on: here"
-                  + " %s; there %s.";
+              "A run with one different random choice passes. At event %d of the failing run, %s;"
+                  + " in the passing run, %s.";
           return Optional.of(new Divergence(event, text.formatted(event, fails, instead)));
         }
       }

@@ -212,7 +212,7 @@ public final class Rules {
 
   public static final RuleEntry LESSON =
       rule(HARD, LAWS, "lesson", "The test's expectation")
-          .says("The condition that the test states must hold at that point.")
+          .says("A run must pass the test's own assertions.")
           .from("the test")
           .asks(
               "Which step of the test comes just before this one, and what should it have"

@@ -33,7 +33,7 @@ public record Trace(
     return findings.stream().filter(each -> each.severity() != Severity.ADVICE).findFirst();
   }
 
-  /** Such as {@code The test scripts s1, s2}; empty if all servers run the student's code. */
+  /** Such as {@code The test acts as s1, s2}; empty if all servers run the student's code. */
   public Optional<String> played() {
     return RunIndex.all(events, TraceEvent.Note.class)
         .filter(note -> !note.scripted().isEmpty())

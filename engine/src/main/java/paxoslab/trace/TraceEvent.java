@@ -284,7 +284,7 @@ public sealed interface TraceEvent {
 
     /** The text for readers. */
     public String shown() {
-      return scripted().isEmpty() ? text : "The test scripts " + String.join(", ", scripted());
+      return scripted().isEmpty() ? text : "The test acts as " + String.join(", ", scripted());
     }
   }
 }

@@ -200,7 +200,7 @@ class ExplanationTest {
             null);
     assertThat(Explanation.of(finding, trace, A07).text())
         .contains("What broke      Expected two decisions.\n")
-        .contains("The condition that the test states must hold at that point.")
+        .contains("A run must pass the test's own assertions.")
         .doesNotContain("Detected at", "Key events");
   }
 

@@ -42,8 +42,8 @@ class DivergenceTest {
         .contains(
             new Divergence(
                 2,
-                "This run passes if one random choice changes. The runs differ from event 2 on: here"
-                    + " prepare 5 from p0 to p1 is lost; there p1 gets prepare 5 from p0."));
+                "A run with one different random choice passes. At event 2 of the failing run,"
+                    + " prepare 5 from p0 to p1 is lost; in the passing run, p1 gets prepare 5 from p0."));
   }
 
   @Test

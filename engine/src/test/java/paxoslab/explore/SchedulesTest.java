@@ -106,7 +106,7 @@ class SchedulesTest {
     ShrinkResult shrunk = schedules.shrink(failing);
     Divergence nearest = schedules.nearest(shrunk).orElseThrow();
     assertThat(nearest.text())
-        .startsWith("This run passes if one random choice changes. The runs differ from event ");
+        .startsWith("A run with one different random choice passes. At event ");
     assertThat(shrunk.trace().choices())
         .anySatisfy(
             choice -> {

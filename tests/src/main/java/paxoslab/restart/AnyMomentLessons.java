@@ -9,11 +9,13 @@ import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
 import paxoslab.junit.Swarm;
+import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
 /** Crashes that the seed chooses, after any message. */
+@Topic(value = "At any moment", title = "Random crashes", stage = 4)
 class AnyMomentLessons {
   private static final long SOON_MICROS = 100_000;
 

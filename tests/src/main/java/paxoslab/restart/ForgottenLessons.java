@@ -10,8 +10,10 @@ import paxoslab.api.SeqArgs;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
+import paxoslab.junit.Topic;
 
 /** What all have forgotten stays forgotten, and leaves the disk. */
+@Topic(value = "Forgetting on disk", title = "Forgetting across crashes", stage = 2)
 class ForgottenLessons {
   @Lesson(id = "Q01")
   void staysForgotten(@Peers(3) Cluster cluster) {

@@ -12,10 +12,12 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
+import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
 
 /** What a peer has told others binds it in its next life, too. */
+@Topic(value = "One peer comes back", title = "Acceptor and proposer recovery", stage = 1)
 class OnePeerLessons {
   @Lesson(id = "P01")
   void acceptance(@Peers(3) Cluster cluster) {

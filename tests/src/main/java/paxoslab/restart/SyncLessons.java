@@ -5,8 +5,10 @@ import static paxoslab.graded.Durations.seconds;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
+import paxoslab.junit.Topic;
 
 /** Writing everything always is correct, and slow. */
+@Topic(value = "Few syncs", title = "Limits on syncs", stage = 3)
 class SyncLessons {
   /** A peer that proposes and accepts needs three, for its ballot and its two answers. */
   private static final int MOST_FOR_A_PEER = 4;

@@ -77,7 +77,7 @@ class PlayedPeersTest {
     assertThat(shortest.events().size()).isLessThan(failing.events());
     Heading heading = new Heading("B19", "", "", 0);
     assertThat(Explanation.of(shortest.failure().orElseThrow(), shortest, heading).text())
-        .contains("Not your code   The test scripts p1, p2, p3, p4.");
+        .contains("Scripted        The test acts as p1, p2, p3, p4.");
   }
 
   @Nightly
