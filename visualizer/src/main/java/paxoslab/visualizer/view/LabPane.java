@@ -167,6 +167,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     screens.opened();
     recorded = revealed(opened);
     display(recorded);
+    screens.back();
   }
 
   @Override

@@ -74,7 +74,6 @@ final class Screens extends StackPane {
     desk.show(run);
     slide.show(run);
     spotlight.off();
-    back();
   }
 
   // ---- which one ----
@@ -167,7 +166,9 @@ final class Screens extends StackPane {
   @Override
   public void requestFocus() {
     // Nodes in a split or scroll pane join the window only now, and others can't get the keyboard.
-    applyCss();
+    if (!compares() && shown() != slide) {
+      applyCss();
+    }
     shown().requestFocus();
   }
 

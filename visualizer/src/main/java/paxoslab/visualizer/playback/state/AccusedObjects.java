@@ -64,6 +64,13 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
     return new AccusedObjects(main, all.stream().limit(MOST).sorted().toList(), accused);
   }
 
+  /** True if a violation says that an operation took effect more than once. */
+  static boolean isRepeated(ClientOperation operation, Timeline timeline) {
+    return timeline.trace().findings().stream()
+        .filter(finding -> finding.kind() == Finding.Kind.REPEATED)
+        .anyMatch(finding -> accused(finding, timeline).equals(Optional.of(operation)));
+  }
+
   /** The operation with a wrong answer, or the first one in the cause of something else. */
   static Optional<ClientOperation> accused(Finding finding, Timeline timeline) {
     List<Integer> cause =

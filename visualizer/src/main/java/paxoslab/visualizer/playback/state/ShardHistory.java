@@ -239,7 +239,7 @@ public final class ShardHistory {
     boolean again = effects.stream().anyMatch(e -> e.id().equals(id));
     boolean known = effects.stream().anyMatch(e -> e.id().equals(id) && e.group() == group);
     // Whoever asks again gets an answer again: that has no effect, unless a finding says so.
-    if (operation != null && !known && (!again || isRepeated(operation))) {
+    if (operation != null && !known && (!again || AccusedObjects.isRepeated(operation, timeline))) {
       String before = values.getOrDefault(its, "");
       boolean appends = new SerialReplay(timeline).accumulates(operation);
       if (!last.equals(its) && operation.objects().contains(last)) {
@@ -252,13 +252,6 @@ public final class ShardHistory {
       }
       effects.add(new Effect(operation, id, its, group, index, values.get(its), again));
     }
-  }
-
-  private boolean isRepeated(ClientOperation operation) {
-    return timeline.trace().findings().stream()
-        .filter(finding -> finding.kind() == Finding.Kind.REPEATED)
-        .anyMatch(
-            finding -> AccusedObjects.accused(finding, timeline).equals(Optional.of(operation)));
   }
 
   /**

@@ -152,8 +152,9 @@ public final class Branches {
   /** Asks what could happen otherwise at the present event; or leaves that. */
   public void toggle() {
     if (session != null && isOn() && !session.isByHand()) {
-      session = session.showing(session.tree().original());
-      window.show(session.shown(), left, false);
+      Session original = session.showing(session.tree().original());
+      switchTo(original, left);
+      window.back();
     } else if (isOn()) {
       window.back();
     } else if (session != null) {
@@ -224,10 +225,16 @@ public final class Branches {
   private void show(Session of, Branch run, int at) {
     Session now = of.showing(run);
     byHand = now.isByHand() ? now : byHand;
-    window.show(run, at, now.isByHand());
-    session = now;
+    switchTo(now, at);
     view.show(window.run(), now.above(window.recorded().timeline()), false);
     window.put(view);
+  }
+
+  /** Opens a session's run. The screen stays, as JavaFX would style all of another one. */
+  private void switchTo(Session next, int at) {
+    session = null; // Meanwhile there is nothing to ask about.
+    window.show(next.shown(), at, next.isByHand());
+    session = next;
   }
 
   /** Shows what can be chosen at the present event. */

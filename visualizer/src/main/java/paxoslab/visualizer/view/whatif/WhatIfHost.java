@@ -18,7 +18,7 @@ public interface WhatIfHost {
   /** True if a lecture stops at the current event. */
   boolean isAtStop();
 
-  /** Opens a branch at the event with an index. */
+  /** Opens a branch at the event with an index; the screen stays the same. */
   void show(Branch branch, int index, boolean byHand);
 
   void goTo(int index);
