@@ -191,7 +191,9 @@ final class IdleLeader {
               "%s doesn't go back in its log for %s: %2$s has been rejecting AppendEntries for %d ms, and prevLogIndex never fell below %d."
                   .formatted(last.node(), last.other(), last.millisSince(its.first()), its.index()),
               its.first()
-                  .cause("{other} rejects prevLogIndex %d, but {p} doesn't go back", its.index())
+                  .cause(
+                      "{other} rejects a request after entry %d, but {p} doesn't go back",
+                      its.index())
                   .label("doesn't go back"));
     } else if (its.ok()
         && its.index() < entries.size()

@@ -166,7 +166,7 @@ class RaftProofsTest {
   void ofALongLogTheEntryIsShownThatTheCauseNames() {
     play("leader-never-goes-back", "T12", 5);
 
-    assertThat(steps.get(0).words()).contains(" 8");
+    assertThat(steps.get(0).words()).contains("entry 8");
     assertThat(drawn()).contains("#8").doesNotContain("#20");
   }
 
