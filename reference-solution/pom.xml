@@ -13,7 +13,8 @@
   <properties>
     <!-- As a property, which the command line may replace: -DskipTests works as in any project. -->
     <skipTests>${lab.skipOwnTests}</skipTests>
-    <!-- These tests run beside those of other modules, so a second JVM would save no time. -->
+    <!-- These tests run beside those of other modules, so a second JVM would save no time,
+         even in a nightly build. -->
     <lab.forks>1</lab.forks>
   </properties>
 
