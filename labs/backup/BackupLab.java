@@ -49,7 +49,8 @@ public final class BackupLab implements Lab {
   @Override
   public Map<Class<? extends Record>, String> reportWords() {
     return Map.of(
-        CopyArgs.class, "state: balance {accounts.balance}, applied opId {done.opId} | empty state",
+        CopyArgs.class,
+            "state: balance {accounts.balance}, applied opId {done.opId} | state: no accounts",
         CopyReply.class, "acknowledged");
   }
 

@@ -167,8 +167,7 @@ final class PrimaryLaws {
                 "backup-first",
                 "A primary replies only after its backup has acknowledged the operation, even a read.")
             .from("handout, \"Preventing split brain\"")
-            .asks(
-                "What would clients see if another server had become the primary before {p} replies?");
+            .asks("What if another server has already become the primary when {p} replies?");
     Views views = Views.learnedIn(law);
     Confirmed confirmed = Confirmed.learnedIn(law);
     Map<String, Moment> refused = new HashMap<>();

@@ -126,8 +126,8 @@ final class KvLaws {
             "The state machine executes an operation once, however often it arrives.")
         .from("kv handout §3")
         .asks(
-            "How does the state machine detect a duplicate, even after a later one of the"
-                + " same client, and after save and restore?")
+            "How does the state machine detect a duplicate, even after the client's next"
+                + " operation, or after save and restore?")
         .receives(
             Operation.class,
             (now, asked) -> {
@@ -149,12 +149,13 @@ final class KvLaws {
                             .at(".opId()")
                             .explains(
                                 now,
-                                "{p}'s state machine executed %s's %s twice: %s got it, %s got it again, and {p} returned both."
+                                "{p}'s state machine executed %s's %s twice: %s received the request, %s received it again, and {p} returned a value that contains \"%s\" twice."
                                     .formatted(
                                         first.other(),
                                         first.operation(),
                                         first.node(),
-                                        again.node()),
+                                        again.node(),
+                                        append.value()),
                                 first.step("{p} gets {other}'s %s", first.operation()),
                                 again.step("{p} gets the same operation again"));
                       }

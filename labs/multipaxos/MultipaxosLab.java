@@ -74,7 +74,7 @@ public final class MultipaxosLab implements Lab {
   public Map<Class<? extends Record>, String> reportWords() {
     return Map.of(
         PrepareReply.class, "promised {ballot}: {accepted} | promised {ballot}, no proposals",
-        HeartbeatArgs.class, "chosen: slot {chosen.slot} | heartbeat of ballot {ballot}");
+        HeartbeatArgs.class, "heartbeat, chosen slot {chosen.slot} | heartbeat of ballot {ballot}");
   }
 
   @Override

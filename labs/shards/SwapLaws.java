@@ -133,7 +133,7 @@ final class SwapLaws {
       List<Moment> moments = new ArrayList<>(before.stream().map(Access::moment).toList());
       moments.add(last.moment());
       now.breaks(
-          "c%d's %s came between two requests of %s's %s: %sc%1$d made %s \"%s\", and %3$s %s."
+          "c%d's %s came between two requests of %s's %s: %sc%1$d wrote %s = \"%s\", and %3$s %s."
               .formatted(
                   last.asked().clientId(),
                   last.moment().operationName(),
@@ -146,7 +146,7 @@ final class SwapLaws {
                   put.key(),
                   last.value(),
                   put.value().equals(last.value())
-                      ? "swapped old values"
+                      ? "wrote from stale reads"
                       : "overwrote that with \"%s\"".formatted(put.value())),
           moments);
     }
@@ -167,7 +167,8 @@ final class SwapLaws {
   }
 
   private Law heldKeys() {
-    return Law.of("swap-goes-along", "A shard is handed over with the swaps that hold its keys.")
+    return Law.of(
+            "swap-goes-along", "A shard is handed over with the swaps that have locked its keys.")
         .from(SOURCE)
         .asks("How does the next owner learn which swaps are half done?")
         .receives(SwapArgs.class, (now, swap) -> swaps.putIfAbsent(id(swap), swap))

@@ -34,9 +34,10 @@ final class ConfirmedSnapshots {
   static Law law() {
     ConfirmedSnapshots all = new ConfirmedSnapshots();
     return Law.of(
-            "after-snapshot", "A leader continues right after the snapshot that was acknowledged.")
+            "after-snapshot",
+            "A leader resumes replication right after the snapshot that the follower acknowledged.")
         .from("Raft, section 7, and figure 2, Leaders bullet 3")
-        .asks("What are {p}'s next index and match index for a server that took its snapshot?")
+        .asks("Which entry must {p} send next to a follower that has installed a snapshot?")
         .receivesAnswer(
             SnapshotArgs.class,
             (now, args, reply) -> {

@@ -344,9 +344,9 @@ final class LogLaws {
   private static void denies(Moment now, Held its, String entry, String then) {
     String when = now.crashedSince(its.since()) ? "after a crash" : "later";
     now.step("{p} %s", then)
-        .label("denies %s", entry)
+        .label("seems to lack %s", entry)
         .breaks(
-            "%s denies having %s: it had %s %s, and %s %s."
+            "%s acts as if it lacked %s: %1$s had %s %s, but %s %s."
                 .formatted(now.node(), entry, its.how(), its.since().other(), when, then),
             had(its, entry));
   }
@@ -371,7 +371,7 @@ final class LogLaws {
         .at(".clear()", ".remove()", ".subList()")
         .asks("What does {p} do with its later entries when a message ends before them?")
         .breaks(
-            "%s denies having %s after %s arrived: %s had sent %s %s that entry. %1$s had %s the entry, and then rejected a request that needs it."
+            "%s acts as if it lacked %s after %s arrived: %s had sent %s %s that entry. %1$s had %s the entry, and then rejected a request that needs it."
                 .formatted(
                     now.node(),
                     entry,
@@ -381,6 +381,7 @@ final class LogLaws {
                     old ? "before" : "after",
                     its.isAcknowledged() ? "acknowledged" : its.isCounted() ? "counted" : "sent"),
             had(its, entry),
-            now.step("{p} rejected a request that needs %s", entry).label("denies %s", entry));
+            now.step("{p} rejected a request that needs %s", entry)
+                .label("seems to lack %s", entry));
   }
 }

@@ -18,7 +18,7 @@ import raft.api.VoteArgs;
 import raft.api.Writer;
 
 /** No client writes here: requestVote, heartbeats and a timer are enough. */
-@Topic(value = "Elections", stage = 1)
+@Topic(value = "Elections", title = "Leader election", stage = 1)
 class ElectionLessons {
   @Lesson(id = "T01", points = 3, title = "Three servers elect a leader")
   void election(@Servers(value = 3, clients = 1) Service<Writer> raft) {

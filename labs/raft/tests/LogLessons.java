@@ -25,7 +25,7 @@ import raft.api.WriteArgs;
 import raft.api.Writer;
 
 /** Clients write, and the leader brings its entries to the others. */
-@Topic(value = "The log", stage = 2)
+@Topic(value = "The log", title = "Log replication", stage = 2)
 class LogLessons {
   @Lesson(id = "T09", points = 4, title = "One client writes")
   void oneClient(@Servers(value = 3, clients = 1) Service<Writer> raft) {

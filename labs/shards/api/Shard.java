@@ -17,6 +17,6 @@ public record Shard(int number, List<Entry> entries, List<Finished> finished, Li
   /** An operation that has taken effect. */
   public record Finished(int clientId, int opId, String answer) {}
 
-  /** A swap that holds one of this shard's keys. */
+  /** A swap that has locked one of this shard's keys. */
   public record Open(int clientId, int opId, String key, String other, String value) {}
 }

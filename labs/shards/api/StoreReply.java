@@ -4,6 +4,7 @@ package shards.api;
  * The answer to an {@link Operation}.
  *
  * @param ok false if the client should retry, here or at another group
- * @param value what a get reads, "" if the key has no value; "" for all others
+ * @param value what a get reads, "" if the key has no value; for {@link PartArgs}, the key's old
+ *     value if you need it; otherwise ""
  */
 public record StoreReply(boolean ok, String value) {}

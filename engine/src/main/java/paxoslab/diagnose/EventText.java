@@ -121,6 +121,9 @@ public final class EventText {
     } else if (event instanceof TraceEvent.Kill) {
       return who + (index.comesBack(event) ? " crashes" : " is killed");
     } else if (event instanceof TraceEvent.Restart r) {
+      if (inReport) {
+        return who + (r.memory() ? " resumes with its state" : " restarts (volatile state lost)");
+      }
       return who + " restarts " + (r.memory() ? "with" : "without") + " its memory";
     } else if (event instanceof TraceEvent.Disk d) {
       return who + onDisk(d);

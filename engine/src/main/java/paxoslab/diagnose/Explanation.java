@@ -180,7 +180,7 @@ public final class Explanation {
             + relation(ran < finding.at(), line)
             + finding.at();
     return finding.origin().proved()
-        ? where + ". In a replay, skipping or changing this step avoids it."
+        ? where + ". In a replay, skipping or changing this code avoids the violation."
         : where;
   }
 

@@ -120,7 +120,7 @@ public record Step(int id, String who, String what, String outcome, String line,
 
   private static String outcome(TraceEvent event, EventText words) {
     if (event instanceof Send) {
-      return "sent by " + words.index.name(event.peer());
+      return "request sent";
     } else if (event instanceof TraceEvent.Deliver) {
       return "received by " + words.index.name(event.peer());
     } else if (event instanceof Reply reply) {

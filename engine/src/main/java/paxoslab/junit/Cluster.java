@@ -235,7 +235,7 @@ public final class Cluster extends LessonNetwork {
         used <= atMost,
         Rules.RPC_BUDGET.id(),
         String.format(
-            Locale.ROOT, "%,d calls to other peers were made; %,d are enough", used, atMost));
+            Locale.ROOT, "%,d calls to other peers were made; the limit is %,d", used, atMost));
   }
 
   /**

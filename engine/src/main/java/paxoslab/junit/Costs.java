@@ -102,7 +102,7 @@ final class Costs {
     String text =
         String.format(
             Locale.ROOT,
-            "Servers sent each other %s%,d requests%s; %,d are enough. %s %s.",
+            "Servers sent each other %s%,d requests%s; the limit is %,d. %s %s.",
             exact ? "" : "about ",
             used,
             exact ? " in " + VirtualTime.of(world.now() - sent.get(0).t()) : "",

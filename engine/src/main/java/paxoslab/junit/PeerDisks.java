@@ -44,8 +44,7 @@ public final class PeerDisks {
     if (made.size() > atMost) {
       String most = RunIndex.mostCommonLine(made);
       String text =
-          "peers waited %,d times for their disks; %,d times are enough"
-              .formatted(made.size(), atMost);
+          "peers waited %,d times for their disks; the limit is %,d".formatted(made.size(), atMost);
       String where = most == null ? "" : "; most wait at " + most;
       fail(Rules.SYNC_BUDGET, text + where, made.get(made.size() - 1), most);
     }

@@ -15,7 +15,7 @@ public enum Cause {
   HALF_COUNTED("How does {p} compute a majority of {all}, and does it count its own vote once?"),
   TAKEN_FOR_CHOSEN("{p} has just accepted a value itself: who else has to, before it is chosen?"),
   MISCOUNTED("How does {p} know to which request a reply belongs, before it counts it?"),
-  NO_COUNTED("What does {p} look at in a reply, or in its absence, before it counts a vote?"),
+  NO_COUNTED("When {p} counts replies, how does it tell an ok from a rejection or a timeout?"),
   LATE_PROMISE("What may a promise still change at {p} once the accept is sent?"),
   PHASE_SKIPPED("When does {p} send an accept without a prepare before it?"),
   ANOTHER_PREPARED(
@@ -35,7 +35,7 @@ public enum Cause {
   // Why an answer lacks what the peer knew; rules of the acceptor and of the learner.
   STATE_LOST("What had {p} stored before {line}, and which later reply still depends on that?"),
   STATE_UNSTORED(
-      "What does {p} store before it replies ok at {line}, and what before its other ok replies?"),
+      "What does {p} store before its other ok replies, but not before the one at {line}?"),
   VOTE_SWAYED(
       "What must {p} compare before it replies, and why does a decision change nothing about"
           + " that?"),

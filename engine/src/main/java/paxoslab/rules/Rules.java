@@ -214,9 +214,7 @@ public final class Rules {
       rule(HARD, LAWS, "lesson", "The test's expectation")
           .says("A run must pass the test's own assertions.")
           .from("the test")
-          .asks(
-              "Which step of the test comes just before this one, and what should it have"
-                  + " achieved?");
+          .asks("What does the test expect here, and what did your code do instead?");
 
   /** All rules, in the order of the handout. */
   public static final List<RuleEntry> ALL =

@@ -221,7 +221,7 @@ class EventTextTest {
     assertThat(events)
         .map(text::sentence)
         .containsExactly(
-            "p1 crashes", "p2 is killed", "p1 restarts without its memory", "p1 is killed");
+            "p1 crashes", "p2 is killed", "p1 restarts (volatile state lost)", "p1 is killed");
   }
 
   @Test

@@ -140,7 +140,7 @@ class ExplanationTest {
     Trace trace = run.trace();
     assertThat(Explanation.of(first(trace), trace, A07).text())
         .contains("Key events\n    4  p0 ← p0  prepare 3     got reply: promised 3\n")
-        .contains("    5  p0 → p1  accept 3 \"a\"  sent by p0\n");
+        .contains("    5  p0 → p1  accept 3 \"a\"  request sent\n");
   }
 
   @Test

@@ -217,7 +217,7 @@ class ClusterTest {
     Finding failure =
         failure("budget", GoodPeer.but("spread(seq, v);", "spread(seq, v); spread(seq, v);"));
     assertThat(failure.rule()).isEqualTo("rpc-budget");
-    assertThat(failure.text()).isEqualTo("8 calls to other peers were made; 6 are enough");
+    assertThat(failure.text()).isEqualTo("8 calls to other peers were made; the limit is 6");
     assertThat(failure.severity()).isEqualTo(Severity.BOUND);
   }
 

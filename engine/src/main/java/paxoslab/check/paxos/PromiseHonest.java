@@ -42,15 +42,21 @@ final class PromiseHonest extends Monitor {
             ? pair(na, va)
             : na < 0 ? "nothing accepted" : "ballot %d without a value".formatted(na);
     String learned = told == TraceEvent.NONE ? "" : "; it had learned that value from a choose";
+    String who = name(handling.peer());
+    // It may have accepted that ballot and crashed before its reply, so don't say that it didn't.
+    boolean onlyBallot = owed.ballot() < 0 && va == null;
     String text =
-        "%s accepted %s for instance %d, but reported %s when it promised ballot %d%s."
-            .formatted(
-                name(handling.peer()),
-                owed.ballot() < 0 ? "nothing" : pair(owed.ballot(), owed.value()),
-                handling.seq(),
-                reported,
-                handling.ballot(),
-                learned);
+        onlyBallot
+            ? "%s reported accepted ballot %d without a value when it promised ballot %d for instance %d."
+                .formatted(who, na, handling.ballot(), handling.seq())
+            : "%s accepted %s for instance %d, but reported %s when it promised ballot %d%s."
+                .formatted(
+                    who,
+                    owed.ballot() < 0 ? "nothing" : pair(owed.ballot(), owed.value()),
+                    handling.seq(),
+                    reported,
+                    handling.ballot(),
+                    learned);
     Finding wrong =
         violation(
             handling.reply(),
@@ -64,8 +70,12 @@ final class PromiseHonest extends Monitor {
                 "reported %s when it promised ballot %d",
                 reported,
                 handling.ballot()));
-    String invented = name(handling.peer()) + " reported what it hadn't accepted";
-    report(handling.seq(), owed.ballot() < 0 ? wrong.headed(invented) : wrong);
+    String headline =
+        who
+            + (onlyBallot
+                ? " reported a ballot without its value"
+                : " reported what it hadn't accepted");
+    report(handling.seq(), owed.ballot() < 0 ? wrong.headed(headline) : wrong);
   }
 
   private boolean mayReport(Handling handling, int na, @Nullable Value va) {

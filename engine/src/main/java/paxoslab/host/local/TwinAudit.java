@@ -30,7 +30,10 @@ record TwinAudit(NodeExecutor node, Solution.LoadedPeer loaded) {
 
   private Effect.Fault fault(Twins.Outcome outcome) {
     if (outcome instanceof Twins.Unchecked it) {
-      return threw("a spare copy of the server threw ", it.thrown(), Cause.NO_TWINS.id());
+      return threw(
+          "an extra server object, created for this check, threw ",
+          it.thrown(),
+          Cause.NO_TWINS.id());
     }
     Twins.Differs it = (Twins.Differs) outcome;
     Throwable thrown = it.thrown();

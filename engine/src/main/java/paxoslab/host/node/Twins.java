@@ -156,7 +156,7 @@ public final class Twins {
     Step saved = steps.get(at);
     Supplier<String> restored =
         () ->
-            "In a spare copy of the server, a %s state machine restored the snapshot taken after %s"
+            "In a separate check, a %s state machine restored the snapshot taken after %s"
                 .formatted(older ? "lagging" : "new", ValueDifference.shown(saved.command()));
     try {
       restore(twin, saved.state());

@@ -347,7 +347,6 @@ class AcceptorChecksTest {
     assertThat(run.broken()).containsExactly("promise-honest");
     assertThat(run.findings().get(0).text())
         .isEqualTo(
-            "p1 accepted nothing for instance 0, but reported ballot 5 without a value when it"
-                + " promised ballot 6.");
+            "p1 reported accepted ballot 5 without a value when it promised ballot 6 for instance 0.");
   }
 }

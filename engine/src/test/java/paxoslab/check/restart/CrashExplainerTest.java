@@ -79,12 +79,12 @@ class CrashExplainerTest {
 
     assertThat(found.text())
         .isEqualTo(
-            "p1 accepted nothing for instance 0, but reported ballot 3 without a value when it"
-                + " promised ballot 5. p1 had crashed while it handled accept 3, after it wrote"
+            "p1 reported accepted ballot 3 without a value when it promised ballot 5 for"
+                + " instance 0. p1 had crashed while it handled accept 3, after it wrote"
                 + " ballots/0 = \"record\".");
     assertThat(found.evidence()).contains(write);
     assertThat(found.cause()).isEqualTo(Cause.HALF_WRITTEN.id());
-    assertThat(Verdict.of(found, run.trace())).isEqualTo("p1 reported what it hadn't accepted");
+    assertThat(Verdict.of(found, run.trace())).isEqualTo("p1 reported a ballot without its value");
   }
 
   @Test

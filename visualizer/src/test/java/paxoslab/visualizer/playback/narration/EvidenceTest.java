@@ -124,7 +124,10 @@ class EvidenceTest {
     assertThat(ProofPoint.of(run.trace().findings().get(0), run))
         .extracting(ProofPoint::words)
         .containsExactly(
-            "c1 read a = \"1\"", "c1 read b = \"2\"", "c0 made a \"2\"", "c1 swapped old values");
+            "c1 read a = \"1\"",
+            "c1 read b = \"2\"",
+            "c0 wrote a = \"2\"",
+            "c1 wrote from stale reads");
   }
 
   @Test
