@@ -306,6 +306,16 @@ class BackupLessons {
   private static void settle(Service<Teller> bank) {
     bank.run(seconds(3));
     View view = view(bank);
+    boolean ready =
+        bank.latest(
+                PingArgs.class,
+                ping -> ping.server().equals(view.primary()) && ping.ready() == view.number())
+            .isPresent();
+    bank.expect(
+        ready || !view.backup().isEmpty(),
+        "%s, the primary of view %d, has not reported that it is ready, so it can't get a backup"
+            .formatted(view.primary(), view.number()),
+        "When does a primary put the number of its view into its pings?");
     bank.expect(
         !view.backup().isEmpty(),
         "%s, the primary of view %d, has no backup, though another server has been idle for 3 s"

@@ -228,7 +228,8 @@ final class LogLaws {
             "A server keeps the entries that it has acknowledged, until a later leader replaces"
                 + " them.")
         .from("Raft, figure 2, AppendEntries steps 3 and 4, and persistent state")
-        .asks("When may {p} delete an entry that it has acknowledged?")
+        .asks(
+            "At which index does {p} store an entry that it acknowledges, and what may remove it?")
         .sendsNew(EntriesArgs.class, (now, args) -> CommitLaws.read(args, entries))
         .receives(
             EntriesArgs.class,

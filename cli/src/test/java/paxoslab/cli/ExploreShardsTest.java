@@ -91,6 +91,12 @@ class ExploreShardsTest {
     assertThat(lab.out())
         .contains("seed " + seeds.get(0) + " is the first that violated a rule")
         .contains("--seed " + seeds.get(0) + " --budget 1");
+
+    Path shard = root.resolve("1.json");
+    Files.writeString(
+        shard, Files.readString(shard).replace("\"text\": \"", "\"text\": \"At Peer.java:7 "));
+    lab.run("explore", "--merge", "1.json", "--hints", "none");
+    assertThat(lab.out()).contains("At [line hidden]").doesNotContain(".java:");
   }
 
   @Test

@@ -162,7 +162,10 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
             (topic, parts) -> {
               int earned = earned(parts);
               int points = points(parts);
-              table.row(Html.text(topic), HtmlTable.bar(earned, points), earned + " of " + points);
+              table.row(
+                  Html.text(parts.get(0).heading()),
+                  HtmlTable.bar(earned, points),
+                  earned + " of " + points);
             });
     String lessons = PricedMistake.counted(result.lessons(), "test");
     return "<h2>What works: %d of %s</h2>\n".formatted(result.lessonsPassed(), lessons)
@@ -175,7 +178,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
         .byTopic()
         .forEach(
             (topic, parts) -> {
-              table.head(topic, earned(parts) + " / " + points(parts));
+              table.head(parts.get(0).heading(), earned(parts) + " / " + points(parts));
               parts.forEach(part -> row(table, result, part));
             });
     String again = GradeText.again(audience.staff(), "ID", "SEED");

@@ -96,7 +96,7 @@ final class Graded {
   private static PartResult unplayed(String lesson, SeedKind part, int points) {
     return new PartResult(
         lesson, "One", "Topic", part, points, 0, false, List.of(), List.of(), null, List.of(),
-        false);
+        false, null);
   }
 
   /** Two lessons, failed by the mistake of a third one, which is listed before them. */
@@ -192,7 +192,8 @@ final class Graded {
         failed,
         failure,
         List.of("ballot-unique"),
-        id.startsWith("F"));
+        id.startsWith("F"),
+        id.startsWith("A") ? null : "Competing proposers");
   }
 
   private static Failing failing(String rule, String text, @Nullable String sameAs) {

@@ -314,4 +314,13 @@ class PagesOfGradesTest {
     assertThat(Files.readString(root.resolve("html/index.html")))
         .contains("median 12.5 % of the possible points");
   }
+
+  @Test
+  void topicHasItsTitleOrElseItsKey() throws IOException {
+    write(Hints.FULL, before(), false);
+
+    assertThat(page("staff", NAME))
+        .contains("Competing proposers", "One proposer")
+        .doesNotContain("Rivals");
+  }
 }

@@ -176,12 +176,20 @@ public final class Explanation {
     int ran = eventOfLine(line);
     String where =
         line
-            + (ran < finding.at() ? " (event %d)".formatted(ran) : elsewhere())
+            + (ran < finding.at() ? when(ran, line) : elsewhere())
             + relation(ran < finding.at(), line)
             + finding.at();
     return finding.origin().proved()
         ? where + ". In a replay, skipping or changing this code avoids the violation."
         : where;
+  }
+
+  /** A line that was searched for may have run in an earlier turn of the event's task. */
+  private String when(int event, String line) {
+    boolean searched =
+        finding.blamed().map(Finding.Step::line).isPresent()
+            && index.event(event).map(TraceEvent::at).filter(line::endsWith).isEmpty();
+    return (searched ? " (leading to event %d)" : " (event %d)").formatted(event);
   }
 
   /**

@@ -244,9 +244,8 @@ public abstract class AnswerChecks {
         .toList();
   }
 
-  private String orLost(ClientOperation again, ClientOperation misfit) {
-    return LostWrite.between(
-            operation(again), operation(misfit), new History(model, until(misfit)), this::fits)
+  private String orLost(ClientOperation misfit) {
+    return LostWrite.before(operation(misfit), new History(model, until(misfit)), this::fits)
         .map(lost -> ", or c%d's %s was lost".formatted(lost.client(), OperationText.brief(lost)))
         .orElse("");
   }
@@ -293,7 +292,7 @@ public abstract class AnswerChecks {
     if (applied != null) {
       evidence.add(applied);
     }
-    String or = applied == null ? orLost(again, misfit) : "";
+    String or = applied == null ? orLost(misfit) : "";
     String text =
         "%s%s took effect more than once%s: %s %s. %s."
             .formatted(

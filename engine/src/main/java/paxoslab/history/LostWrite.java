@@ -6,26 +6,27 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * An old value comes back if its write takes effect again, and also if a later write is lost.
- * Clients' results can't tell these apart, so a report has to name both.
+ * An old value comes back if its write takes effect again, and also if a later write is lost; a
+ * swap that is repeated looks like one that is lost, or that had nothing to swap. Clients' results
+ * can't tell these apart, so a report has to name both.
  */
 final class LostWrite {
   /** Each candidate costs two searches. */
-  private static final int MOST_CANDIDATES = 3;
+  private static final int MOST_CANDIDATES = 8;
 
   private LostWrite() {}
 
   /**
-   * A write between a retried operation and a wrong result whose loss explains that result.
+   * A write before a wrong result whose loss explains that result.
    *
    * @param history the operations called before the wrong result
    * @param fits true for a linearizable history
    */
-  static Optional<Operation> between(
-      Operation retried, Operation wrong, History history, Predicate<List<Operation>> fits) {
+  static Optional<Operation> before(
+      Operation wrong, History history, Predicate<List<Operation>> fits) {
     List<Operation> all = history.operations();
     return all.stream()
-        .filter(one -> one.begin() > retried.begin() && one.end() < wrong.begin())
+        .filter(one -> one.end() < wrong.begin())
         .filter(one -> history.model().effect(one) != Model.Effect.READS)
         .sorted(Comparator.comparing(Operation::begin).reversed())
         .limit(MOST_CANDIDATES)

@@ -253,4 +253,21 @@ class ExplanationTest {
     assertThat(Explanation.of(first(trace), trace, heading).text().lines())
         .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(100));
   }
+
+  @Test
+  void lineThatWasSearchedForIsNotDatedToItsStepsEvent() {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").start(2, "b");
+    Trace trace =
+        run.prepare(0, 0, 3).prepare(0, 1, 3).prepare(2, 1, 5).accept(0, 1, 3, "a").trace();
+    Finding broken = first(trace);
+    int promise = broken.marks().get(0);
+    Finding blamed =
+        broken.saying(broken.text(), List.of(new Finding.Step(promise, "promises").blamed(true)));
+    String own = new RunIndex(trace.events()).event(promise).orElseThrow().at();
+
+    assertThat(Explanation.of(blamed.blaming(own), trace, A07).where())
+        .contains("(event " + promise + ")");
+    assertThat(Explanation.of(blamed.blaming("Log.java:5"), trace, A07).where())
+        .contains("(leading to event " + promise + ")");
+  }
 }

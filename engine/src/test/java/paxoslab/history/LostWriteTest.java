@@ -9,10 +9,9 @@ import org.junit.jupiter.api.Test;
 import paxoslab.history.KeyValueStore.Op;
 
 class LostWriteTest {
-  private static Optional<Operation> between(Operation retried, Operation next, Operation wrong) {
-    History history = new History(KeyValueStore.MODEL, List.of(retried, next, wrong));
-    return LostWrite.between(
-        retried,
+  private static Optional<Operation> lost(Operation retried, Operation other, Operation wrong) {
+    History history = new History(KeyValueStore.MODEL, List.of(retried, other, wrong));
+    return LostWrite.before(
         wrong,
         history,
         some -> Linearizability.check(new History(KeyValueStore.MODEL, some)).failures().isEmpty());
@@ -23,7 +22,7 @@ class LostWriteTest {
     Operation next = operation(1, Op.PUT, "k", "new", 2, 3);
 
     assertThat(
-            between(
+            lost(
                 operation(0, Op.PUT, "k", "old", 0, 1),
                 next,
                 operation(1, Op.GET, "k", "old", 4, 5)))
@@ -33,10 +32,18 @@ class LostWriteTest {
   @Test
   void noLossExplainsAnAppendThatShowsTwice() {
     assertThat(
-            between(
+            lost(
                 operation(0, Op.APPEND, "k", "a", 0, 1),
                 operation(1, Op.APPEND, "k", "b", 2, 3),
                 operation(1, Op.GET, "k", "aba", 4, 5)))
         .isEmpty();
+  }
+
+  @Test
+  void theLostWriteMayBeOlderThanTheRetriedOne() {
+    Operation lost = operation(1, Op.APPEND, "k", "a", 0, 1);
+    Operation retried = operation(0, Op.APPEND, "k", "b", 2, 3);
+
+    assertThat(lost(retried, lost, operation(1, Op.GET, "k", "b", 4, 5))).contains(lost);
   }
 }

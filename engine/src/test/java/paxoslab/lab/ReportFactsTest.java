@@ -63,4 +63,11 @@ class ReportFactsTest {
     TraceEvent crash = RunIndex.all(rows, TraceEvent.Kill.class).findFirst().orElseThrow();
     assertThat(rows).anyMatch(row -> row instanceof TraceEvent.Reply && row.peer() == crash.peer());
   }
+
+  @Test
+  void missingBackupIsNotLaidOnTheViewServiceIfThePrimaryIsNeverReady() throws IOException {
+    SeedRun run = mutated("backup", "BankServer.java", "env.spawn(this::prepare);", "{}", "V03");
+
+    assertThat(run.failure().orElseThrow().text()).contains("ready").doesNotContain("idle");
+  }
 }

@@ -128,7 +128,10 @@ record ExploreMerge(ExploreResult result, ShardData one) {
       out.append('\n');
       for (FoundRun run : requireNonNull(result.findings())) {
         String where = run.where() == null ? "" : "  " + run.where();
-        String found = hints == Hints.NONE ? run.text() : run.rule() + ": " + run.text() + where;
+        String found =
+            hints == Hints.NONE
+                ? hints.permitted(run.rule(), run.text())
+                : run.rule() + ": " + run.text() + where;
         out.append("  seed %-10d %s\n".formatted(run.seed(), found));
       }
       out.append("\n  Again           ").append(again(first)).append('\n');

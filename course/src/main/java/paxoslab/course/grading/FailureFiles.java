@@ -91,7 +91,8 @@ final class FailureFiles {
         failed.map(SeedRun::seed).toList(),
         result.passed() ? null : failing(result, part.label(lesson.id())),
         advice.map(Finding::rule).distinct().sorted().toList(),
-        lesson.attested());
+        lesson.attested(),
+        lesson.topicTitle());
   }
 
   private Failing failing(LessonResult result, String label) {

@@ -140,6 +140,7 @@ public record GradingSettings(
         List.of(),
         null,
         List.of(),
-        lesson.attested());
+        lesson.attested(),
+        lesson.topicTitle());
   }
 }

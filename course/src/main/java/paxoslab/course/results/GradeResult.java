@@ -190,6 +190,7 @@ public record GradeResult(
    * @param failure the reason why it failed; null if it passed or wasn't played
    * @param advice broken rules that cost nothing
    * @param attested true if its points rest on something that only the process of the peers can see
+   * @param topicTitle null in results of earlier versions
    */
   public record PartResult(
       String lesson,
@@ -203,7 +204,13 @@ public record GradeResult(
       List<Long> failedSeeds,
       @Nullable Failing failure,
       List<String> advice,
-      boolean attested) {
+      boolean attested,
+      @Nullable String topicTitle) {
+    /** What pages call its topic. */
+    public String heading() {
+      return topicTitle == null ? topic : topicTitle;
+    }
+
     public String label() {
       return part.label(lesson);
     }
@@ -219,7 +226,19 @@ public record GradeResult(
     /** The same verdict with other points, or with another account of its failure. */
     public PartResult with(int most, int got, @Nullable Failing why) {
       return new PartResult(
-          lesson, title, topic, part, most, got, passed, seeds, failedSeeds, why, advice, attested);
+          lesson,
+          title,
+          topic,
+          part,
+          most,
+          got,
+          passed,
+          seeds,
+          failedSeeds,
+          why,
+          advice,
+          attested,
+          topicTitle);
     }
   }
 

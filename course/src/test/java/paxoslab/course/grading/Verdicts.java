@@ -101,7 +101,8 @@ public final class Verdicts {
             List.of(),
             null,
             List.of(),
-            false);
+            false,
+            null);
     return graded(job, submission, sources, List.of(part));
   }
 
@@ -134,6 +135,7 @@ public final class Verdicts {
         passed ? List.of() : seeds,
         passed ? null : failure,
         List.of(),
-        lesson.attested());
+        lesson.attested(),
+        lesson.topicTitle());
   }
 }

@@ -46,7 +46,8 @@ class ScoreComparisonTest {
         List.of(),
         null,
         List.of(),
-        false);
+        false,
+        null);
   }
 
   private static Grade grade(GradeResult result, LatePolicy late, String submitted) {

@@ -21,6 +21,8 @@ import paxoslab.trace.Finding.Step;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Deliver;
+import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.LabRequest;
@@ -31,6 +33,9 @@ import paxoslab.wire.Value;
  * the client has asked anybody else.
  */
 public final class RefusedOperation {
+  /** A server may still be working on so many requests when the run ends. */
+  private static final int MOST_PENDING = 2;
+
   private final Header header;
   private final Call call;
   private final Map<Integer, Send> requests = new HashMap<>();
@@ -38,6 +43,9 @@ public final class RefusedOperation {
 
   /** By server, its latest refusal. */
   private final Map<Integer, Reply> refusals = new TreeMap<>();
+
+  /** By server, the calls that it has received since it last replied or crashed. */
+  private final Map<Integer, Set<Integer>> pending = new HashMap<>();
 
   /** The client and the number by which servers know the operation; empty if it has none. */
   private List<Value> id = List.of();
@@ -80,8 +88,14 @@ public final class RefusedOperation {
             .toList();
     return stuck.stream()
         .filter(one -> one.call.peer() == client)
+        .filter(one -> !tied.isEmpty() || !one.isIgnored())
         .findFirst()
         .map(one -> one.diagnosis(tied));
+  }
+
+  /** True if a server keeps the client waiting. The others may then be right to reject it. */
+  private boolean isIgnored() {
+    return pending.values().stream().anyMatch(calls -> calls.size() > MOST_PENDING);
   }
 
   /** True if each of two operations is refused what it needs where the other one is. */
@@ -111,7 +125,12 @@ public final class RefusedOperation {
       id = id.isEmpty() ? id(send) : id;
     } else if (event instanceof Send send && !id.isEmpty() && id(send).equals(id)) {
       parts.add(send.rpc());
+    } else if (event instanceof Deliver request && requests.containsKey(request.rpc())) {
+      pending.computeIfAbsent(request.to(), any -> new HashSet<>()).add(request.rpc());
+    } else if (event instanceof Kill kill) {
+      pending.remove(kill.peer());
     } else if (event instanceof Reply reply && requests.containsKey(reply.rpc())) {
+      pending.remove(reply.from());
       if (StoreText.isRefusal(reply.msg())) {
         refusals.put(reply.from(), reply);
         first = count == 0 ? reply : first;

@@ -221,14 +221,18 @@ final class HostRuntime implements GuardRuntime {
     throw node.effects.fault(HostRules.BUSY_LOOP, text, at);
   }
 
-  /** What the loop should do instead: not all code may wait. */
+  /** The loop may poll, or only fail to end; and not all code may wait. */
   private String remedy() {
+    String either = "correct its exit condition or, if it needs another event, ";
     if (node.current != null) {
-      return "wait with env.sleep or for a future";
+      return either + "wait with env.sleep or for a future";
     } else if (asking) {
       return "status, min and max return immediately, from local state";
     }
-    return node.inline + " must not wait either, so move the loop to a task: env.spawn(…)";
+    return either
+        + "move it to a task with env.spawn(…), because "
+        + node.inline
+        + " must not wait";
   }
 
   @Override

@@ -173,4 +173,19 @@ class LabDiagnosisTest {
     asks(0, true);
     assertThat(RefusedOperation.in(events, CLIENT, HEADER)).isEmpty();
   }
+
+  @Test
+  void rejectionsAreNotBlamedWhileAnotherServerKeepsTheClientWaiting() {
+    calls(CLIENT, "get", 0);
+    for (int round = 0; round < 3; round++) {
+      asks(0, false);
+      int rpc = next();
+      sends(1, rpc);
+      events.add(new TraceEvent.Deliver(next(), next(), rpc, CLIENT, 1, rpc));
+    }
+    assertThat(RefusedOperation.in(events, CLIENT, HEADER)).isEmpty();
+
+    asks(1, false);
+    assertThat(RefusedOperation.in(events, CLIENT, HEADER)).isPresent();
+  }
 }

@@ -20,9 +20,9 @@ class LoopAdviceTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "while (true) max++;                               | start must not wait either, so move",
+        "while (true) max++;                               | because start must not wait",
         "env.spawn(() -> { while (true) max++; });         | wait with env.sleep or for a future",
-        "env.spawn(() -> {}); for (;;) { if (seq < 0) break; } | start must not wait either"
+        "env.spawn(() -> {}); for (;;) { if (seq < 0) break; } | because start must not wait"
       })
   void onlyATaskIsToldToWait(String loop, String advice) {
     String code = "public void start(int seq, Object value) { " + loop + " }";
@@ -34,7 +34,9 @@ class LoopAdviceTest {
 
       assertThat(effects.stream().filter(Effect.Fault.class::isInstance))
           .singleElement()
-          .satisfies(fault -> assertThat(((Effect.Fault) fault).text()).contains(advice));
+          .satisfies(
+              fault ->
+                  assertThat(((Effect.Fault) fault).text()).contains("exit condition", advice));
       stage.stop(List.of(host));
     }
   }

@@ -195,7 +195,8 @@ final class ShardMarks extends Marks {
 
   private void values(String object) {
     Font font = sketch.font(18, true);
-    for (Held one : held(object)) {
+    List<Held> all = held(object);
+    for (Held one : all) {
       double y = rows.y(object, one.group());
       double half = rows.wide() / 2;
       double wide = one.right() - one.left();
@@ -212,6 +213,10 @@ final class ShardMarks extends Marks {
       }
       boolean first = one.left() <= view.area().x();
       String text = (first ? object + " = " : "") + '"' + one.value() + '"';
+      if (isContradicted(one, all)) {
+        String should = (first ? object + " " : "") + "should be \"" + one.value() + '"';
+        text = sketch.width(should, font) <= wide - sketch.px(8) ? should : text + "?";
+      }
       boolean tight = sketch.width(text, font) > wide - sketch.px(28);
       double room = wide - sketch.px(tight ? 8 : 28);
       double x = one.left() + sketch.px(tight ? 5 : first ? 10 : 20);
@@ -219,6 +224,17 @@ final class ShardMarks extends Marks {
       int ink = past(one.from(), one.wrong() ? theme.violation() : calm);
       sketch.fitted(x, y + font.size() * 0.36, room, text, font, ink);
     }
+  }
+
+  /** True if the group next turns out to have another value: it may never have had this one. */
+  private boolean isContradicted(Held one, List<Held> all) {
+    int next = all.indexOf(one) + 1;
+    return next < all.size()
+        && all.get(next).wrong()
+        && difference
+            .filter(its -> its.index() == all.get(next).from() && its.late().isEmpty())
+            .filter(its -> its.group() == one.group() && !its.value().equals(one.value()))
+            .isPresent();
   }
 
   // ---- operations ----

@@ -454,4 +454,10 @@ class LabPictureTest {
     assertThat(texts(draw(run)))
         .contains("b0 and c0 are cut off", "primary of view 2", "deposit(ada, 1)", "read(ada)");
   }
+
+  @Test
+  void aValueThatAGroupMayNeverHaveStoredIsOnlyExpected(@TempDir Path folder) throws IOException {
+    assertThat(texts(draw(new Timeline(ShardRuns.withoutKeys(folder)))))
+        .containsAnyOf("should be \"1\"", "\"1\"?");
+  }
 }

@@ -1,10 +1,12 @@
 package paxoslab.visualizer.playback.state;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Sentences;
 import paxoslab.trace.RunIndex;
@@ -123,12 +125,15 @@ final class LogColumns {
 
   /** True if the last write that the handler of a request makes contains an entry. */
   private boolean writes(TraceEvent arrival, Value entry) {
+    return written(arrival, Value.Struct.class).anyMatch(entry::equals);
+  }
+
+  private <V extends Value> Stream<V> written(TraceEvent arrival, Class<V> kind) {
     return RunIndex.all(timeline.trace().events(), TraceEvent.Disk.class)
         .filter(write -> write.cause() == arrival.id() && write.value() != null)
         .reduce((earlier, later) -> later)
         .stream()
-        .flatMap(write -> Records.within(write.value(), Value.Struct.class))
-        .anyMatch(entry::equals);
+        .flatMap(write -> Records.within(write.value(), kind));
   }
 
   /** The entries in a message; null unless it continues a log. */
@@ -165,9 +170,22 @@ final class LogColumns {
     boolean replaces = same < log.at(index - 1, got.to()).size();
     if (replaces && (lacksMore(index, got, same) || writesOwn(index, got, same))) {
       log.keep(index, got.to());
+      appendWritten(index, got);
     } else if (lacksMore(index, got, count)) {
       log.cut(index, got.to(), count);
     }
+  }
+
+  /** A server that keeps its own entries may store the new ones after them. */
+  private void appendWritten(int index, TraceEvent.Deliver got) {
+    int dropped = log.inSnapshot(index, got.to());
+    List<Value> own =
+        log.at(index, got.to()).stream().skip(dropped).map(ServerLog.Entry::value).toList();
+    written(got, Value.Sequence.class)
+        .map(Value.Sequence::items)
+        .filter(items -> !own.isEmpty() && Collections.indexOfSubList(items, own) == 0)
+        .findFirst()
+        .ifPresent(items -> log.put(index, got.to(), got.to(), dropped, items));
   }
 
   /** True if, in a step of a proof, a server writes the entry that it should have replaced. */

@@ -2,9 +2,12 @@ package paxoslab.visualizer.playback.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
@@ -30,6 +33,7 @@ import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.source.Blame;
 import paxoslab.visualizer.playback.source.Code;
+import paxoslab.wire.Value;
 
 /** Boxes, line and table tell the truth about servers with Raft's known faults. */
 class RaftProofsTest {
@@ -39,12 +43,17 @@ class RaftProofsTest {
   private List<ProofPoint> steps;
 
   private void play(String fault, String lesson, long seed) {
+    play(Path.of(fault + ".fault"), lesson, seed);
+  }
+
+  /** A relative path names one of the lab's own seeded bugs. */
+  private void play(Path fault, String lesson, long seed) {
     Path root = ProjectRoot.ofProcess();
     Labs.use("raft", root);
     InstalledLab lab = Labs.find("raft", root);
     wrong =
         new FaultTrial(lab.referenceAsStudents(root), List.of())
-            .broken(FaultFile.read(lab.faults().resolve(fault + ".fault")));
+            .broken(FaultFile.read(lab.faults().resolve(fault)));
     LessonMethod method =
         LessonMethod.of(lab).stream()
             .filter(one -> one.id().equals(lesson))
@@ -175,5 +184,34 @@ class RaftProofsTest {
     DrawingOptions frame = new DrawingOptions(1024, 400, Theme.DARK, 1);
     Drawing lanes = diagram.drawLanes(frame, run.indexOf(finding), ViewFilter.ofProof(true));
     return lanes.marks(Mark.Words.class).stream().map(Mark.Words::text).toList();
+  }
+
+  @Test
+  void aLogShowsWhatItsServerAppendedAfterConflictingEntries(@TempDir Path folder)
+      throws IOException {
+    String fault =
+        """
+        title: A follower appends without deleting conflicting entries
+        rule: keeps-entries
+        severity: hard
+        lesson: T15
+        file: RaftServer.java
+        --- find
+                  log.subList(index - 1, log.size()).clear();
+        --- replace
+                  // Deletes nothing.
+        --- end
+        """;
+    play(Files.writeString(folder.resolve("appends.fault"), fault), "T15", 1);
+    int at = run.indexOf(finding);
+    Value.Struct disk = (Value.Struct) Disks.of(run).at(at, finding.peer()).get(0).safe();
+    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
+
+    assertThat(ServerTable.of(run).log().at(at, finding.peer()))
+        .extracting(ServerLog.Entry::value)
+        .isEqualTo(((Value.Sequence) Records.part(disk, "log")).items());
+    assertThat(diagram.draw(DrawingOptions.of(1920, 1080, Theme.DARK), at).marks(Mark.Path.class))
+        .as("two entries have the word, so neither is marked")
+        .noneMatch(frame -> frame.ink() == Theme.DARK.violation());
   }
 }
