@@ -50,8 +50,11 @@ public final class BackupLab implements Lab {
   public Map<Class<? extends Record>, String> reportWords() {
     return Map.of(
         CopyArgs.class,
-            "state: balance {accounts.balance}, applied opId {done.opId} | state: no accounts",
-        CopyReply.class, "acknowledged");
+        "state: balance {accounts.balance}, applied opId {done.opId} | state: no accounts",
+        DepositArgs.class,
+        "deposit({account}, {amount}) | deposit({account}, 0), a read",
+        CopyReply.class,
+        "acknowledged");
   }
 
   @Override

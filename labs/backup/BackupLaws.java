@@ -38,7 +38,9 @@ final class BackupLaws {
   }
 
   private static Law latestView() {
-    return Law.of("latest-view", "A backup rejects the primary of an older view than it knows.")
+    return Law.of(
+            "latest-view",
+            "A backup rejects state transfers from a view older than the latest one that it knows.")
         .from("handout, \"Preventing split brain\"")
         .asks("What does {p} compare when a state transfer arrives, before it acknowledges it?")
         .receivesAnswer(
@@ -85,9 +87,11 @@ final class BackupLaws {
   private static Law nextPrimary() {
     Map<String, Moment> heard = new HashMap<>();
     Law law =
-        Law.of("next-primary", "Only the backup takes over, because nobody else has the accounts.")
+        Law.of(
+                "next-primary",
+                "Only the backup may become the next primary, because no other server has the accounts.")
             .from("handout, \"Views\"")
-            .asks("Who has all accounts when {p} begins this view?")
+            .asks("Which server has the latest state when {p} begins this view?")
             .receives(PingArgs.class, (now, ping) -> heard.put(ping.server(), now));
     return begins(
         law,
@@ -98,13 +102,16 @@ final class BackupLaws {
             Moment ping = heard.get(last.view().primary());
             if (ping != null && ping.follows(last.since())) {
               proof.add(
-                  ping.step("{p} last hears the primary {other}").label("{other}'s last ping"));
+                  ping.step("{p} gets the last ping from the primary {other}")
+                      .label("{other}'s last ping"));
             }
-            now.cause("{p} makes %s the primary, but it was not the backup", view.primary())
+            now.cause(
+                    "{p} promotes %s to primary, although that server was not the backup",
+                    view.primary())
                 .label("promotes the idle %s", view.primary())
                 .at("new View")
                 .breaks(
-                    "%s made %s the primary of view %d, although %s was the backup before."
+                    "%s made %s the primary of view %d, although %s was the backup of the previous view."
                         .formatted(
                             now.node(),
                             view.primary(),
@@ -118,9 +125,12 @@ final class BackupLaws {
   private static Law readyFirst() {
     Set<List<Object>> ready = new HashSet<>();
     Law law =
-        Law.of("ready-first", "A view ends only once its primary was ready for it.")
+        Law.of(
+                "ready-first",
+                "The view service starts a new view only after the primary has reported that it is ready for the current one.")
             .from("handout, \"Views\"")
-            .asks("How does {p} know that the primary is ready for a view, before it ends that?")
+            .asks(
+                "How does {p} know that the primary is ready for the current view, before it starts the next one?")
             .receives(
                 PingArgs.class, (now, ping) -> ready.add(List.of(ping.server(), ping.ready())));
     return begins(

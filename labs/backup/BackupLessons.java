@@ -190,7 +190,7 @@ class BackupLessons {
     bank.run(seconds(20));
     bank.expect(
         !bank.client(1).isFree(),
-        "c1 got a result, although the only server that knew ada's account was cut off");
+        "c1 got a result, although the only server with ada's account was unreachable");
     bank.heal();
     bank.await();
     // Now that copies arrive, it gets the accounts after all.
@@ -325,7 +325,9 @@ class BackupLessons {
   /** The latest view that a server got from the view service. */
   private static View view(Service<Teller> bank) {
     View view = bank.latest(PingReply.class).map(PingReply::view).orElse(new View(0, "", ""));
-    bank.expect(!view.primary().isEmpty(), "the view service has told no server of a primary");
+    bank.expect(
+        !view.primary().isEmpty(),
+        "the view service has not sent any server a view with a primary");
     return view;
   }
 

@@ -116,11 +116,11 @@ final class CopyLaws {
   private static void replaced(Copy had, Copy older, Moment shows) {
     older
         .since
-        .cause("An older state with %s arrives late, and {p} takes it", balance(older))
+        .cause("An older state with %s arrives late, and {p} installs it", balance(older))
         .label("takes the older state")
         .at(".version()", ".accounts()")
         .breaks(
-            "%s replaced its accounts with an older state: %s had arrived, and then %s, which %s had sent before."
+            "%s replaced its accounts with an older state: %s had arrived, and then %s, which %s had sent earlier."
                 .formatted(shows.node(), balance(had), balance(older), older.since.other()),
             had.since.step("{p} gets a state with %s", balance(had)).label("has %s", balance(had)),
             shows.step("{p} continues from the older state"));
@@ -181,11 +181,11 @@ final class CopyLaws {
                     .ifPresent(
                         sent ->
                             sent.cause(
-                                    "{p} sends {other} a state that doesn't say that the deposit is done")
+                                    "{p} sends {other} a state whose duplicate table lacks the deposit")
                                 .label("omits what is done")
                                 .at("new CopyArgs")
                                 .breaks(
-                                    "%s didn't tell %s that %s's deposit of %d was done: it sent %s. So %2$s executed the deposit again, and returned %6$d."
+                                    "%s's state transfer to %s didn't record %s's deposit of %d as executed: it sent %s. So %2$s executed the deposit again, and returned %6$d."
                                         .formatted(
                                             sent.node(),
                                             now.node(),

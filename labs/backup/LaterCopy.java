@@ -73,7 +73,7 @@ final class LaterCopy {
         .at(".version()")
         .explains(
             now.step("{p} returns %d instead of %d", balance, copy.least(deposit)),
-            "%s returned %d instead of %d: that fits its own accounts of view %d, but it had since acknowledged %s's state of view %d, whose version was no higher."
+            "%s returned %d instead of %d: that result matches its own state from view %d, but it had since acknowledged %s's state of view %d, whose version was no higher."
                 .formatted(
                     now.node(),
                     balance,
@@ -81,6 +81,6 @@ final class LaterCopy {
                     had.args().view(),
                     copy.since().other(),
                     copy.args().view()),
-            had.since().step("{p} has accounts of view %d", had.args().view()));
+            had.since().step("{p} has the state from view %d", had.args().view()));
   }
 }

@@ -65,7 +65,9 @@ final class PrimaryLaws {
   /** A server that a late answer has taken back to a view in which it was the primary alone. */
   static Law lateView() {
     Law law =
-        Law.of("late-view", "A server keeps the latest view that it knows, whatever arrives later.")
+        Law.of(
+                "late-view",
+                "A server never replaces its view with an older one, even if the older one arrives later.")
             .from("handout, \"Views\"")
             .asks("What does {p} compare when the reply to a ping arrives?");
     Views views = Views.learnedIn(law);
@@ -87,7 +89,7 @@ final class PrimaryLaws {
                 .sent()
                 .step("{p} sends a ping")
                 .breaks(
-                    "%s answered %s's %s without its backup, although it had been told of view %d. A late reply to its ping had just brought the older view %d."
+                    "%s answered %s's %s without its backup's acknowledgement, although it had been told of view %d. A late reply to its ping had just brought the older view %d."
                         .formatted(
                             now.node(),
                             now.other(),
@@ -99,7 +101,7 @@ final class PrimaryLaws {
                         .cause("The late reply to that ping brings view %d", late.view().number())
                         .label("gets an old view")
                         .at(".view()"),
-                    now.step("{p} replies to {other} without its backup"));
+                    now.step("{p} replies to {other} without its backup's acknowledgement"));
           }
         });
   }
@@ -112,7 +114,7 @@ final class PrimaryLaws {
     Law law =
         Law.of("only-primary", "Only the primary replies to clients and transfers state.")
             .from("handout, \"Views\"")
-            .asks("What does {p} know of the current view when it does this?");
+            .asks("Does {p} check that it is the primary before it replies or transfers state?");
     Views views = Views.learnedIn(law);
     Confirmed confirmed = Confirmed.learnedIn(law);
     return law.sends(
@@ -194,8 +196,8 @@ final class PrimaryLaws {
                     + kind(deposit);
             String when =
                 refusal != null && !now.follows(refusal)
-                    ? "although its backup %s had rejected it"
-                    : "before its backup %s acknowledged it";
+                    ? "although its backup %s had rejected the state transfer"
+                    : "before its backup %s acknowledged the operation";
             views
                 .latest(now.node(), any -> true)
                 .filter(its -> now.follows(its.since()))
@@ -209,7 +211,7 @@ final class PrimaryLaws {
                             .label("replies without %s", its.view().backup())
                             .at("new DepositReply")
                             .breaks(
-                                "%s answered %s's %s %s: %s is the backup of view %d, so %1$s needs its acknowledgement, or must wait for view %d."
+                                "%s answered %s's %s %s: %s is the backup of view %d, so %1$s needs that server's acknowledgement, or must wait for view %d."
                                     .formatted(
                                         now.node(),
                                         now.other(),
@@ -231,7 +233,9 @@ final class PrimaryLaws {
     Map<List<Object>, Moment> copies = new HashMap<>();
     Map<List<Object>, Moment> ready = new HashMap<>();
     Law law =
-        Law.of("copy-before-ready", "A primary is ready for a view once its backup has everything.")
+        Law.of(
+                "copy-before-ready",
+                "A primary reports that it is ready for a view only after its backup has acknowledged the whole state.")
             .from("handout, \"Views\"")
             .asks("What must the backup have acknowledged before {p} says that it is ready?")
             .receives(
@@ -286,7 +290,7 @@ final class PrimaryLaws {
                         ping.step("{p} says that it is ready, although %s lacks that deposit", next)
                             .label("is ready too early")
                             .breaks(
-                                "%s said that it was ready for view %d, but its backup %s had not acknowledged %s's deposit. Then %3$s became the primary of view %5$d without it."
+                                "%s said that it was ready for view %d, but its backup %s had not acknowledged %s's deposit. Then %3$s became the primary of view %5$d without that deposit."
                                     .formatted(
                                         old,
                                         last.view().number(),

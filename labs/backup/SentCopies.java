@@ -22,7 +22,9 @@ final class SentCopies {
   static Law newVersion() {
     Map<String, Copy> latest = new HashMap<>();
     List<Copy> alike = new ArrayList<>();
-    return Law.of("new-version", "A primary's version rises with each change of its accounts.")
+    return Law.of(
+            "new-version",
+            "A primary increases the version of its state with each change to its accounts.")
         .from("handout, \"Suggested order\"")
         .asks("How can the backup of {p} tell which of two states is newer?")
         .sends(
@@ -48,7 +50,7 @@ final class SentCopies {
                 copy.since()
                     .explains(
                         now,
-                        "%s sent changed accounts with version %d, which is no higher than before. Later its backup %s returned %d."
+                        "%s sent changed accounts with version %d, which is no higher than the previous version. Later its backup %s returned %d."
                             .formatted(
                                 copy.since().node(),
                                 copy.args().version(),
@@ -100,7 +102,7 @@ final class SentCopies {
               } else if (first.keySet().stream().noneMatch(its -> isLater(its, operation))) {
                 now.explains(
                     now,
-                    "%s didn't answer %s with the balance right after its deposit: it said %d, and its own state has %d."
+                    "%s didn't answer %s with the balance right after the deposit: it returned %d, but its own state has %d."
                         .formatted(now.node(), now.other(), answer.balance(), noted.balance()),
                     noted.since());
               }

@@ -39,10 +39,9 @@ final class StuckView {
     StuckView all = new StuckView();
     return Law.of(
             "view-ends",
-            "A primary gets ready for its view, and the view service ends a view whose primary or"
-                + " backup is silent, or that lacks a backup while a server is idle.")
+            "A primary becomes ready for its view. The view service then starts a new view if the primary or the backup stops pinging, or if there is no backup and a server is idle.")
         .from("handout, \"Views\"")
-        .asks("What does {p} wait for, and who would have to do that?")
+        .asks("Which message is {p} waiting for, and which server must send it?")
         .answers(PingArgs.class, (now, ping, answer) -> all.pinged(now, ping, answer.view()))
         .stalls(all::stalled);
   }
@@ -75,7 +74,7 @@ final class StuckView {
         unready
             .step("%d ms later, {p} still is not ready", unready.millisSince(begun))
             .breaks(
-                "%s has not said for %d ms that it is ready for view %d: so nobody can take over."
+                "%s has gone %d ms without reporting that it is ready for view %d, so the view can't change."
                     .formatted(view.primary(), unready.millisSince(begun), view.number()),
                 begun.step("{p} begins view %d", view.number()));
       }
@@ -87,14 +86,14 @@ final class StuckView {
       Moment last = requireNonNull(heard.get(primary ? view.primary() : view.backup()));
       told.step("{p} still keeps view %d", view.number())
           .breaks(
-              "%s keeps %s as the %s of view %d, although it has not heard it for %d ms."
+              "%s keeps %s as the %s of view %d, although that server's last ping arrived %d ms ago."
                   .formatted(
                       told.node(),
                       last.other(),
                       primary ? "primary" : "backup",
                       view.number(),
                       end.millisSince(last)),
-              last.step("{p} hears {other} for the last time"));
+              last.step("{p} gets the last ping from {other}"));
     }
   }
 
@@ -104,7 +103,7 @@ final class StuckView {
     if (waited > IDLE && requireNonNull(heard.get(view.primary())).millisSince(first) > IDLE) {
       last.step("%d ms later, %s still has no backup", waited, view.primary())
           .label("still no backup")
-          .asks("When does {p} name a backup, and how does it find an idle server?")
+          .asks("When does {p} appoint a backup, and how does it find an idle server?")
           .breaks(
               "{p} gave %s no backup, although %s was idle: that server pinged for %d ms in view %d."
                   .formatted(view.primary(), first.other(), waited, view.number()),

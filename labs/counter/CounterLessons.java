@@ -21,7 +21,8 @@ class CounterLessons {
     var first = counter.client(0).ask(c -> c.add(5));
     var second = counter.client(0).ask(c -> c.add(2));
     counter.await();
-    counter.expect(first.get() == 5 && second.get() == 7, "5 and 2 more are 7");
+    counter.expect(
+        first.get() == 5 && second.get() == 7, "add(5) and then add(2) must return 5 and 7");
   }
 
   @Lesson(id = "Z02", points = 2, title = "Three clients add concurrently")
@@ -98,7 +99,8 @@ class CounterLessons {
     addAll(counter);
     long requests = counter.requests();
     counter.expect(
-        requests == 15, "15 operations took " + requests + " requests, though none was lost");
+        requests == 15,
+        "15 operations took " + requests + " requests, although no message was lost");
   }
 
   @Lesson(id = "Z09", points = 7, seeds = 20, title = "All network faults combined")

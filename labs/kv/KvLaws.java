@@ -30,9 +30,9 @@ final class KvLaws {
     Set<Operation> answered = new HashSet<>();
     return Law.of(
             "operation-number",
-            "Each put and append has its own number, and keeps it until the reply.")
+            "Each put and append has its own opId, which stays the same in every retry.")
         .from("kv handout §3")
-        .asks("When does {p} choose a new number, and when not?")
+        .asks("When must {p} use a new opId, and when the same one?")
         .sends(
             Operation.class,
             (now, asked) -> {
@@ -49,26 +49,25 @@ final class KvLaws {
               int number = its.operation().opId();
               if (number == asked.opId()) {
                 now.cause(
-                        "{p} gives %s the same number, so it looks like a duplicate",
-                        now.operation())
+                        "{p} gives %s the same opId, so it looks like a duplicate", now.operation())
                     .label("same number")
                     .at("new Operation")
                     .breaks(
-                        "%s gave %s the number %d, which an earlier operation had: servers can't tell it from a duplicate."
+                        "%s gave %s the opId %d of an earlier operation: servers can't distinguish it from a duplicate."
                             .formatted(now.node(), now.operation(), number),
                         its.sent()
-                            .step("{p} sends %s as operation %d", its.sent().operation(), number));
+                            .step("{p} sends %s with opId %d", its.sent().operation(), number));
               } else if (number < asked.opId() && !answered.contains(its.operation())) {
                 now.cause(
-                        "{p} has no reply yet, and sends %s as operation %d",
+                        "{p} has no reply yet, and sends %s with opId %d",
                         now.operation(), asked.opId())
                     .label("takes a new number")
                     .at("new Operation")
                     .breaks(
-                        "%s had no reply to operation %d, and sent %s as operation %d."
+                        "%s had no reply to its request with opId %d, and sent %s with opId %d."
                             .formatted(now.node(), number, now.operation(), asked.opId()),
                         its.sent()
-                            .step("{p} sends %s as operation %d", its.sent().operation(), number));
+                            .step("{p} sends %s with opId %d", its.sent().operation(), number));
               }
             })
         .receivesAnswer(
@@ -87,7 +86,7 @@ final class KvLaws {
     return Law.of("same-answer", "A retried append returns the same result.")
         .from("kv handout §3")
         .asks(
-            "What does the state machine remember in order to repeat a result, and does save return that?")
+            "What does the state machine remember in order to repeat a result, and does the snapshot from save include that?")
         .receives(
             Operation.class,
             (now, asked) -> latest.merge(asked.clientId(), asked.opId(), Math::max))
@@ -105,7 +104,7 @@ final class KvLaws {
                 now.cause("{p} returns \"%s\" for the same operation", answer.value())
                     .at(".opId()")
                     .breaks(
-                        "%s returned \"%s\" for %s's %s, and %s had returned \"%s\" before."
+                        "%s returned \"%s\" for %s's %s, but %s had returned \"%s\" before."
                             .formatted(
                                 now.node(),
                                 answer.value(),
@@ -198,7 +197,7 @@ final class KvLaws {
                     .label("replies locally")
                     .at("new Answer")
                     .breaksByItself(
-                        "{p} said that %s's %s is done, before it had replicated it."
+                        "{p} acknowledged %s's %s before the operation was replicated."
                             .formatted(now.other(), now.operation()));
               }
             });

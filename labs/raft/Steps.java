@@ -38,8 +38,9 @@ public final class Steps {
         "no server starts an election; RaftServer needs a task that watches its election timeout");
     String votes =
         raft.latest(VoteReply.class, reply -> reply.ok() && reply.term() > term)
-            .map(reply -> "none sent a heartbeat; the last vote was given in term " + reply.term())
-            .orElse("nobody gave any of them a vote");
+            .map(
+                reply -> "none sent a heartbeat; the last vote was granted in term " + reply.term())
+            .orElse("no server granted any of them a vote");
     raft.expect(
         term(raft) > term,
         "no leader was elected within 10 s%s: %s"

@@ -98,13 +98,13 @@ class MasterLessons {
     store.expect(
         sizes.stream().mapToInt(Integer::intValue).sum() == Config.SHARDS
             && sizes.get(0) - sizes.get(sizes.size() - 1) <= 1,
-        "the groups are %s, and the owners of the shards %s: each group should have as many as the others, or one more"
+        "the groups are %s, and the shards' owners are %s: the groups' shard counts may differ by at most one"
             .formatted(after.groups(), after.owners()));
     int moved = moved(before, after);
     int enough = enough(before, after.groups());
     store.expect(
         moved <= enough,
-        "%d shards changed their owners, from %s to %s; %d would have been enough"
+        "%d shards moved (the owners were %s, and are now %s), but moving %d would have balanced the groups"
             .formatted(moved, before.owners(), after.owners(), enough));
     return after;
   }

@@ -58,7 +58,8 @@ final class ShardLaws {
     return Law.of(
             "same-configuration", "A configuration never changes, whichever server reports it.")
         .from("handout, \"Suggested order\", step 2")
-        .asks("What does {p} use to assign shards that may differ at the other masters?")
+        .asks(
+            "Does {p}'s assignment of shards depend on anything that may differ between the master's replicas?")
         .answers(QueryArgs.class, (now, query, answer) -> told(now, answer.config()))
         .answers(JoinArgs.class, this::changed)
         .answers(LeaveArgs.class, this::changed)
@@ -75,7 +76,7 @@ final class ShardLaws {
     now.mustStay(
         "configuration " + config.number(),
         config.owners(),
-        "In configuration %d the shards belong to {new}, says {p}, but earlier they belonged to {old}."
+        "{p} reports that the shards' owners in configuration %d are {new}, but an earlier reply said {old}."
             .formatted(config.number()));
   }
 
@@ -83,7 +84,7 @@ final class ShardLaws {
     return leaving(
             Law.of("table-goes-along", "A shard is handed over with its duplicate table.")
                 .from("handout, \"Suggested order\", step 4")
-                .asks("How does the next owner learn which operations are done?"),
+                .asks("How does the next owner learn which operations have been executed?"),
             true)
         .receives(GetArgs.class, this::received)
         .receives(PutArgs.class, this::received)
@@ -179,7 +180,7 @@ final class ShardLaws {
                     && isAfter(write, news);
             String text =
                 kept
-                    ? "g%d handed over shard %d with an incomplete duplicate table: g%d isn't told that %s is done, so it can't detect a retry by c%d."
+                    ? "g%d handed over shard %d with an incomplete duplicate table: g%d isn't told that %s was executed, so it can't detect a retry by c%d."
                         .formatted(groupOf(now), shard.number(), to, write.text(), client)
                     : knew
                         ? "%s handed over a stale copy of shard %d: it lacks %s. %s still answered %s, though it knew that configuration %d gives the shard to g%d."
@@ -202,7 +203,8 @@ final class ShardLaws {
             Moment done = write.moment().step("{p} answers %s", write.text());
             now.step(
                     "{p} hands over shard %d without %s",
-                    shard.number(), kept ? "saying that this operation is done" : "that write")
+                    shard.number(),
+                    kept ? "recording that this operation was executed" : "that write")
                 .breaks(
                     text,
                     move != null
@@ -233,7 +235,7 @@ final class ShardLaws {
     HandOver before = owners.get(shard);
     return before == null || before.config() != config
         ? ""
-        : " g%d had already got that shard from %s.".formatted(before.to(), before.giver());
+        : " g%d had already received that shard from %s.".formatted(before.to(), before.giver());
   }
 
   private Law formerOwner() {

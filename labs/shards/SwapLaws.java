@@ -90,7 +90,9 @@ final class SwapLaws {
   }
 
   private Law atOnce() {
-    return Law.of("swap-at-once", "Nobody writes to a key while a swap is changing it.")
+    return Law.of(
+            "swap-at-once",
+            "A swap is atomic: no other write to its keys takes effect in the middle of it.")
         .from(SOURCE)
         .asks("What if another client writes between two requests of one swap?")
         .receives(PutArgs.class, (now, put) -> begun.putIfAbsent(id(put), now))
@@ -146,7 +148,7 @@ final class SwapLaws {
                   put.key(),
                   last.value(),
                   put.value().equals(last.value())
-                      ? "wrote from stale reads"
+                      ? "wrote back a stale value"
                       : "overwrote that with \"%s\"".formatted(put.value())),
           moments);
     }
@@ -170,7 +172,7 @@ final class SwapLaws {
     return Law.of(
             "swap-goes-along", "A shard is handed over with the swaps that have locked its keys.")
         .from(SOURCE)
-        .asks("How does the next owner learn which swaps are half done?")
+        .asks("How does the next owner learn which swaps are still in progress?")
         .receives(SwapArgs.class, (now, swap) -> swaps.putIfAbsent(id(swap), swap))
         .answers(PartArgs.class, this::changed)
         .sends(GiveArgs.class, (now, give) -> give.shards().forEach(s -> leaves(now, s)))
@@ -213,7 +215,7 @@ final class SwapLaws {
         one.moment()
             .explains(
                 now,
-                "g%d handed over shard %d without c%d's half-done swap(%s, %s): g%d changed %s%s, g%1$d sent %s = \"%s\" and nothing of the swap, and %s's get(%s) returned \"%s\"%s."
+                "g%d handed over shard %d without c%d's unfinished swap(%s, %s): g%d changed %s%s, g%1$d sent %s = \"%s\" and no record of the swap, and %s's get(%s) returned \"%s\"%s."
                     .formatted(
                         ShardLaws.groupOf(one.moment()),
                         one.shard().number(),

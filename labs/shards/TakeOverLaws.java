@@ -62,7 +62,9 @@ final class TakeOverLaws {
   }
 
   private Law group() {
-    return Law.of("group-takes-over", "A shard goes to a whole group, not to one of its servers.")
+    return Law.of(
+            "group-takes-over",
+            "Every server of the receiving group installs a shard, not only the one that got the message.")
         .from(SOURCE)
         .asks("How do the other servers of {p}'s group learn that they have the shard?")
         .answers(GiveArgs.class, (now, give, answer) -> takes(now, give, answer.ok()))
@@ -108,7 +110,8 @@ final class TakeOverLaws {
   }
 
   private Law keys() {
-    return Law.of("keys-arrive", "A group serves a shard once it has the shard's keys.")
+    return Law.of(
+            "keys-arrive", "A group serves a shard only after it has received the shard's keys.")
         .from(SOURCE)
         .asks("How does {p} know whether its group has the keys of a shard?")
         .receives(
@@ -154,7 +157,7 @@ final class TakeOverLaws {
         .ifPresent(
             got ->
                 now.breaks(
-                    "g%d acknowledged shard %d, but lacks one of its values: g%d sent %s = \"%s\", and %s handed the shard on without it."
+                    "g%d acknowledged shard %d, but lacks one of its values: g%d sent %s = \"%s\", and %s handed the shard over without that value."
                         .formatted(
                             its.give().to(),
                             shard.number(),
@@ -228,9 +231,9 @@ final class TakeOverLaws {
   }
 
   private Law again() {
-    return Law.of("old-copy-is-ignored", "A shard that arrives again changes nothing.")
+    return Law.of("old-copy-is-ignored", "A group ignores a duplicate transfer of a shard.")
         .from(SOURCE)
-        .asks("How does {p} tell an old message with a shard from a new one?")
+        .asks("How does {p} distinguish a stale shard transfer from a new one?")
         .answers(GetArgs.class, this::readOldCopy);
   }
 
@@ -243,7 +246,7 @@ final class TakeOverLaws {
         last.moment()
             .explains(
                 now,
-                "%s got shard %d again, and a write was lost: %s wrote to %s, %1$s got the copy again, and %s's get(%4$s) returned \"%s\"."
+                "%s got shard %d again, and a write was lost: %s wrote to %s, %1$s got the shard again, and %s's get(%4$s) returned \"%s\"."
                     .formatted(
                         last.moment().node(),
                         last.shard().number(),

@@ -47,17 +47,17 @@ final class Logs {
             .orElse(0);
     raft.expect(
         committed - last <= Snapshot.MOST_ENTRIES,
-        "%s's disk has %s, although %d entries are committed; at most %d may follow a snapshot"
+        "%s's disk has %s, although %d entries are committed; a snapshot may lag by at most %d entries"
             .formatted(
                 name,
                 last == 0 ? "no Snapshot" : "a snapshot up to entry " + last,
                 committed,
                 Snapshot.MOST_ENTRIES),
-        "When does a server make a snapshot, as a leader and as a follower, and where is it kept?");
+        "When does a server create a snapshot, as a leader and as a follower, and where does it store it?");
     int entries = raft.onDisk(server, Entry.class).size();
     raft.expect(
         entries <= Snapshot.MOST_ENTRIES,
-        "%s's disk still has %d entries beside its snapshot up to entry %d; it may keep %d"
+        "%s's disk still has %d entries in addition to its snapshot up to entry %d; the limit is %d"
             .formatted(name, entries, last, Snapshot.MOST_ENTRIES),
         "What does a server delete from its disk once it has a snapshot?");
   }

@@ -33,7 +33,7 @@ final class AcceptorLaws {
     return List.of(
         Law.of("promise-kept", "An acceptor accepts no ballot below its promise, in any slot.")
             .from("Paxos Made Simple, 2.2, P1a")
-            .asks("Which ballot had {p} promised, and was that on its disk?")
+            .asks("Which ballot had {p} promised, and was that promise on its disk?")
             .answers(PrepareArgs.class, this::recordPromise)
             .sends(AcceptArgs.class, this::recordOwnPromise)
             .answers(AcceptArgs.class, this::checkAccept),

@@ -45,7 +45,7 @@ final class LearnerLaws {
             .sendsNew(HeartbeatArgs.class, this::checkAgreement),
         Law.of(
                 "snapshot-of-chosen",
-                "A snapshot covers only chosen slots, and its duplicate table has their appends.")
+                "A snapshot covers only chosen slots, and its duplicate table records the appends in those slots.")
             .from("the handout, section 3")
             .asks("Which slot had {p} executed when it took the snapshot, and what did it save?")
             .writes(Snapshot.class, this::checkSnapshot)
@@ -58,7 +58,7 @@ final class LearnerLaws {
     for (Entry entry : args.chosen()) {
       if (votes.learned(now, entry.slot(), entry.command()::equals).isEmpty()) {
         now.breaksByItself(
-            "{p} announced %s as chosen in slot %d, but no majority had acknowledged it there."
+            "{p} announced %s as chosen in slot %d, but no majority had acknowledged that command in that slot."
                 .formatted(Votes.name(entry.command()), entry.slot()));
       }
     }
@@ -80,7 +80,7 @@ final class LearnerLaws {
       Announced first = announced.putIfAbsent(entry.slot(), new Announced(entry.command(), step));
       if (first != null && !first.command().equals(entry.command())) {
         step.breaks(
-            "{p} announced %s, where %s had announced %s."
+            "{p} announced %s, but %s had announced %s in that slot."
                 .formatted(what, first.moment().node(), Votes.name(first.command())),
             first.moment());
       }

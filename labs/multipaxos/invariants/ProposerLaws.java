@@ -32,7 +32,7 @@ final class ProposerLaws {
     return List.of(
         Law.of("phase-1-first", "A leader proposes only after a majority has promised its ballot.")
             .from("Paxos Made Simple, 2.2, phase 2(a)")
-            .asks("Which replies did {p} count, and for which ballot were they?")
+            .asks("Which replies did {p} count, and which ballot did each of them promise?")
             .receivesAnswer(PrepareArgs.class, promises::received)
             .sends(AcceptArgs.class, (now, args) -> eachNew(now, args, this::checkQuorum)),
         Law.of(
@@ -133,7 +133,7 @@ final class ProposerLaws {
       if (first != null && !first.command().equals(proposal.command())) {
         proposes(now, proposal)
             .breaks(
-                "{p} proposed %s, where %s had already proposed %s."
+                "{p} proposed %s, but %s had already proposed %s for that slot and ballot."
                     .formatted(
                         Votes.describe(proposal),
                         first.moment().node(),

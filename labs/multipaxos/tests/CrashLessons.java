@@ -39,7 +39,7 @@ class CrashLessons {
         executed >= 10,
         "3 s after a follower restarted, it has executed %d of at least 10 chosen slots"
             .formatted(executed),
-        "What does the leader send to a follower whose last executed slot has gone down?");
+        "What does the leader send to a follower whose last executed slot is lower after a restart?");
   }
 
   @Lesson(id = "H13", points = 5, seeds = 6, title = "An acceptor crashes after each reply")

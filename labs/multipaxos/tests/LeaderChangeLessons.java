@@ -81,7 +81,7 @@ class LeaderChangeLessons {
     paxos.expect(
         runUntil(paxos, seconds(5), () -> Math.min(one.executed(), other.executed()) >= 6),
         "s0 has led for 5 s, but has not announced all of slots 1 to 6 to its followers",
-        "What does a new leader propose before any client asks?");
+        "What must a new leader propose before it receives any client request?");
   }
 
   private static Proposal proposal(int slot, int ballot, String text) {
@@ -101,7 +101,7 @@ class LeaderChangeLessons {
         script.heartbeat(old, List.of()).filter(HeartbeatReply::ok).isEmpty(),
         "s0 replied ok to a heartbeat of ballot %d, although it had promised ballot %d"
             .formatted(old, current),
-        "How does a deposed leader find out?");
+        "How does a deposed leader learn that a higher ballot exists?");
     script.offer(script.leadUnnoticed(1), ScriptedLeaders.entry(4, 5, "e"));
     script.offer(current, ScriptedLeaders.entry(4, 6, "f"));
     script.prepare(2); // the invariants check what s0 reports

@@ -123,9 +123,9 @@ final class ScriptedLeaders {
     }
     paxos.expect(
         executed == expected,
-        "s0 reports %d as its last executed slot, but it was told the commands of slots 1 to %d, and not that of slot %d"
+        "s0 reports %d as its last executed slot, but it has received the chosen commands of slots 1 to %d, and none for slot %d"
             .formatted(executed, expected, expected + 1),
-        "When does a replica execute a chosen command, and what does it do with one that comes early?");
+        "When does a replica execute a chosen command, and what does it do with one that arrives out of order?");
   }
 
   Optional<HeartbeatReply> heartbeat(int ballot, List<Entry> chosen) {

@@ -47,19 +47,19 @@ class SnapshotLessons {
     int covered = snapshotOf(paxos, server).lastSlot();
     paxos.expect(
         slots - covered <= Snapshot.MOST_SLOTS,
-        "%d slots are chosen, but the disk of %s has %s; at most %d slots may follow a snapshot"
+        "%d slots are chosen, but the disk of %s has %s; a snapshot may lag by at most %d slots"
             .formatted(
                 slots,
                 paxos.name(server),
                 covered == 0 ? "no Snapshot" : "a snapshot up to slot " + covered,
                 Snapshot.MOST_SLOTS),
-        "When does this server take a snapshot, or get one?");
+        "When does this server create a snapshot, or install the leader's?");
     long kept = paxos.onDisk(server, Command.class).stream().distinct().count();
     paxos.expect(
         kept <= Snapshot.MOST_SLOTS,
         "%s is idle, and still has %d commands on its disk; the limit is %d"
             .formatted(paxos.name(server), kept, Snapshot.MOST_SLOTS),
-        "What does a snapshot replace?");
+        "Which commands can a server delete from its disk once it has a snapshot?");
   }
 
   @Attested

@@ -36,7 +36,7 @@ final class Steps {
     paxos.expect(
         runUntil(paxos, ELECTION, () -> ballot(paxos) >= 0),
         "no server sent a heartbeat within 10 s",
-        "Which task starts phase 1, and when has it enough promises?");
+        "Which task starts phase 1, and how many promises does it wait for?");
     int ballot = ballot(paxos);
     return paxos
         .latest(HeartbeatArgs.class, heartbeat -> heartbeat.ballot() == ballot)

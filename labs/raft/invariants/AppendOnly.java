@@ -18,7 +18,7 @@ final class AppendOnly {
     return Law.of("append-only", "A leader never changes or deletes an entry in its log.")
         .from("Raft, figure 3, Leader Append-Only")
         .asks(
-            "Which term does an entry keep when {p} becomes the leader, and what is prevLogTerm then?")
+            "Does an entry's term change when {p} becomes the leader, and where does prevLogTerm come from?")
         .sends(
             VoteArgs.class,
             (now, vote) ->

@@ -75,9 +75,10 @@ final class AppliedEntries {
   private Law confirmedFirst() {
     return Law.of(
             "confirmed-first",
-            "A follower applies an entry once its leader has confirmed that both have the same.")
+            "A follower applies an entry only after AppendEntries has shown that it matches the leader's committed entry.")
         .from("Raft, figure 2, AppendEntries step 5")
-        .asks("Which is the last entry that the message confirmed, and how far does {p} commit?")
+        .asks(
+            "Up to which entry does this request show that the logs match, and how far does {p} advance its commit index?")
         .sendsNew(EntriesArgs.class, this::sends)
         .receives(EntriesArgs.class, this::hears)
         .restarts(now -> told.remove(now.node()))
@@ -101,11 +102,10 @@ final class AppliedEntries {
   private Law countsOnce() {
     return Law.of(
             "counts-once",
-            "Each server applies each operation of its log once, and remembers its result, whoever"
-                + " led then.")
+            "Each server applies each operation of its log once, and remembers the result, even as a follower.")
         .from("Raft handout §3")
         .asks(
-            "Before {p} applies an entry, how does it know whether that operation is done already?")
+            "Before {p} applies an entry, how does it know whether it has already executed that operation?")
         .sends(
             WriteArgs.class,
             (now, write) -> {
@@ -131,7 +131,7 @@ final class AppliedEntries {
                 now.step("{p}'s reply to {other} includes later entries")
                     .explains(
                         now,
-                        "%s answered %s with a later state than that right after its entry %d."
+                        "%s's reply to %s reflects entries after that client's own entry %d."
                             .formatted(now.node(), now.other(), its.place().index()),
                         added(its.place()));
               }
@@ -319,7 +319,7 @@ final class AppliedEntries {
             message
                 .since()
                 .cause(
-                    "{p} hears that {other} has committed entry %d, where {p} had its own %s",
+                    "{p} learns that {other} has committed entry %d, while {p} has its own %s at that index",
                     index, word)
                 .label("had its own %s", word)
                 .at(".leaderCommit()"),
@@ -336,7 +336,7 @@ final class AppliedEntries {
         : Optional.of(
             new Deed(
                 now,
-                "%s applied %s, entry %d, although no leader had committed it: another entry replaced it.%s"
+                "%s applied %s, entry %d, although no leader had committed it: another entry later took that index.%s"
                     .formatted(now.node(), word, own.index(), crash)));
   }
 }

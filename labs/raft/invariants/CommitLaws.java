@@ -108,10 +108,10 @@ final class CommitLaws {
     Map<Place, Entry> entries = new HashMap<>();
     return Law.of(
             "clients-entry",
-            "A client gets the result of its own entry, not of the one that replaced it.")
+            "A client gets the result of its own entry, never of another entry at the same index.")
         .from("Raft, section 5.3 and figure 2, Leaders bullet 2")
         .asks(
-            "When that index is committed, how does {p} know that it still holds its client's entry?")
+            "When that index is committed, how does {p} know that the entry there is still its client's?")
         .receives(EntriesArgs.class, (now, args) -> read(args, entries))
         .answers(
             WriteArgs.class,
@@ -138,13 +138,13 @@ final class CommitLaws {
                             .map(latest -> word(requireNonNull(entries.get(latest))))
                             .orElse("another entry");
                     String text =
-                        "%s told %s that its %s was done, although that entry had been replaced: entry %d of a later leader is %s."
+                        "%s replied ok to %s's %s, although that entry had been replaced: entry %d of a later leader is %s."
                             .formatted(now.node(), now.other(), word(write), place.index(), other);
                     logs.replaced(now.node(), place)
                         .ifPresent(
                             since ->
                                 now.cause(
-                                        "Entry %d was replaced, but {p} confirms {other}'s %s",
+                                        "Entry %d was replaced, but {p} replies ok to {other}'s %s",
                                         place.index(), word(write))
                                     .label("says that %s is done", word(write))
                                     .at("new WriteReply")
@@ -207,7 +207,7 @@ final class CommitLaws {
                                 .step("{p} adds %s in term %d", word(its, entries), its.term()))
                     .forEach(proof::add);
                 now.step(
-                        "{p} announces the commit, but %s may still replace it",
+                        "{p} announces the commit, but %s may still replace that entry",
                         rival(place, entries)
                             .map(its -> word(its, entries))
                             .orElse("a later entry"))
@@ -237,7 +237,7 @@ final class CommitLaws {
     Map<Integer, Committed> committed = new HashMap<>();
     return Law.of("committed-stays", "A committed entry is in the log of each later leader.")
         .from("Raft, figure 3, Leader Completeness")
-        .asks("Which server has acknowledged the old entry, and has voted for {p}?")
+        .asks("Which server both acknowledged the committed entry and voted for {p}?")
         .sendsNew(
             EntriesArgs.class,
             (now, args) -> {
@@ -250,7 +250,7 @@ final class CommitLaws {
                     && its.leaderTerm() < args.term()) {
                   now.step("{p} leads term %d with %s instead", args.term(), place)
                       .breaks(
-                          "%s leads term %d without a committed entry: it has %s, and that of term %d was committed."
+                          "%s leads term %d without a committed entry: it has %s, but the entry committed at that index is of term %d."
                               .formatted(now.node(), args.term(), place, its.term()),
                           its.since()
                               .step("{p} commits entry %d of term %d", place.index(), its.term()));

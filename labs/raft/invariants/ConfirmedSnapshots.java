@@ -70,14 +70,14 @@ final class ConfirmedSnapshots {
                   && reply.term() == args.term()
                   && args.prevLogIndex() == its.own()
                   && isLongAfter(now, its.since())) {
-                now.step("{other} keeps rejecting what follows entry %d", its.own())
+                now.step("{other} keeps rejecting the entries after entry %d", its.own())
                     .label("is rejected again")
                     .breaks(
-                        "%s keeps sending %s prevLogIndex %d, although %2$s confirmed a snapshot only up to entry %d."
+                        "%s keeps sending %s prevLogIndex %d, although %2$s acknowledged a snapshot only up to entry %d."
                             .formatted(now.node(), now.other(), its.own(), its.sent()),
                         its.since()
                             .cause(
-                                "{other} confirms the snapshot up to entry %d, when {p} has one up to %d",
+                                "{other} acknowledges the snapshot up to entry %d, while {p} has a snapshot up to %d",
                                 its.sent(), its.own())
                             .label("has entry %d", its.own())
                             .at(".lastIncludedIndex()"));
@@ -111,10 +111,11 @@ final class ConfirmedSnapshots {
       now.step("%d ms later, {p} sends the same snapshot again", now.millisSince(since))
           .label("sends it again")
           .breaks(
-              "%s keeps sending %s the snapshot up to entry %d, which %2$s has confirmed."
+              "%s keeps sending %s the snapshot up to entry %d, which %2$s has acknowledged."
                   .formatted(now.node(), now.other(), args.snapshot().lastIncludedIndex()),
               since
-                  .cause("{other} confirms the snapshot, but {p} doesn't move on")
+                  .cause(
+                      "{other} acknowledges the snapshot, but {p} doesn't send the entries after it")
                   .label("doesn't move on"));
     }
   }

@@ -40,7 +40,8 @@ final class CountedVotes {
     CountedVotes all = new CountedVotes();
     return Law.of("elected", "A server leads only with the votes of a majority.")
         .from("Raft, figure 2, Candidates")
-        .asks("Which replies does {p} count, and is it still in the term in which it asked?")
+        .asks(
+            "Which replies does {p} count, and is it still in the term in which it requested those votes?")
         .sends(
             VoteArgs.class,
             (now, vote) -> all.stood.putIfAbsent(List.of(now.node(), vote.term()), now))
@@ -83,7 +84,7 @@ final class CountedVotes {
     } else if (!stood.containsKey(election) && heard != null) {
       now.step("{p} leads term %d without an election", term)
           .breaks(
-              "%s sent entries as the leader of term %d, and had only heard of that term from %s."
+              "%s sent entries as the leader of term %d, although it had only learned that term from %s."
                   .formatted(now.node(), term, heard.other()),
               heard.step("{p} hears of term %d from {other}", term));
     } else {

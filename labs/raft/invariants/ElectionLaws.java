@@ -39,7 +39,7 @@ final class ElectionLaws {
     Map<String, Moment> said = new HashMap<>();
     return Law.of("term-rises", "A server adopts each later term, and its term never decreases.")
         .from("Raft, figure 2, Rules for All Servers")
-        .asks("What does {p} do first with a term that it learns, and what is left after a crash?")
+        .asks("What does {p} do when it sees a higher term, and does that term survive a crash?")
         .receives(EntriesArgs.class, (now, args) -> heard.put(now.node(), now.time()))
         .sends(EntriesArgs.class, (now, args) -> heard.put(now.node(), now.time()))
         // A winner leads before its first heartbeat, and a restarted server may have had a leader.
@@ -116,7 +116,7 @@ final class ElectionLaws {
           .label("replies in term %d", own)
           .asks("What must {p} do with the term of a request before it replies?")
           .breaks(
-              "%s answered a request of term %d in the older term %d."
+              "%s replied to a request of term %d with the older term %d."
                   .formatted(now.node(), asked, own),
               now.sent()
                   .step("{p} sends {other} a request of term %d", asked)
@@ -143,7 +143,7 @@ final class ElectionLaws {
         .label("is in term %d", known)
         .learns(now.node(), known);
     if (ok) {
-      now.cause("{p} says yes to {other}, whose term %d is over", asked)
+      now.cause("{p} accepts {other}'s request from the stale term %d", asked)
           .label("says yes to term %d", asked)
           .decidedAt(".term()")
           .mustNotFall(
@@ -158,7 +158,7 @@ final class ElectionLaws {
   static Law oneVote() {
     Map<List<Object>, Ballot> votes = new HashMap<>();
     Set<List<Object>> stood = new HashSet<>();
-    return Law.of("one-vote", "A server votes for one candidate in a term.")
+    return Law.of("one-vote", "A server votes for at most one candidate in a term.")
         .from("Raft, figure 2, RequestVote step 2")
         .asks("Where does {p} record its vote, including one for itself, and what clears it?")
         .sends(
@@ -229,7 +229,7 @@ final class ElectionLaws {
     Set<List<Object>> asked = new HashSet<>();
     return Law.of("asks-at-once", "A candidate requests all votes in parallel.")
         .from("Raft, section 5.2")
-        .asks("What does {p} do while the first server that it asks is dead?")
+        .asks("What does {p} do if the first server that it asks for a vote never replies?")
         .sends(
             VoteArgs.class,
             (now, vote) -> {
@@ -239,9 +239,9 @@ final class ElectionLaws {
               }
               Moment before = first.putIfAbsent(List.of(now.node(), vote.term()), now);
               if (before != null && now.time().minus(before.time()).compareTo(ONE_BY_ONE) > 0) {
-                now.step("{p} asks {other} only %d ms later", now.millisSince(before))
+                now.step("{p} doesn't ask {other} until %d ms later", now.millisSince(before))
                     .breaks(
-                        "%s asked %s for its vote only %d ms after it had asked %s."
+                        "%s didn't ask %s for its vote until %d ms after it had asked %s."
                             .formatted(
                                 now.node(),
                                 now.other(),
@@ -302,7 +302,7 @@ final class ElectionLaws {
                     .label("votes for the older log")
                     .decidedAt(".lastLogIndex()", ".lastLogTerm()")
                     .breaks(
-                        "%s voted for %s, whose log is less up-to-date than its own: that log %s, but %1$s has %s."
+                        "%s voted for %s, whose log is less up-to-date than its own: the candidate's log %s, but %1$s has %s."
                             .formatted(now.node(), vote.candidateId(), log, its.last()),
                         its.since()
                             .step("{p}'s log ends with %s", its.last())
@@ -315,7 +315,7 @@ final class ElectionLaws {
   }
 
   static Law oneLeader() {
-    return Law.of("one-leader", "A term has one leader.")
+    return Law.of("one-leader", "A term has at most one leader.")
         .from("Raft, figure 3, Election Safety")
         .asks("Who voted for {p} in this term, and who for the other leader?")
         .sendsNew(

@@ -28,8 +28,7 @@ final class ElectionTimeout {
     ElectionTimeout timeout = new ElectionTimeout();
     return Law.of(
             "election-timeout",
-            "A server waits 300 ms or longer after it has heard from its leader, voted or started"
-                + " an election, before it starts one.")
+            "A server starts an election at least 300 ms after it last heard from its leader, granted a vote or started an election.")
         .from("Raft, figure 2, Followers bullet 2 and Candidates bullet 1")
         .asks("Which messages reset {p}'s election timer?")
         .answers(
@@ -74,7 +73,7 @@ final class ElectionTimeout {
                 "%s asked for votes only %d ms after it had %s: it must wait at least %d ms."
                     .formatted(now.node(), waited.toMillis(), its.reason(), SHORTEST.toMillis()),
                 its.since()
-                    .cause("{p} has %s: that must reset its timer", its.reason())
+                    .cause("{p} has %s, so it must reset its election timer", its.reason())
                     .label("must reset its timer"));
       }
     }

@@ -54,8 +54,7 @@ final class FreshReads {
     FreshReads all = new FreshReads(logs);
     return Law.of(
             "fresh-read",
-            "A leader serves a read without an entry only after it has committed an entry of its"
-                + " own term, and a majority has confirmed since the read that it still leads.")
+            "A leader may serve a read without logging it only if it has committed an entry of its own term, and a majority has confirmed its leadership since the read arrived.")
         .from("Raft, section 8")
         .asks("How does {p} know that its state includes every completed write?")
         .sendsNew(EntriesArgs.class, all::leads)
@@ -132,7 +131,7 @@ final class FreshReads {
     boolean lacks =
         !RaftLaws.isOfMachine(reply) && !String.valueOf(reply.text()).contains(word.word());
     String owes =
-        "its reply %s \"%s\", which %s had told %s was done"
+        "its reply %s \"%s\", a write for which %s had replied ok to %s"
             .formatted(
                 lacks ? "lacks" : "must reflect",
                 word.word(),
@@ -145,7 +144,7 @@ final class FreshReads {
                 ? "%s served a read locally, although its term %d was over: %s."
                 : "%s served a read that arrived before it had committed an entry of its own term %d: %s.")
             .formatted(now.node(), own.term(), owes);
-    Moment done = word.since().step("{p} hears from {other} that \"%s\" is done", word.word());
+    Moment done = word.since().step("{p} gets {other}'s ok for the write of \"%s\"", word.word());
     Moment leads =
         replaced
             ? requireNonNull(other)
@@ -153,7 +152,9 @@ final class FreshReads {
                 .step("{p} leads term %d, and %s doesn't know that", other.term(), now.node())
                 .label("takes over")
             : own.since()
-                .step("{p} leads term %d, and doesn't know yet what is committed", own.term())
+                .step(
+                    "{p} leads term %d, and doesn't know yet which entries are committed",
+                    own.term())
                 .label("has committed nothing yet");
     String how = lacks ? "without \"%s\"".formatted(word.word()) : "locally";
     Moment stale =
@@ -164,8 +165,8 @@ final class FreshReads {
       stale
           .asks(
               replaced
-                  ? "How can {p} find out, before it replies, that nobody else leads by now?"
-                  : "What must a new leader commit before it knows that its state is complete?")
+                  ? "How can {p} find out, before it replies, that it is still the leader?"
+                  : "What must a new leader commit before it knows that it has applied every committed entry?")
           .breaks(text, done, leads);
     } else if (!replaced) {
       // It knows the word by now, and only its answer can show when it read the text.

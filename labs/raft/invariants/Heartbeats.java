@@ -115,7 +115,7 @@ final class Heartbeats {
                   .label("is silent for %d ms", now.millisSince(last))
                   .at(".sleep()", ".await()"),
               now.step(
-                      "{p} times out after %d ms without a heartbeat; one is due every 100 ms",
+                      "{p} times out after %d ms without a heartbeat; a heartbeat is due every 100 ms",
                       now.millisSince(last))
                   .label("times out"));
     }

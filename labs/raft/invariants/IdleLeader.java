@@ -145,8 +145,8 @@ final class IdleLeader {
                     .thenComparing(Place::index));
     if (held.isEmpty()) {
       if (!write.word().isEmpty()) {
-        String why = all.isEmpty() ? "" : ": it was last sent in an earlier term";
-        now.step("{p} still sends no entry for it")
+        String why = all.isEmpty() ? "" : ": that command was last sent in an earlier term";
+        now.step("{p} still sends no entry for that command")
             .breaks(
                 "%s leads term %d, and sends no entry for %s%s."
                     .formatted(now.node(), term, word, why),
@@ -166,13 +166,13 @@ final class IdleLeader {
               asked.last().step("{other} retries"));
     } else if (have >= now.majority() && held.get().term() == term) {
       now.breaks(
-          "%s doesn't announce entry %d as committed, although it is of its own term, and %d servers have it: a majority is %d."
+          "%s doesn't announce entry %d as committed, although the entry is from its current term, and %d servers have it: a majority is %d."
               .formatted(now.node(), index, have, now.majority()),
           logs.evidence(term, index));
     } else if (logs.at(term, entries.size()).filter(last -> last.term() < term).isPresent()) {
       now.step("{p} leads term %d, and can commit nothing without an entry of that term", term)
           .breaks(
-              "%s has %s as entry %d of term %d, but sends no entry of its own term %d: without one it can commit nothing."
+              "%s has %s as entry %d of term %d, but sends no entry of its own term %d: without such an entry it can commit nothing."
                   .formatted(now.node(), word, index, held.get().term(), term),
               sent.step("{p} adds %s as %s", word, held.get()));
     }
@@ -186,13 +186,14 @@ final class IdleLeader {
               "%d s later, {p} still sends {other} prevLogIndex %d",
               last.millisSince(its.first()) / 1_000, its.index())
           .label("tries the same again")
-          .asks("What does {p} do with its next index for a follower that rejects?")
+          .asks(
+              "What does {p} do with a follower's nextIndex when that follower rejects AppendEntries?")
           .breaks(
-              "%s doesn't go back in its log for %s: %2$s has been rejecting AppendEntries for %d ms, and prevLogIndex never fell below %d."
+              "%s doesn't retry from an earlier entry for %s: %2$s has been rejecting AppendEntries for %d ms, and prevLogIndex never fell below %d."
                   .formatted(last.node(), last.other(), last.millisSince(its.first()), its.index()),
               its.first()
                   .cause(
-                      "{other} rejects a request after entry %d, but {p} doesn't go back",
+                      "{other} rejects a request after entry %d, but {p} doesn't retry from earlier in its log",
                       its.index())
                   .label("doesn't go back"));
     } else if (its.ok()

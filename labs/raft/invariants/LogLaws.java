@@ -39,10 +39,10 @@ final class LogLaws {
   static Law logMatching() {
     return Law.of(
             "log-matching",
-            "If two entries have the same index and term, they are the same, and so are all before"
-                + " them.")
+            "If two entries have the same index and term, they are identical, and so are all preceding entries.")
         .from("Raft, figure 3, Log Matching")
-        .asks("Who may put an entry of this term into a log, and how often at the same index?")
+        .asks(
+            "Which server may create entries of this term, and may it create two at the same index?")
         .sendsNew(
             EntriesArgs.class,
             (now, args) -> {
@@ -84,11 +84,13 @@ final class LogLaws {
                 String what = args.entries().isEmpty() ? "a heartbeat" : "entries";
                 Origin origin = origins.get(previous);
                 culprit(logs, now)
-                    .cause("{p} confirms %s, although %s", previous, instead(logs, now, previous))
+                    .cause(
+                        "{p} accepts a request that requires %s, although %s",
+                        previous, instead(logs, now, previous))
                     .label("accepts without that entry")
                     .decidedAt(".prevLogIndex()", ".prevLogTerm()")
                     .breaks(
-                        "%s accepted %s whose previous entry it lacks.%s %s confirmed %s, although %s."
+                        "%s accepted %s whose previous entry it lacks.%s %s replied success to a request that requires %s, although %s."
                             .formatted(
                                 subject(logs, now),
                                 what,
@@ -150,7 +152,7 @@ final class LogLaws {
     return appendedAgain(logs, now)
         .map(
             entry ->
-                "%s appended \"%s\" again, which it already had: then it"
+                "%s appended \"%s\" again, which it already had, and then"
                     .formatted(now.node(), entry.word()))
         .orElse(now.node());
   }
@@ -168,7 +170,9 @@ final class LogLaws {
 
   static Law ownLog(ServerLogs<List<Integer>> logs) {
     Set<List<Object>> won = new HashSet<>();
-    return Law.of("own-log", "A candidate gives the index and the term of its last entry.")
+    return Law.of(
+            "own-log",
+            "A candidate's vote request carries the index and the term of its last log entry.")
         .from("Raft, figure 2, RequestVote")
         .asks("Where does {p} take lastLogIndex and lastLogTerm from, and what is in its log?")
         // A leader may have entries that it has sent nobody; one vote is as much as that needs
@@ -191,7 +195,7 @@ final class LogLaws {
                     .label("claims an entry of term %d", end.term())
                     .at("new VoteArgs")
                     .breaksByItself(
-                        "%s gave %d as its lastLogTerm, although its lastLogIndex is 0."
+                        "%s sent %d as its lastLogTerm, although its lastLogIndex is 0."
                             .formatted(now.node(), end.term()));
               } else if (!logs.hasSeen(now.node(), end)
                   && !won.contains(List.of(now.node(), end.term()))) {
@@ -203,7 +207,7 @@ final class LogLaws {
   /** A log that is too long may have grown when the server last took entries, so that is shown. */
   private static void claimsUnseen(ServerLogs<List<Integer>> logs, Moment now, Place end) {
     String sentence =
-        "%s told its voters that its log ends with %s, although %s."
+        "%s's RequestVote says that its log ends with %s, although %s."
             .formatted(subject(logs, now), end, instead(logs, now, end));
     Held held = logs.heldBy(now.node());
     if (held == null
@@ -285,17 +289,17 @@ final class LogLaws {
                   keptRest(now)
                       .step("{p} is a candidate with a log that %s", log)
                       .breaks(
-                          "%s told its voters that its log %s, although it had %s: terms never decrease along a log."
+                          "%s's RequestVote says that its log %s, although it had %s: terms never decrease along a log."
                               .formatted(now.node(), log, its.last()),
-                          its.since().step("{p} takes %s", its.last()));
+                          its.since().step("{p} stores %s", its.last()));
                 } else if (last != null && now.hasOnDisk(last) && !now.crashedSince(its.since())) {
-                  now.step("{p} tells its voters that its log %s", log)
+                  now.step("{p}'s RequestVote says that its log %s", log)
                       .breaks(
-                          "%s told its voters that its log %s, although it has %s on its disk."
+                          "%s's RequestVote says that its log %s, although it has %s on its disk."
                               .formatted(now.node(), log, its.last()),
                           its.since().step("{p} has %s", its.last()));
                 } else {
-                  denies(now, its, entry, "told its voters that its log " + log);
+                  denies(now, its, entry, "said in RequestVote that its log " + log);
                 }
               }
             });
@@ -319,9 +323,9 @@ final class LogLaws {
             && now.hasOnDisk(own)
             && !now.hasOnDisk(wanted)
             && leaders.index() > SnapshotLaws.onDisk(now).lastIncludedIndex()) {
-          now.step("{p} still has its own \"%s\" there", own.word())
+          now.step("{p} still has its own \"%s\" at that index", own.word())
               .breaks(
-                  "%s kept its own \"%s\" as entry %d%s, although it had acknowledged %s's \"%s\" in that place."
+                  "%s kept its own \"%s\" as entry %d%s, although it had acknowledged %s's \"%s\" at that index."
                       .formatted(
                           now.node(),
                           own.word(),
@@ -370,7 +374,8 @@ final class LogLaws {
     cut.cause("{p} got %s, without %s", message, entry)
         .label("arrives without %s", entry)
         .at(".clear()", ".remove()", ".subList()")
-        .asks("What does {p} do with its later entries when a message ends before them?")
+        .asks(
+            "What does {p} do with the entries of its log that follow the last entry of an AppendEntries request?")
         .breaks(
             "%s acts as if it lacked %s after %s arrived: %s had sent %s %s that entry. %1$s had %s the entry, and then rejected a request that needs it."
                 .formatted(

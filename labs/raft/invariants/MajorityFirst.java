@@ -44,7 +44,7 @@ final class MajorityFirst {
     MajorityFirst all = new MajorityFirst(logs, matches);
     return Law.of(
             "majority-first",
-            "An entry is committed, and its client gets a reply, once a majority has stored it.")
+            "An entry is committed, and its client gets a reply, only after a majority has stored it.")
         .from("Raft, figure 2, Leaders bullets 2 and 4")
         .asks(QUESTION)
         .receives(
@@ -73,7 +73,7 @@ final class MajorityFirst {
           now,
           place,
           sent,
-          "committed entry %d before a majority had confirmed it".formatted(index));
+          "committed entry %d before a majority had acknowledged it".formatted(index));
     }
   }
 
@@ -86,7 +86,8 @@ final class MajorityFirst {
       return;
     }
     String deed =
-        "answered %s before a majority had confirmed \"%s\"".formatted(now.other(), write.word());
+        "answered %s before a majority had acknowledged \"%s\""
+            .formatted(now.other(), write.word());
     Optional<Place> latest =
         its.keySet().stream()
             .filter(place -> logs.hasSeen(now.node(), place))
@@ -94,7 +95,8 @@ final class MajorityFirst {
     if (latest.isPresent()) {
       breaks(now, latest.get(), requireNonNull(its.get(latest.get())), deed);
     } else if (write.equals(awaited.get(write.clientId()))) {
-      now.breaksByItself("%s %s: it had sent nobody that entry.".formatted(now.node(), deed));
+      now.breaksByItself(
+          "%s %s: it had not sent that entry to any server.".formatted(now.node(), deed));
     }
   }
 
@@ -113,7 +115,7 @@ final class MajorityFirst {
       context = "It had crashed since entry %d was sent".formatted(index);
     } else if (!counts && !sent.node().equals(server)) {
       context =
-          "It had got entry %d as a follower, and its leaders had committed only %s"
+          "It had received entry %d as a follower, and its leaders had committed only %s"
               .formatted(index, MatchIndex.entries(told.getOrDefault(server, 0)));
     } else if (miscount.isPresent()) {
       context = miscount.get().words();
@@ -122,16 +124,16 @@ final class MajorityFirst {
       List<String> having = matches.having(now, term, index);
       String who = having.isEmpty() ? "nobody else" : "only " + String.join(" and ", having);
       logs.evidence(term, index).stream().filter(ack -> ack.follows(sent)).forEach(proof::add);
-      now.cause("{p} treats entry %d as committed, although %s has confirmed it", index, who)
+      now.cause("{p} treats entry %d as committed, although %s has acknowledged it", index, who)
           .asks("Whose replies must {p} wait for before it commits an entry?")
           .label("commits too early")
           .breaks(
-              "%s %s: %s had confirmed entry %d, and a majority is %d servers."
+              "%s %s: %s had acknowledged entry %d, and a majority is %d servers."
                   .formatted(server, deed, who, index, now.majority()),
               proof);
       return;
     }
-    now.step("{p} commits entry %d before a majority has confirmed it", index)
+    now.step("{p} commits entry %d before a majority has acknowledged it", index)
         .label("commits too early")
         .asks(miscount.map(MatchIndex.Miscount::question).orElse(QUESTION))
         .breaks("%s %s. %s.".formatted(server, deed, context), proof);

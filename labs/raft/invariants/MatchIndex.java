@@ -34,7 +34,7 @@ final class MatchIndex {
 
     String words() {
       return reply.ok()
-          ? "{other} confirms %s in term %d".formatted(entries(end()), args.term())
+          ? "{other} acknowledges %s in term %d".formatted(entries(end()), args.term())
           : "{other} rejects a request";
     }
 
@@ -62,9 +62,10 @@ final class MatchIndex {
   Law law() {
     return Law.of(
             "match-index",
-            "A reply confirms the entries of its own request, in its own term, and no more.")
+            "A successful reply acknowledges only the entries up to the end of its request, and only in that request's term.")
         .from("Raft, figure 2, Leaders bullet 3, and Volatile state on leaders")
-        .asks("What do {p}'s next index and match index say after each reply, and when it wins?")
+        .asks(
+            "How does {p} set nextIndex and matchIndex after each reply, and when it wins an election?")
         .sends(VoteArgs.class, (now, vote) -> stood.put(now.node(), vote))
         .sendsNew(
             EntriesArgs.class,
@@ -109,7 +110,7 @@ final class MatchIndex {
   }
 
   private static String late(Answer answer) {
-    return "%s got a late reply for term %d when it was in term %d: %s had only confirmed its earlier log"
+    return "%s got a late reply for term %d when it was in term %d: %s had acknowledged only the log of that earlier term"
         .formatted(
             answer.since().node(), answer.args().term(), answer.leads(), answer.since().other());
   }
@@ -164,11 +165,11 @@ final class MatchIndex {
     String leader = old.since().node();
     Moment leads =
         elected
-            .cause("{p} leads again in term %d, where that reply no longer counts", term)
+            .cause("{p} leads again in term %d, in which that reply no longer counts", term)
             .label("leads again")
             .bug("kept-match-index");
     return new Miscount(
-        "%s had confirmed %s only in term %d, before %s led again in term %d"
+        "%s had acknowledged %s only in term %d, before %s led again in term %d"
             .formatted(old.since().other(), entries(old.end()), old.args().term(), leader, term),
         "What must {p} forget about its followers' logs when it becomes the leader again?",
         List.of(old.step(), leads));
@@ -177,16 +178,16 @@ final class MatchIndex {
   private static Miscount tooMuch(Answer answer, int index) {
     Moment hears = answer.since();
     String said =
-        answer.reply().ok() ? "confirmed only " + entries(answer.end()) : "was a rejection";
+        answer.reply().ok() ? "acknowledged only " + entries(answer.end()) : "was a rejection";
     return new Miscount(
         "The last reply of %s %s".formatted(hears.other(), said),
-        "Which entries does a reply confirm: those of its request, or all that {p} has by then?",
+        "Which entries does a reply acknowledge: those of its request, or all that {p} has when the reply arrives?",
         List.of(
             hears
                 .sent()
                 .step("{p} sends {other} its log up to entry %d", answer.end())
                 .label("sends up to entry %d", answer.end()),
-            hears.cause("{p} gets {other}'s reply, which doesn't confirm entry %d", index)));
+            hears.cause("{p} gets {other}'s reply, which doesn't acknowledge entry %d", index)));
   }
 
   private static List<Answer> where(List<Answer> all, Predicate<Answer> test) {

@@ -17,11 +17,10 @@ final class NextIndex {
 
   static Law law() {
     Map<List<Object>, List<Refusal>> refusals = new HashMap<>();
-    return Law.of("next-index", "A leader's next index for a server is never below 1.")
+    return Law.of("next-index", "A leader's nextIndex for a follower is never below 1.")
         .from("Raft, figure 2, Leaders bullet 3")
         .asks(
-            "Which entry was each rejection about, and how far may {p} go back after the"
-                + " last one?")
+            "To which request does each rejection belong, and how far may {p} decrement nextIndex for it?")
         .receivesAnswer(
             EntriesArgs.class,
             (now, args, reply) -> {

@@ -71,10 +71,10 @@ final class OverdueElection {
     OverdueElection all = new OverdueElection();
     return Law.of(
             "overdue-election",
-            "A server that hears no leader starts an election: only its leader, a vote that it"
-                + " gives, and its own election reset its timer.")
+            "A server that doesn't hear from a leader starts an election. Its timer is reset only when it hears from the current leader, grants a vote or starts an election.")
         .from("Raft, figure 2, Followers bullet 2 and Candidates bullet 4")
-        .asks("Which messages reset {p}'s election timer, and in which roles does it run?")
+        .asks(
+            "Which messages reset {p}'s election timer, and does the timer run in both the follower and the candidate state?")
         .sends(VoteArgs.class, (now, own) -> all.stands(now, own.term()))
         .sends(
             EntriesArgs.class,
@@ -172,15 +172,15 @@ final class OverdueElection {
           List.of(
               timer
                   .reset
-                  .step("{p}'s timer starts: it should end within 600 ms")
+                  .step("{p}'s election timer starts, and should expire within 600 ms")
                   .label("timer starts"),
               timer
                   .since
-                  .cause("{p} rejects {other}, which must not reset its timer")
+                  .cause("{p} rejects {other}'s request; that must not reset {p}'s election timer")
                   .label("rejects"));
       Moment late =
           now.step(
-                  "{p} has heard no leader for %d ms, and has started no election",
+                  "{p} has not heard from a leader for %d ms, and has started no election",
                   now.millisSince(timer.reset))
               .label("still waits after %d ms", now.millisSince(timer.reset));
       timer.breach = () -> late.breaks(text, proof);

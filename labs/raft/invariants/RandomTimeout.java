@@ -56,13 +56,12 @@ final class RandomTimeout {
     RandomTimeout all = new RandomTimeout();
     return Law.of(
             "random-timeout",
-            "A server draws a new election timeout each time, so that others don't time out at"
-                + " the same time.")
+            "A server picks a new random timeout for each election, so that servers rarely time out together.")
         .from("Raft, section 5.2")
         .asAdvice()
         .stalls(all::stalled)
         .asks(
-            "When does {p} draw its timeout, and who wins if two servers always time out together?")
+            "When does {p} pick its random timeout, and who wins if two servers always time out together?")
         .receives(EntriesArgs.class, (now, args) -> all.reset.put(now.node(), now))
         .receives(
             VoteArgs.class,
@@ -158,7 +157,7 @@ final class RandomTimeout {
     if (all.size() == WAITS
         && waited < CALL
         && all.stream().allMatch(wait -> Math.abs(wait.millis() - waited) < AT_ONCE)) {
-      now.cause("{p} waits %d ms for the %dth time, so that is not random", waited, WAITS)
+      now.cause("{p} waits the same %d ms for the %dth time", waited, WAITS)
           .label("after %d ms again", waited)
           .at(".random()", "Millis()")
           .breaks(

@@ -54,7 +54,8 @@ final class RefusedVotes {
             "good-candidate",
             "A server that hasn't voted in a term votes for a candidate whose log is up-to-date.")
         .from("Raft, figure 2, RequestVote step 2, and section 5.4.1")
-        .asks("What happens to {p}'s vote when a new term begins, and which logs are good enough?")
+        .asks(
+            "What happens to {p}'s vote when a new term begins, and when is a candidate's log up-to-date?")
         .sends(VoteArgs.class, votes::votes)
         .receives(EntriesArgs.class, (now, args) -> votes.refusals.remove(now.node()))
         .restarts(now -> votes.refusals.remove(now.node()))
@@ -112,7 +113,8 @@ final class RefusedVotes {
                 .step("{p} asks for a vote: its log %s", words(end))
                 .label(end.index() == 0 ? "has no entry" : "has " + end));
 
-        now.cause("{p} rejects, although it hasn't voted in this term, and has seen no later entry")
+        now.cause(
+                "{p} denies its vote, although it hasn't voted in this term, and has seen no later entry")
             .label("rejects a good candidate")
             .decidedAt(".lastLogIndex()", ".lastLogTerm()")
             .asks("What makes {p} deny a vote, and how does it compare the two logs?")
@@ -130,9 +132,9 @@ final class RefusedVotes {
           terms.keySet().stream().filter(term -> term > old.term()).findFirst().orElse(vote.term());
       proof.add(
           requireNonNull(terms.get(first))
-              .cause("Term %d begins, so {p}'s vote is free, but it rejects {other}", first)
+              .cause("Term %d begins, so {p} may vote again, but it rejects {other}", first)
               .label("rejects with a free vote"));
-      now.step("{p} still rejects in term %d", vote.term())
+      now.step("{p} still denies its vote in term %d", vote.term())
           .label("rejects again")
           .asks("What happens to {p}'s vote when a new term begins?")
           .breaks(

@@ -74,7 +74,7 @@ final class SameNumber {
         .label("takes a new opId")
         .at("new WriteArgs")
         .breaks(
-            "%s asked for \"%s\" again with a new opId: first %d, then %d. So the write was executed twice."
+            "%s retried the write of \"%s\" with a new opId: first %d, then %d. So the write was executed twice."
                 .formatted(
                     again.node(),
                     its.first().write().word(),
@@ -83,7 +83,7 @@ final class SameNumber {
             its.first()
                 .since()
                 .step(
-                    "{p} asks for \"%s\" with opId %d",
+                    "{p} sends the write of \"%s\" with opId %d",
                     its.first().write().word(), its.first().write().opId()),
             shows
                 .step("The opIds differ, so {p} executes the write twice")

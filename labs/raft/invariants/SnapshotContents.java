@@ -91,7 +91,7 @@ final class SnapshotContents {
   }
 
   private static Taken got(Moment now, SnapshotArgs args) {
-    String how = "got %s's snapshot up to entry %d";
+    String how = "received %s's snapshot up to entry %d";
     return new Taken(
         args.snapshot(), how.formatted(now.other(), args.snapshot().lastIncludedIndex()), now);
   }
@@ -133,15 +133,17 @@ final class SnapshotContents {
     if (!knows(now, index) || before.stream().anyMatch(its -> its.snapshot().equals(snapshot))) {
       return;
     }
-    String made = "%s made a snapshot up to entry %d ".formatted(now.node(), index);
+    String made = "%s created a snapshot up to entry %d ".formatted(now.node(), index);
     Place last = states.get(index).place();
     if (snapshot.lastIncludedTerm() != last.term()) {
-      now.cause("{p} gives its snapshot up to that entry the term %d", snapshot.lastIncludedTerm())
+      now.cause(
+              "{p} creates a snapshot up to that entry, with the term %d",
+              snapshot.lastIncludedTerm())
           .label("snapshot of term %d", snapshot.lastIncludedTerm())
           .at("new Snapshot")
           .breaks(
               made
-                  + "with the term %d, and that entry has the term %d."
+                  + "with the term %d, but that entry has the term %d."
                       .formatted(snapshot.lastIncludedTerm(), last.term()),
               logs.evidence(last.term(), index).stream()
                   .limit(1)
@@ -153,15 +155,15 @@ final class SnapshotContents {
     if (wrong.isEmpty()) {
       taken.remove(now.node());
     } else if (before.isEmpty()) {
-      now.cause("{p} makes a snapshot %s", wrong.get())
+      now.cause("{p} creates a snapshot %s", wrong.get())
           .at("new Snapshot")
           .breaksByItself(made + wrong.get() + ".");
     } else {
       // Its state was right until then, so that is where to look.
       Taken since = before.get(before.size() - 1);
-      now.step("{p} made one up to entry %d %s", index, wrong.get())
+      now.step("{p} created a snapshot up to entry %d %s", index, wrong.get())
           .breaks(
-              "%s made a wrong snapshot: it %s, and then made one up to entry %d %s."
+              "%s created a wrong snapshot: it %s, and then created a snapshot up to entry %d %s."
                   .formatted(now.node(), since.how(), index, wrong.get()),
               since.since().step("{p} %s", since.how()));
     }
@@ -185,7 +187,7 @@ final class SnapshotContents {
     if (other > 0) {
       return Optional.of("that holds the state after entry " + other);
     } else if (saved.startsWith(OF_MACHINE)) {
-      return Optional.of("whose state doesn't include each of their commands once");
+      return Optional.of("whose state doesn't include each command up to that entry exactly once");
     } else if (onMachine) {
       return Optional.of("whose state isn't what machine.save() returns");
     }
@@ -247,7 +249,7 @@ final class SnapshotContents {
     Map<Integer, Integer> asked = new HashMap<>(); // by client: its latest operation
     return Law.of(
             "snapshot-restored",
-            "A server continues from its snapshot, after a crash and after it installs a leader's.")
+            "A server restores its state from the snapshot after a restart, and after it installs a leader's snapshot.")
         .from("Raft, figure 13, InstallSnapshot step 8")
         .asks("Which of {p}'s fields does the snapshot cover, and which line sets them?")
         .sends(
@@ -284,11 +286,12 @@ final class SnapshotContents {
                                   && !reply.text().equals(done.text()))) {
                 now.step("{other} retried, and {p} returned a different result")
                     .breaks(
-                        "{p}'s reply to a retry contradicts its snapshot: %s %s, in which %s's %s is done, and then didn't return the result that the snapshot has for it."
+                        "{p}'s reply to a retry contradicts its snapshot: %s %s, which records %s's %s as executed, and then didn't return the recorded result."
                             .formatted(now.node(), its.how(), now.other(), quoted(write.word(), 0)),
                         its.since()
                             .cause(
-                                "{p} %s, in which %s is done", its.how(), quoted(write.word(), 0))
+                                "{p} %s, which records %s as executed",
+                                its.how(), quoted(write.word(), 0))
                             .label("has the result")
                             .at(".answered()"));
               } else if (!saved.startsWith(OF_MACHINE)

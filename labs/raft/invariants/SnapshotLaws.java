@@ -34,7 +34,7 @@ final class SnapshotLaws {
   private static final long TO_SYNC_MILLIS = 100;
 
   private static final String DELETED =
-      "%s deleted its whole log for a snapshot up to entry %d, although it acknowledged the entries up to %d.";
+      "%s discarded its whole log for a snapshot up to entry %d, although it acknowledged the entries up to %d.";
 
   private SnapshotLaws() {}
 
@@ -77,11 +77,11 @@ final class SnapshotLaws {
           Place end = last.index() == 0 ? last : logs.lastCommitted(now);
           if (last.index() > end.index()) {
             now.cause(
-                    "{p} makes a snapshot up to entry %d, but entry %d is not committed",
+                    "{p} creates a snapshot up to entry %d, but entry %d is not committed",
                     last.index(), end.index() + 1)
                 .at("new Snapshot")
                 .breaks(
-                    "%s made a snapshot up to entry %d, although %s."
+                    "%s created a snapshot up to entry %d, although %s."
                         .formatted(
                             now.node(),
                             last.index(),
@@ -93,7 +93,7 @@ final class SnapshotLaws {
         };
     return Law.of("snapshot-committed", "A snapshot covers committed entries only.")
         .from("Raft, section 7")
-        .asks("Up to which entry has {p} applied its log when it makes the snapshot?")
+        .asks("Up to which entry has {p} applied its log when it creates the snapshot?")
         .receives(SnapshotArgs.class, (now, args) -> logs.gotAllUpTo(now, last(args.snapshot())))
         .writes(Snapshot.class, judge)
         .sends(SnapshotArgs.class, (now, args) -> judge.judge(now, args.snapshot()));
@@ -125,7 +125,7 @@ final class SnapshotLaws {
     return follows(
         Law.of("newer-snapshot", "A server never replaces its snapshot by an older one.")
             .from("Raft, figure 13, InstallSnapshot step 5")
-            .asks("What does {p} compare before it takes a snapshot, or keeps one?")
+            .asks("What does {p} compare before it installs a snapshot, or writes one to its disk?")
             .receives(
                 SnapshotArgs.class,
                 (now, args) -> arrived.put(List.of(now.node(), last(args.snapshot())), now))
@@ -142,14 +142,14 @@ final class SnapshotLaws {
                           .formatted(its.last().index());
                   Moment late = arrived.get(List.of(now.node(), last(snapshot)));
                   if (late != null && late.follows(its.since())) {
-                    text += "and took a late one up to %d instead.";
-                    now.cause(
-                            "{p} gets a late snapshot up to entry %d, and takes it instead", index)
+                    text += "and replaced it with a stale snapshot up to %d.";
+                    now.cause("{p} gets a stale snapshot up to entry %d, and installs it", index)
                         .label("goes back to entry %d", index)
                         .at(".lastIncludedIndex()")
                         .breaks(text.formatted(index), its.step(), late);
                   } else {
-                    now.breaks(text + "and {p} wrote one up to entry " + index + ".", its.since());
+                    now.breaks(
+                        text + "and then wrote a snapshot up to entry " + index + ".", its.since());
                   }
                 }),
         kept);
@@ -163,7 +163,8 @@ final class SnapshotLaws {
                 "The entries in a snapshot still count as entries of the log, with their indexes"
                     + " and terms.")
             .from("Raft, section 7 and figure 12")
-            .asks("Where does {p} look for an entry's index and term once it has dropped it?")
+            .asks(
+                "Where does {p} look for an entry's index and term after it has discarded that entry?")
             .answers(
                 EntriesArgs.class,
                 (now, args, reply) -> {
@@ -195,11 +196,11 @@ final class SnapshotLaws {
                       && its.last().term() < vote.term()
                       && (end.index() < its.last().index() || end.term() < its.last().term())
                       && now.time().minus(its.since().time()).toMillis() > TO_SYNC_MILLIS) {
-                    now.cause("{p} tells the voters that its log ends with %s", end)
+                    now.cause("{p}'s RequestVote says that its log ends with %s", end)
                         .label("claims %s", end)
                         .at("new VoteArgs")
                         .breaks(
-                            "%s told the voters that its log ends with %s, although its snapshot ends with %s."
+                            "%s's RequestVote says that its log ends with %s, although its snapshot ends with %s."
                                 .formatted(now.node(), end, its.last()),
                             its.step());
                   }
@@ -213,11 +214,11 @@ final class SnapshotLaws {
                       && args.term() >= its.last().term()
                       && args.prevLogTerm() != its.last().term()) {
                     now.cause(
-                            "{p} gives entry %d the term %d",
+                            "{p} says that entry %d has the term %d",
                             args.prevLogIndex(), args.prevLogTerm())
                         .at("new EntriesArgs")
                         .breaks(
-                            "%s gave entry %d the term %d, although its snapshot ends with %s."
+                            "%s said that entry %d has the term %d, although its snapshot ends with %s."
                                 .formatted(
                                     now.node(),
                                     args.prevLogIndex(),
@@ -241,10 +242,10 @@ final class SnapshotLaws {
               if (reply.term() == args.term()
                   && !logs.gotAsEntry(now.node(), last)
                   && onDisk(now).lastIncludedIndex() < last.index()) {
-                now.step("{p} acknowledges it, but its disk doesn't have that snapshot")
+                now.step("{p} acknowledges the snapshot, but its disk doesn't hold it")
                     .label("saves nothing")
                     .breaksByItself(
-                        "%s confirmed %s's snapshot up to entry %d, and its disk has no such Snapshot."
+                        "%s acknowledged %s's snapshot up to entry %d, but its disk doesn't hold that Snapshot."
                             .formatted(now.node(), now.other(), last.index()));
               }
             });
@@ -270,7 +271,7 @@ final class SnapshotLaws {
               && now.onDisk(Entry.class).isEmpty()
               && !conflicts(logs, its, last(onDisk(now)))) {
             now.cause(
-                    "{p} keeps a snapshot up to entry %d, and deletes entry %d, too",
+                    "{p} saves a snapshot up to entry %d, and deletes entry %d, too",
                     snapshot.lastIncludedIndex(), its.last().index())
                 .label("deletes its whole log")
                 .at(".clear()")
@@ -283,9 +284,10 @@ final class SnapshotLaws {
         };
     return Law.of(
             "snapshot-keeps-rest",
-            "A server that has a snapshot's last entry keeps the entries that follow it.")
+            "A server whose log contains a snapshot's last entry keeps the entries after that entry.")
         .from("Raft, section 7, and figure 13, InstallSnapshot step 6")
-        .asks("Which entries does the snapshot cover, and who counts on the later ones?")
+        .asks(
+            "Which entries does the snapshot cover, and has {p} acknowledged any later entries to a leader?")
         .answers(
             EntriesArgs.class,
             (now, args, reply) -> {
@@ -307,7 +309,7 @@ final class SnapshotLaws {
                     && now.onDisk(Entry.class).isEmpty()) {
                   write
                       .cause(
-                          "{p} keeps a snapshot up to entry %d, and deletes entry %d, too",
+                          "{p} saves a snapshot up to entry %d, and deletes entry %d, too",
                           last, end)
                       .label("deletes its whole log")
                       .at(".clear()")

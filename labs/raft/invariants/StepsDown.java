@@ -27,7 +27,8 @@ final class StepsDown {
 
   static Law law() {
     StepsDown all = new StepsDown();
-    return Law.of("steps-down", "A candidate or a leader stops when a later term begins.")
+    return Law.of(
+            "steps-down", "A candidate or a leader becomes a follower when it sees a higher term.")
         .from("Raft, figure 2, Rules for All Servers")
         .asks("What does {p} compare after each wait, before it sends the next message?")
         .receives(VoteArgs.class, (now, vote) -> all.of(now).learned.putIfAbsent(vote.term(), now))
@@ -72,9 +73,9 @@ final class StepsDown {
       // Its list of servers goes on where the election of the earlier term had stopped.
       now.step("{p} asks {other} for its vote in that term")
           .breaks(
-              "%s asked %s for its vote in term %d, although it already supported %s in that term. Its own election had begun in term %d."
+              "%s asked %s for its vote in term %d, although it had already accepted %s as candidate or leader in that term. Its own election had begun in term %d."
                   .formatted(now.node(), now.other(), term, agreed.other(), own.stood),
-              agreed.step("{p} supports {other} in term %d", term));
+              agreed.step("{p} accepts {other} as candidate or leader in term %d", term));
     } else if (term > own.stood) {
       own.stood = term;
       own.asked.clear();
@@ -92,7 +93,7 @@ final class StepsDown {
           .asks(
               "What happens to a leader that hears of a later term, and does {p} check that before each message?")
           .breaks(
-              "%s kept leading when its term %d was over: it sent as the leader of term %d, of which it had only heard from %s."
+              "%s kept leading when its term %d was over: it sent as the leader of term %d, a term that it had only learned from %s."
                   .formatted(now.node(), own.led, term, since.other()),
               since
                   .step("{p}, the leader of term %d, hears of term %d from {other}", own.led, term)

@@ -60,11 +60,11 @@ final class WaitingWords {
             .at("new Entry");
     latest
         .sent()
-        .step("{p} sends it %d ms later, and the client waits all that time", waited)
+        .step("{p} sends the entry %d ms later, and the client waits all that time", waited)
         .label("sends it %d ms later", waited)
         .asks("What does {p} wait for before it sends a new entry to the other servers?")
         .breaks(
-            "{p} is too slow with new entries: it kept \"%s\" for %d ms before it sent it, and was as slow with %d entries before."
+            "{p} is too slow with new entries: it held \"%s\" for %d ms before sending it, and was also slow with the previous %d entries."
                 .formatted(latest.word(), waited, inARow - 1),
             keeps);
   }

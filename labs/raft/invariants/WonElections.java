@@ -45,9 +45,9 @@ final class WonElections {
 
   /** Votes are counted by address, so a server must not stand under another name. */
   static Law ownAddress() {
-    return Law.of("own-address", "A candidate and a leader give their own address.")
+    return Law.of("own-address", "A server sends its own address as candidateId and leaderId.")
         .from("Raft handout §1")
-        .asks("What does the list of servers hold, and which part of it is {p}'s own?")
+        .asks("What does the list of servers hold, and which element is {p}'s own address?")
         .sends(VoteArgs.class, (now, vote) -> named(now, "candidateId", vote.candidateId()))
         .sendsNew(EntriesArgs.class, (now, args) -> named(now, "leaderId", args.leaderId()));
   }
@@ -55,7 +55,7 @@ final class WonElections {
   private static void named(Moment now, String part, String id) {
     if (!id.equals(now.node())) {
       now.breaksByItself(
-          "%s gave \"%s\" as its %s: its address is \"%s\", and votes are for addresses."
+          "%s sent \"%s\" as its %s: that field must hold its address, \"%s\"."
               .formatted(now.node(), id, part, now.node()));
     }
   }
@@ -64,10 +64,10 @@ final class WonElections {
     WonElections all = new WonElections();
     return Law.of(
             "leads-on",
-            "A candidate with the votes of a majority sends heartbeats immediately, and as long"
-                + " as it knows of no later term.")
+            "A candidate with the votes of a majority sends heartbeats immediately, and continues until it sees a higher term.")
         .from("Raft, figure 2, Leaders bullet 1")
-        .asks("Does {p} become leader on reaching a majority? Can a message of its own depose it?")
+        .asks(
+            "Does {p} become leader on reaching a majority? Does it step down when it receives its own message?")
         .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term()))
         .receives(EntriesArgs.class, (now, args) -> all.learns(now, args.term()))
         .receivesAnswer(

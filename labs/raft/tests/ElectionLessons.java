@@ -52,7 +52,9 @@ class ElectionLessons {
     int term = term(raft);
     cutOff(raft, "", old, (old + 1) % 4);
     raft.run(seconds(5));
-    raft.expect(term(raft) == term, "two of four servers are no majority, but one of them leads");
+    raft.expect(
+        term(raft) == term,
+        "a leader was elected in a partition with two of four servers, which is not a majority");
     raft.heal();
     leaderAfter(term, raft);
   }

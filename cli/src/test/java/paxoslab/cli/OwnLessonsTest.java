@@ -146,7 +146,7 @@ class OwnLessonsTest {
 
     assertThat(lab.run("test", "--only", "X01", "--solution", peer)).isEqualTo(1);
     assertThat(lab.out().replaceAll("\\s+", " "))
-        .contains("nobody's messages reached a majority while the test waited")
+        .contains("no node's messages reached a majority while the test waited")
         .doesNotContain("livelock");
   }
 

@@ -247,7 +247,7 @@ public final class EventText {
       case LOSS -> "is lost";
       case PARTITION -> inReport ? "is lost to the partition" : "is cut off";
       case DEAD -> "reaches a dead " + (StoreChecks.isFor(index.header) ? "server" : "peer");
-      case LATE -> "comes too late";
+      case LATE -> inReport ? "arrives after the call ended" : "comes too late";
     };
   }
 
@@ -280,7 +280,8 @@ public final class EventText {
   /** The answer to it: {@code CHOSEN "a"}. */
   String answer(Result r) {
     if (r.isStores()) {
-      return r.value() == null ? "is complete" : "returns " + values.apply(r.value());
+      String withoutValue = inReport ? "returns" : "is complete";
+      return r.value() == null ? withoutValue : "returns " + values.apply(r.value());
     } else if (!r.op().equals("status")) {
       return String.valueOf(r.number());
     }

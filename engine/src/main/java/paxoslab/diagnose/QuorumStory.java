@@ -111,7 +111,7 @@ record QuorumStory(EventText words, int majority) {
     String accepted =
         "; %s accepted by %s".formatted(Brief.of(round.value()), names(votes.accepted.keySet()));
     // A proposer that calls its own handler leaves no trace of what it answered.
-    String own = "; what " + proposer + " replied to itself is unknown";
+    String own = "; " + proposer + "'s reply to itself is unknown";
     return promised + (votes.accepted.isEmpty() ? "" : accepted) + (round.asksItself() ? "" : own);
   }
 

@@ -104,9 +104,10 @@ public record Step(int id, String who, String what, String outcome, String line,
   private static Optional<String> ofPaxos(Reply reply, Send send) {
     Record msg = reply.msg();
     if (msg instanceof PrepareReply p && p.ok() && p.na() >= 0) {
+      String value = p.va() == null ? "without a value" : "with " + Brief.of((Value) p.va());
       return Optional.of(
-          "promised %d, reports (%d, %s)"
-              .formatted(Messages.ballot(send.msg()), p.na(), Brief.of((Value) p.va())));
+          "promised %d, reports ballot %d %s"
+              .formatted(Messages.ballot(send.msg()), p.na(), value));
     } else if (msg instanceof SeqReply done) {
       return Optional.of(done.ok() ? "acknowledged" : "rejected");
     } else if (msg instanceof ChooseReply choose && choose.ok()) {

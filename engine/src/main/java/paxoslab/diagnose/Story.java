@@ -104,7 +104,7 @@ final class Story {
     }
     String fate =
         became(reply, Drop.class)
-            .map(drop -> drop.why() == Why.LATE ? "too late" : "lost")
+            .map(drop -> drop.why() == Why.LATE ? "arrived after the call ended" : "lost")
             .orElse("in flight");
     return step.saying("%s (reply %s)".formatted(step.outcome(), fate));
   }

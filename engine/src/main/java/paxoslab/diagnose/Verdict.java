@@ -64,7 +64,8 @@ public final class Verdict {
           Map.entry(Cause.CHOOSE_UNSENT.id(), "{p} didn't send the decision to every peer"),
           Map.entry(Cause.CHOOSE_BLOCKED.id(), "{p} didn't send the decision to every peer"),
           Map.entry(Cause.CHOOSE_LOST.id(), "A peer still lacks the decision that {p} sent"),
-          Map.entry(Cause.OPERATION_REPEATED.id(), "{p} proposed again what was chosen already"),
+          Map.entry(
+              Cause.OPERATION_REPEATED.id(), "{p} proposed an already chosen operation again"),
           Map.entry(Cause.UNANSWERED.id(), "{p} doesn't reply to an operation that was chosen"),
           Map.entry(Cause.ANSWERED_RETRY.id(), "{p} says RETRY to an operation that was chosen"),
           Map.entry(Cause.WRITE_LOST.id(), "{p}'s reply lacks a write that had been chosen"),
@@ -83,10 +84,10 @@ public final class Verdict {
           Map.entry(Cause.RENUMBERED.id(), "{p} retried an operation with a new id"),
           Map.entry(Cause.DONE_UNSAVED.id(), "{p} needs an instance that is forgotten"),
           Map.entry(Cause.DONE_UNCALLED.id(), "{p} hasn't called done for a decided instance"),
-          Map.entry(Cause.DONE_UNSENT.id(), "{p} doesn't report its done to every peer"),
-          Map.entry(Cause.DONE_BLOCKED.id(), "{p} doesn't report its done to every peer"),
-          Map.entry(Cause.DONE_LOST.id(), "{p}'s done didn't reach every peer"),
-          Map.entry(Cause.DONE_TOLD_ONCE.id(), "{p} doesn't resend a done that didn't arrive"),
+          Map.entry(Cause.DONE_UNSENT.id(), "{p} doesn't send its done number to every peer"),
+          Map.entry(Cause.DONE_BLOCKED.id(), "{p} doesn't send its done number to every peer"),
+          Map.entry(Cause.DONE_LOST.id(), "{p}'s done number didn't reach every peer"),
+          Map.entry(Cause.DONE_TOLD_ONCE.id(), "{p} doesn't resend a lost done number"),
           Map.entry(Cause.MACHINE_UNFIT.id(), "{p}'s state machine can't restore what it saves"),
           Map.entry(Cause.DUEL.id(), "Proposers keep preempting each other (a livelock)"),
           Map.entry(Cause.TOO_FEW_ASKED.id(), "{p} asks fewer peers than a majority"),
@@ -99,7 +100,7 @@ public final class Verdict {
           Map.entry(Cause.ROUNDS_ALIKE.id(), "{p}'s rounds keep failing"),
           Map.entry(Cause.VOTE_SWAYED.id(), "{p} rejected a ballot without a reason"),
           Map.entry(
-              Cause.DONE_OVERWRITTEN.id(), "{p}'s min() didn't rise after an older done arrived"));
+              Cause.DONE_OVERWRITTEN.id(), "{p}'s min() didn't rise after a stale done number"));
 
   /**
    * Where the finding's own sentence is too long: what the rule's title would say the other way.
@@ -114,13 +115,13 @@ public final class Verdict {
           Map.entry("min-monotone", "{p}'s min() fell"),
           Map.entry("min-progress", "min() didn't rise"),
           Map.entry("max-law", "{p}'s max() was wrong"),
-          Map.entry("forgotten-stays", "{p} brought a forgotten instance back"),
+          Map.entry("forgotten-stays", "{p} used a forgotten instance again"),
           Map.entry("sends-forgotten", "{p} sent a message about a forgotten instance"),
           Map.entry("values-released", "{p} still holds a value that it should have released"),
           Map.entry("unsendable-value", "{p} sent a value of an unsupported type"),
           Map.entry("exception-escaped", "An exception escaped at {p}"),
           Map.entry("start-returns", "{p}'s start waited"),
-          Map.entry("status-local", "{p}'s status asked others, or waited"),
+          Map.entry("status-local", "{p}'s status sent a message, or waited"),
           Map.entry("handler-deadlock", "A handler of {p} never returns"),
           Map.entry("lock-held-while-waiting", "{p} held a lock while it waited"),
           Map.entry("wait-refused", "{p} waited where code may not wait"),
@@ -129,7 +130,7 @@ public final class Verdict {
           Map.entry("deep-recursion", "{p}'s calls nested too deeply"),
           Map.entry("run-limits", "The run became too large"),
           Map.entry("message-frozen", "{p} changed a message that it had sent"),
-          Map.entry("deterministic", "The same seed gave another run"),
+          Map.entry("deterministic", "The same seed gave a different run"),
           Map.entry("solo-replay", "{p} depends on more than its input"),
           Map.entry("peer-process", "{p}'s process didn't respond"),
           Map.entry("kv-answered", "A client didn't wait for DONE"),

@@ -186,7 +186,7 @@ public abstract class AnswerChecks {
             .toList();
     return repeated
         .extended(
-            "%s Before the %s that shows it, %s."
+            "%s Before the %s that reveals the duplicate, %s."
                 .formatted(repeated.text(), misfit.call().op(), did),
             new Step(other.result().id(), did))
         .shownBy(evidence, repeated.where());

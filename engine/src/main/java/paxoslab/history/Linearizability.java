@@ -106,7 +106,7 @@ public final class Linearizability {
     return crowdedAt == null
         ? String.format(
             Locale.ROOT,
-            "more than %,d configurations would have to be looked at",
+            "more than %,d configurations would have to be searched",
             limits.configurations())
         : "more than %d of its operations are concurrent, first at %s"
             .formatted(limits.concurrent(), VirtualTime.exact(crowdedAt));

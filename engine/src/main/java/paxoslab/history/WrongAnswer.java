@@ -81,7 +81,7 @@ final class WrongAnswer {
   private String reason() {
     if (!others.stream().allMatch(this::isOnItsKey)) {
       return "no order of the operations on all keys gives that value, although each key by itself"
-          + " has one";
+                 + " is linearizable";
     } else if (shows && others.isEmpty()) {
       return unwritten();
     }
@@ -115,7 +115,7 @@ final class WrongAnswer {
   /** Names the missing text, which is hard to see in a long result. */
   private String fromIt(Call write) {
     boolean hidden = shows && !write.isReset() && !OperationText.isWhole(read());
-    return hidden ? " and is missing from it" : "";
+    return hidden ? " and is missing from that result" : "";
   }
 
   private String acknowledged(Call write) {
@@ -157,7 +157,7 @@ final class WrongAnswer {
         .findFirst()
         .map(
             write ->
-                "c%d called %s only after that"
+                "c%d called %s only after that result"
                     .formatted(write.operation().client(), OperationText.call(write.operation())));
   }
 
@@ -170,7 +170,9 @@ final class WrongAnswer {
         .map(
             last ->
                 had(last)
-                    + (last.precedes(misfit) ? "" : ", and no order of the operations gives both"));
+                    + (last.precedes(misfit)
+                        ? ""
+                        : ", and no order of the operations gives both results"));
   }
 
   /** The answer would be right if a write had taken effect once more. */
@@ -240,9 +242,8 @@ final class WrongAnswer {
     }
     int explained = explained();
     return explained == 0
-        ? "nobody had written that to " + misfit.key()
-        : "the writes explain no more of it than "
-            + OperationText.value(read().substring(0, explained));
+        ? "no client had written that value to " + misfit.key()
+        : "the writes account only for " + OperationText.value(read().substring(0, explained));
   }
 
   private boolean fitsWith(List<Call> later) {

@@ -12,10 +12,10 @@ import paxoslab.rules.RuleEntry;
  */
 public final class StuckTaskException extends RuntimeException {
   private static final String RUNS_ON =
-      "code runs on and on, or blocks for real, and never waits in virtual time";
+      "code runs endlessly, or blocks its thread, and never waits in virtual time";
   private static final String HOLDS_LOCK =
       "a task waits inside a method of the JDK that holds a lock, such as computeIfAbsent, and"
-          + " blocks another task for real; wait before or after that call";
+          + " blocks another task's thread; wait before or after that call";
 
   private final transient Host host;
   private final transient Effect.Fault why;

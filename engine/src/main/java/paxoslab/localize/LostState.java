@@ -324,21 +324,25 @@ final class LostState {
     String text = "It lost that state %s (event %d).".formatted(when, event);
     String step = "%s lost that state %s".formatted(name, when);
     if (cause == Cause.STATE_EXPIRED) {
-      String kept = " honoured that for only %s".formatted(VirtualTime.of(loss.kept()));
+      String kept = " kept that state for only %s".formatted(VirtualTime.of(loss.kept()));
       text = "It" + kept + ".";
       step = name + kept;
     } else if (cause == Cause.STATE_UNSTORED && storedAcceptance(loss)) {
       step =
-          "Accepting a ballot is also a promise for it, and %s had not stored that promise"
+          "Accepting a ballot also promises that ballot, and %s had not stored that promise"
               .formatted(name);
       text = "%s (event %d).".formatted(step, event);
     } else if (cause == Cause.STATE_UNSTORED) {
-      text = "It had replied without storing that (event %d).".formatted(event);
-      step = name + " had replied without storing that";
+      text = "It had replied without storing that state (event %d).".formatted(event);
+      step = name + " had replied without storing that state";
     } else if (isRefusal()) {
       cause = Cause.REFUSES_SINCE;
-      text = "It would have rejected that request since event %d, %s.".formatted(event, when);
-      step = "%s would have rejected that request since this step, %s".formatted(name, when);
+      text =
+          "It would have rejected that request at any time after event %d, %s."
+              .formatted(event, when);
+      step =
+          "%s would have rejected that request at any time after this step, %s"
+              .formatted(name, when);
     }
     // The promise that binds the peer, its loss, and the wrong answer: nothing in between matters.
     List<Integer> marks =

@@ -113,7 +113,7 @@ record MisappliedOperation(
     String text =
         wrong.isRepeated()
             ? " %s applied %s again in instance %d, at %s."
-            : " %s left out %s, which instance %d had chosen, at %s.";
+            : " %s didn't apply %s, which instance %d had chosen, at %s.";
     return told(
         finding,
         place,
@@ -196,7 +196,8 @@ record MisappliedOperation(
   /** The servers agreed on another write: the line at which one handles the request is to blame. */
   private Optional<Finding> putInstead(Finding finding) {
     String text =
-        "Asked for %s, %s proposed to put the whole value, which overwrote other appends. Then %s";
+        "To execute %s, %s proposed a put of the whole value, which overwrote other appends. Then"
+            + " %s";
     return Optional.ofNullable(StoreChecks.answer(wrong.operation()))
         .filter(reply -> reply.at() != null)
         .map(
@@ -251,7 +252,7 @@ record MisappliedOperation(
                     told(
                         finding,
                         read.at(),
-                        " %s went on to instance %d at %s, without the decision of instance %d."
+                        " %s continued with instance %d at %s, without the decision of instance %d."
                             .formatted(name(), read.seq(), read.at(), wrong.seq()),
                         Cause.INSTANCE_SKIPPED));
   }

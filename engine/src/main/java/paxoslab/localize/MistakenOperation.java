@@ -114,7 +114,7 @@ final class MistakenOperation {
     String server = run.index.name(answer.from());
     String headline =
         reused
-            ? "%s gave %s and %s the same number"
+            ? "%s gave %s and %s the same opId"
                 .formatted(
                     run.index.name(request.from()),
                     StoreText.request(other.msg()),
@@ -122,7 +122,7 @@ final class MistakenOperation {
             : "%s mistook %s for %s".formatted(server, asked(request), asked(other));
     String how =
         reused
-            ? "and %s took them for one operation".formatted(server)
+            ? "and %s treated them as one operation".formatted(server)
             : "which it had answered before";
     String text = "%s, %s. Then %s".formatted(headline, how, run.finding.text());
     return run.finding
@@ -130,7 +130,8 @@ final class MistakenOperation {
             text,
             new Step(before.id(), "%s answered %s".formatted(server, asked(other))),
             new Step(
-                answer.id(), "%s took %s for that operation".formatted(server, asked(request))))
+                answer.id(),
+                "%s treated %s as a duplicate of that operation".formatted(server, asked(request))))
         .headed(headline)
         .at(run.finding.at(), reused ? request.from() : answer.from())
         .because((reused ? Cause.NUMBER_REUSED : Cause.TAKEN_FOR_ANOTHER).id())

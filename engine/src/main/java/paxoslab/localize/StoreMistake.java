@@ -176,8 +176,8 @@ final class StoreMistake {
             .toList();
     if (alike.size() > 1) {
       String text =
-          "%s gave the number %s to %d operations, and %s took %s for one that it had answered"
-              + " before. Then %s";
+          "%s gave the opId %s to %d operations, and %s treated %s as a duplicate of an earlier"
+              + " one. Then %s";
       text =
           text.formatted(
               client,
@@ -193,7 +193,7 @@ final class StoreMistake {
         .map(
             at ->
                 told(
-                    "%s replied DONE to %s: no instance has chosen it. Then %s"
+                    "%s replied DONE to %s, although no instance has chosen it. Then %s"
                         .formatted(server, operation, finding.symptom()),
                     done,
                     Cause.WRITE_LEFT_OUT,

@@ -134,7 +134,7 @@ final class VoteOnceDecided {
           new Experiment(
               List.of(new PrepareArgs(seq, n), new AcceptArgs(seq, n, value)),
               new Question(new PrepareArgs(seq, n + 1), hides),
-              "leaves out of its promises what it accepts"));
+              "omits its accepted proposal from its promises"));
     } else if (rule.equals(Rules.PROMISE_KEPT.id()) || rule.equals(Rules.PROMISE_RISES.id())) {
       return Optional.of(
           new Experiment(

@@ -51,7 +51,8 @@ final class WithheldProposal {
 
   private Finding withheld(int seq, String line) {
     String idle = run.finding.summary().withoutAsides(run.finding.text());
-    String text = "%s; it looks for the decision of instance %d, but has proposed nothing there";
+    String text =
+        "%s; it polls the status of instance %d, but has proposed nothing in that instance";
     return run.finding.saying(text.formatted(idle, seq)).shownBy(run.finding.evidence(), line);
   }
 

@@ -167,8 +167,8 @@ final class WrongCondition {
     String acceptor = index.name(index.request(heard).orElseThrow().to());
     String text =
         heard instanceof TraceEvent.Timeout
-            ? "%s It counted %s, which had not replied (event %d)."
-            : "%s It counted %s, which had rejected (event %d).";
+            ? "%s It counted an ok from %s, which had not replied (event %d)."
+            : "%s It counted an ok from %s, which had rejected the request (event %d).";
     // The replay refutes the suspicion that a yes to another request was counted.
     String wrong =
         Cause.MISCOUNTED.id().equals(finding.cause()) ? finding.symptom() : finding.text();

@@ -93,7 +93,7 @@ record AdviceList(Palette palette, Hints hints) {
     out.append(palette.faint("    " + LineWrap.at(4, first.rule() + lessons))).append('\n');
     // A law: no correct peer breaks it.
     if (rule.isPresent() && rule.get().severity() != Severity.ADVICE) {
-      out.append("    It costs points only in the tests that are about it.\n");
+      out.append("    It costs points only in the tests that check this behaviour.\n");
     }
   }
 }

@@ -13,47 +13,54 @@ public enum Cause {
   // Why a proposer or a learner is wrong about a value; rules of the proposer and of the learner.
   COUNTED_TWICE("How does {p} know which acceptors have replied ok, if one of them replies twice?"),
   HALF_COUNTED("How does {p} compute a majority of {all}, and does it count its own vote once?"),
-  TAKEN_FOR_CHOSEN("{p} has just accepted a value itself: who else has to, before it is chosen?"),
+  TAKEN_FOR_CHOSEN(
+      "{p} has just accepted a value itself. How many acceptors must accept it before it is"
+          + " chosen?"),
   MISCOUNTED("How does {p} know to which request a reply belongs, before it counts it?"),
   NO_COUNTED("When {p} counts replies, how does it tell an ok from a rejection or a timeout?"),
-  LATE_PROMISE("What may a promise still change at {p} once the accept is sent?"),
+  LATE_PROMISE(
+      "May a promise that arrives after {p} has sent accept still change the proposed value?"),
   PHASE_SKIPPED("When does {p} send an accept without a prepare before it?"),
   ANOTHER_PREPARED(
       "Which ballot did the acceptors promise {p}, and which one does its accept carry?"),
   SHARED_PROPOSAL(
-      "Which variables do two rounds of {p} share while both are in progress, perhaps in two tasks?"),
+      "Which variables do two rounds of {p} share while both are in progress, perhaps in two"
+          + " tasks?"),
   LEFT_OVER(
-      "What is left in {p}'s variables from the round before, and which of them must each round"
-          + " set again?"),
+      "Which of {p}'s variables keep values from the previous round, and which must each round"
+          + " reset?"),
   DECISION_OVERWRITTEN(
-      "Which variable holds the decision at {p}, and what may a prepare or an accept still change"
-          + " there?"),
+      "Which variable holds the decision at {p}, and can a later prepare or accept overwrite it?"),
 
   // Why an acceptor promises too much; rule promise-rises.
-  EQUAL_BALLOT("What does {p}'s comparison say if the two ballots are equal?"),
+  EQUAL_BALLOT("What does {p} do if the request's ballot equals the one that it has promised?"),
 
   // Why an answer lacks what the peer knew; rules of the acceptor and of the learner.
   STATE_LOST("What had {p} stored before {line}, and which later reply still depends on that?"),
   STATE_UNSTORED(
       "What does {p} store before its other ok replies, but not before the one at {line}?"),
   VOTE_SWAYED(
-      "What must {p} compare before it replies, and why does a decision change nothing about"
-          + " that?"),
-  STATE_EXPIRED("Which code of {p} looks at the time, and until when does a promise bind it?"),
+      "What must {p} compare before it replies, and does it still do so after it has learned the"
+          + " decision?"),
+  STATE_EXPIRED("Which code of {p} depends on the time, and may a promise ever expire?"),
   WRITTEN_LATE(
-      "What does {p} lose if it crashes right after {line}, and what must it wait for before it replies?"),
+      "What does {p} lose if it crashes right after {line}, and what must it wait for before it"
+          + " replies?"),
   UNWRITTEN(
-      "What must {p} still know after a crash? Is that on its disk before it replies, and read back when it restarts?"),
+      "What must {p} still know after a crash? Is that on its disk before it replies, and read back"
+          + " when it restarts?"),
   WRITTEN_WRONG(
-      "Does that write hold everything that {p} replied, and does {p} read all of it back when it restarts?"),
+      "Does that write hold all the state on which {p}'s reply depends, and does {p} read all of it"
+          + " back when it restarts?"),
   HALF_WRITTEN(
-      "Is {p}'s disk consistent after this write alone, or does it need the next one, too?"),
-  DELETED_EARLY("What does {p}'s disk still say if a crash comes right after this deletion?"),
+      "Is {p}'s disk consistent after this write alone, or only together with the next write?"),
+  DELETED_EARLY("What remains on {p}'s disk if it crashes right after this deletion?"),
   REFUSES_SINCE(
-      "What does {p} know since then that makes it reject, and is that about this instance?"),
+      "Which state of {p} changed at that event and makes it reject, and does that state belong to"
+          + " this instance?"),
 
   // Why no peer decides; rule decides-after-heal.
-  NO_PREPARE("What does start leave to do at {p}, and which code should do it?"),
+  NO_PREPARE("Which task of {p} should send the prepare requests after start returns?"),
   GAVE_UP("What is {p} waiting for now, and what would make it try again?"),
   MAJORITY_WAITS("How does {p} count promises, and what should it do once it has a majority?"),
   UNFINISHED_ROUND("Which replies does {p} still need, and what does it do if they never come?"),
@@ -61,61 +68,69 @@ public enum Cause {
   SHARED_BALLOT(
       "How does {p} compute its ballots, and which other peer could get the same number?"),
   DUEL("Does each proposer back off after a rejected round, for a random time that grows?"),
-  TOO_FEW_ASKED("To which peers does {p} send its requests, and how many would make a majority?"),
+  TOO_FEW_ASKED("To which peers does {p} send its requests, and how many peers make a majority?"),
   MAJORITY_UNUSED(
-      "What does {p} do when the reply arrives that completes a majority, and how long does it wait"
+      "What does {p} do with the reply that completes a majority, and how long does it wait"
           + " for that reply?"),
   REFUSAL_UNCLEAR(
-      "What does a proposer need to learn from a rejection by {p}, and where does {p} keep that?"),
+      "What does a proposer need to learn from a rejection by {p}, and where does {p} store that"
+          + " number?"),
   REFUSAL_UNHEEDED("What does {p} do with the ballot that a rejection reports?"),
   REFUSES_ITSELF(
-      "What had {p} promised when it rejected this, and what else does it look at before it replies ok?"),
+      "What had {p} promised when it rejected this request, and what else does it check before it"
+          + " replies ok?"),
   ROUNDS_ALIKE("What do these rounds have in common, and what should the next one do differently?"),
   DECISION_UNREPORTED("What else does {p} wait for once a majority has accepted?"),
   RIVAL_PROPOSERS("What should start do at {p} while a proposer already works on that instance?"),
-  PROPOSES_FORGOTTEN("When does a proposer of {p} end, if its instance is never decided there?"),
+  PROPOSES_FORGOTTEN("When does {p} stop proposing in an instance whose decision it never learns?"),
   FLOOD("Which of these messages tell their receiver anything new?"),
 
   // Why a decision does not spread; the same rule.
-  CHOOSE_UNSENT("Who sends the decision to a peer that has missed it, and who to all the others?"),
+  CHOOSE_UNSENT(
+      "Who sends the decision to a peer that has missed it, and does the proposer send it to every"
+          + " peer?"),
   CHOOSE_LOST("Who resends the decision to a peer that has missed it, and how often?"),
-  CHOOSE_BLOCKED("Why must a peer that could hear of the decision wait for one that is silent?"),
+  CHOOSE_BLOCKED("Does an unresponsive peer delay the choose messages to the other peers?"),
 
   // Why min() does not rise; rule min-progress.
   DONE_UNCALLED(
-      "Which code of {p} applies decisions and calls done, and does it also run while no client"
-          + " asks {p} for anything?"),
-  DONE_UNSENT("When does {p} send its done, and to whom?"),
+      "Which code of {p} applies decisions and calls done, and does it also run while {p} receives"
+          + " no client requests?"),
+  DONE_UNSENT("When does {p} send its done number, and to which peers?"),
   DONE_BLOCKED(
-      "Which peer does {p} send to first, and what does it do for the others while that one"
-          + " is silent?"),
-  DONE_LOST("How long does {p} wait before it sends its done again, and how long may that become?"),
+      "Which peer does {p} send to first, and does it still send to the others while that peer"
+          + " doesn't reply?"),
+  DONE_LOST(
+      "How long does {p} wait before it resends its done number, and how long can that wait"
+          + " become?"),
   DONE_TOLD_ONCE(
-      "What tells {p} that another peer has got its done, and what does it do until then?"),
-  DONE_OVERWRITTEN("Which of two messages counts at {p}: the later one, or the higher one?"),
+      "How does {p} know that another peer has received its done number, and what does it do until"
+          + " then?"),
+  DONE_OVERWRITTEN(
+      "Which of a peer's done numbers does {p} keep: the last to arrive, or the highest?"),
   DONE_UNUSED("From which numbers does {p} compute min(), and when does each of them change?"),
 
   // Why a client's answer is wrong; rule kv-linearizable.
-  ANSWERED_EARLY("What must {p} know of an instance, and of all before it, when it replies DONE?"),
+  ANSWERED_EARLY("Which instances must {p} know to be decided before it replies DONE?"),
   ANSWERS_ANOTHER(
-      "How does {p} know whose operation an instance has chosen, and which client waits for that"
-          + " one?"),
+      "How does {p} know whose operation an instance has chosen, and which client is waiting for"
+          + " that operation?"),
   ANSWER_MIXED_UP(
-      "Where does {p} keep the result of an operation until it returns it, and which other"
-          + " operation could have the same place?"),
+      "Where does {p} keep the result of an operation until it returns it, and could another"
+          + " operation overwrite it?"),
   REPEATED_READ(
       "What must {p} return for a duplicate of an operation that has already taken effect?"),
   APPEND_AS_PUT(
-      "What can others append between the moment at which {p} reads the old value and the"
-          + " moment at which the new one is applied?"),
+      "What if another client appends after {p} reads the old value, but before the new value is"
+          + " applied?"),
   WRITE_LOST(
-      "What does {p} do with a decision before it calls done, and where would a get see that?"),
+      "What does {p} do with a decision before it calls done, and does a later get see the"
+          + " result?"),
   WRITE_LEFT_OUT(
       "Which operation does {p} confuse this one with, and what must it compare to distinguish"
           + " them?"),
   WRITE_MISAPPLIED(
-      "What does {p} do at {line} with the value that the key has already, and what should it"
-          + " do?"),
+      "What does {p} do at {line} with the key's existing value, and what should it" + " do?"),
   INSTANCE_SKIPPED("What must {p} know of all earlier instances before it applies this one?"),
   APPLIED_AGAIN("How does {p} detect a duplicate operation that is chosen in a second instance?"),
   APPLIED_TWICE(
@@ -126,59 +141,63 @@ public enum Cause {
 
   // Why a client's operation does not complete; rule kv-progress. The first that fits is told, down
   // to SERVER_IDLE it is one mistake in whatever lesson.
-  SERVER_DONE_EARLY("What does {p} still need of an instance when it calls done for it?"),
+  SERVER_DONE_EARLY(
+      "Has {p} learned and applied an instance's decision before it calls done for that instance?"),
   OPERATION_REPEATED("How does {p} notice that the operation which it proposes has been chosen?"),
   NEEDLESS_PROPOSAL(
-      "Who needs this instance when {p} calls start here, and what does {p} know of the one"
-          + " before?"),
+      "Which operation needs this instance when {p} calls start, and is the previous instance"
+          + " decided?"),
   PROPOSED_IN_MANY(
-      "When does {p} propose an operation in a new instance, and what does it know of the earlier"
-          + " one by then?"),
+      "When does {p} propose an operation in a new instance, and does it know the earlier"
+          + " instance's decision by then?"),
   ANSWERED_RETRY("What must {p} return when a client retries an operation that has taken effect?"),
-  UNANSWERED("What wakes the task at {p} that waits for this operation, and can it come too soon?"),
-  OPERATION_LOST("What does {p} do with its operation when an instance has chosen another one?"),
+  UNANSWERED(
+      "What wakes the task at {p} that waits for this operation, and can that signal come before"
+          + " the task begins to wait?"),
+  OPERATION_LOST(
+      "What does {p} do with its operation when another operation is chosen in that instance?"),
   SERVER_FORGOT("What does {p} do when the instance that it waits for is FORGOTTEN?"),
   SERVER_MISSED_ONE(
       "How does {p} learn the decision of an instance that it neither started nor was told of?"),
-  SERVER_STOPPED("What should {p} do next, once it knows this decision?"),
+  SERVER_STOPPED("What should {p} do after it learns this decision?"),
   SERVER_BEHIND("How does {p} learn of a decision in which it took no part?"),
   SERVER_UNDECIDED("What does {p} need for a decision, and what should its client do meanwhile?"),
   SERVER_IDLE("What should {p} do first with a request that it has not seen before?"),
   CLIENT_IDLE("When does {p} ask a server, and what does it do if no reply comes?"),
   SERVER_REFUSES("Which condition makes {p} reject this request, and what should change that?"),
-  DONE_UNSAVED("What must be on {p}'s disk before {p} lets its peer forget an entry?"),
+  DONE_UNSAVED("What must be on {p}'s disk before {p} calls done for an instance?"),
   REQUESTS_LOST("Which servers could {p} ask, and when does it try another one?"),
 
   // Why a client's answer is wrong though its servers are right; rules once and linearizable.
   RENUMBERED("What does {p} change in its request when it retries, and what must stay the same?"),
-  NUMBER_REUSED(
-      "Where does {p} count its operations, and which of them do not get their own number?"),
+  NUMBER_REUSED("Where does {p} assign opIds, and does every operation get a new one?"),
   TAKEN_FOR_ANOTHER("What does {p} compare to tell one client's operation from another's?"),
   NOBODY_ASKED(
-      "{p} has asked no server for this: how would the servers learn of it, or {p} of what others"
-          + " have written?"),
-  MADE_UP("What does {p} do until a server says that its operation is done?"),
+      "{p} sent no request for this operation. How can the servers learn of its writes, and how can"
+          + " it read other clients' writes?"),
+  MADE_UP("What does {p} do until a server acknowledges its operation?"),
 
   // Mistakes in a peer's code.
   NULL_VALUE("Which variable was still null, and what should have set it before?"),
   FORGOTTEN_VALUE("What should {p} do when it is asked to start an instance below its min()?"),
   NO_REPLY(
-      "What should {p} do if no reply comes? Waiting for a call throws then, but future.await()"
-          + " gives an empty Optional."),
-  TIMEOUT("What should {p} do if nothing comes in time?"),
+      "What should {p} do if no reply comes? In that case, waiting for a call throws an exception,"
+          + " but future.await() returns an empty Optional."),
+  TIMEOUT("What should {p} do if this wait times out?"),
   CHANGED_IN_LOOP(
       "What changes the collection during the loop, perhaps in a callback or during a wait?"),
   BAD_INDEX("Where does this index come from, and what may have changed since it was computed?"),
   MACHINE_UNFIT(
-      "Which fields does the machine's apply read, and do save and restore have each of them?"),
+      "Which fields does the machine's apply read, and do save and restore cover each of them?"),
   NO_COMMANDS("Does the server replicate a state machine, and does the test submit commands?"),
-  NO_TWINS("What does the constructor or apply need, apart from the commands so far?"),
+  NO_TWINS(
+      "Does the constructor or apply depend on anything other than the commands applied so far?"),
   STATUS_COUNTED("What does status change at {p}? Should a query change anything?"),
   NEVER_WAITS(
       "What would have to change for this loop or call to end, and which code could change it?"),
-  VALUE_TOO_LONG("Which part of this does the receiver not have yet?"),
+  VALUE_TOO_LONG("Which part of this value does the receiver still need?"),
   TOO_MANY_WAIT("Which of the waiting tasks at {p} could end, or never be started?"),
-  MEMORY_FILLED("What does {p} keep that nobody needs any more?"),
+  MEMORY_FILLED("Which data does {p} keep in memory after it is no longer needed?"),
   JDK_LOCK("Could this task wait before that call, or after it?");
 
   private final String question;

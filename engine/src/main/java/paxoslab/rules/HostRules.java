@@ -19,13 +19,13 @@ public final class HostRules {
   public static final RuleEntry REFUSED =
       rule(HARD, PERMITTED, "refused", "One source of time and randomness")
           .says("Time, randomness and concurrency come only from Env.")
-          .asks("What does Env offer instead?");
+          .asks("Which method of Env can replace this call?");
   public static final RuleEntry UNSENDABLE_VALUE =
       rule(HARD, VALUES, "unsendable-value", "Values can be sent")
           .says(
               "Values are strings, boxed primitives, enums, records and lists of these, never"
                   + " null.")
-          .asks("Could this be a record of strings and numbers?");
+          .asks("Could this value be a record of strings and numbers?");
   public static final RuleEntry EXCEPTION_ESCAPED =
       rule(HARD, TASKS, "exception-escaped", "No exception escapes")
           .says("No exception escapes from a handler, a task or a callback.")
@@ -42,7 +42,7 @@ public final class HostRules {
   public static final RuleEntry HANDLER_DEADLOCK =
       rule(HARD, TASKS, "handler-deadlock", "A handler does not wait for itself")
           .says("A handler never waits for something that can happen only after it has returned.")
-          .asks("What would let this handler continue, and is that waiting as well?");
+          .asks("What is this handler waiting for, and is that in turn waiting for the handler?");
   public static final RuleEntry LOCK_HELD_WHILE_WAITING =
       rule(HARD, TASKS, "lock-held-while-waiting", "No lock is held while waiting")
           .says("A task that waits holds no monitor and no lock.")
@@ -57,7 +57,7 @@ public final class HostRules {
           .asks("Which task could wait instead?");
   public static final RuleEntry STUCK =
       rule(HARD, TASKS, "stuck", "Every wait ends")
-          .says("A task waits only for something that will be completed.")
+          .says("A task waits only for a future that will complete.")
           .asks("What should complete the future that this task waits for?");
   public static final RuleEntry BUSY_LOOP =
       rule(HARD, TASKS, "busy-loop", "No task spins")
@@ -66,20 +66,23 @@ public final class HostRules {
   public static final RuleEntry DEEP_RECURSION =
       rule(HARD, TASKS, "deep-recursion", "Recursion ends")
           .says("A method does not call itself endlessly.")
-          .asks("What ends this recursion, and does each call come closer to that?");
+          .asks("What ends this recursion, and does each call get closer to the base case?");
   public static final RuleEntry TASK_LEAK =
       rule(HARD, TASKS, "task-leak", "Tasks end")
           .says(
-              "Once all instances are decided, the number of tasks does not grow with the number of instances.")
+              "Once all instances are decided, the number of tasks does not grow with the number of"
+                  + " instances.")
           .asks(
               "What starts these tasks, and when does each of them end? Is another task already"
                   + " doing the same work?");
   public static final RuleEntry RUN_LIMITS =
       rule(HARD, PERMITTED, "run-limits", "A run has limits")
           .says(
-              "A peer logs, prints, sends and keeps no more in one run than the simulator's limits allow.")
+              "A peer logs, prints, sends and keeps no more in one run than the simulator's limits"
+                  + " allow.")
           .asks(
-              "Which code does this again and again, and should it stop, or wait longer between tries?");
+              "Which code repeats this action, and should it stop, or wait longer between"
+                  + " retries?");
   public static final RuleEntry MESSAGE_FROZEN =
       rule(HARD, VALUES, "message-frozen", "A sent message does not change")
           .says("A message is not changed after it has been sent.")

@@ -30,32 +30,35 @@ public final class LabRules {
   public static final RuleEntry PROGRESS =
       rule(BOUND, "", "progress", "Every operation completes")
           .says(
-              "An operation completes in bounded virtual time once its client can reach the servers that it needs.")
-          .asks("Whom does the client ask now, and what becomes of its requests?");
+              "An operation completes in bounded virtual time once its client can reach the servers"
+                  + " that it needs.")
+          .asks("To which server does the client send its requests, and what happens to them?");
 
   /** Not the student's fault, and no pass either. */
   public static final RuleEntry UNDECIDED =
       rule(HARD, "", "undecided", "The history can be checked")
           .says(
-              "A test has few enough concurrent operations for their linearizability to be checked.")
-          .asks("Nothing is known to be wrong here: tell your staff which test this was.");
+              "A test has few enough concurrent operations for their linearizability to be"
+                  + " checked.")
+          .asks("No bug was found in your code. Tell the course staff which test this was.");
 
   public static final RuleEntry MESSAGE_BUDGET =
       rule(BOUND, "", "message-budget", "Servers send few messages")
           .says("Servers send each other no more requests than the test allows.")
-          .from("the test")
+          .from("required by the test")
           .asks("Which of these requests could you leave out, or send less often?");
 
   public static final RuleEntry MEMORY_RELEASED =
       rule(HARD, "", "memory-released", "Discarded values are released")
           .says("Once a server has discarded a value, nothing in its memory refers to it.")
-          .from("the test")
+          .from("required by the test")
           .asks("What still refers to this value, and which code should have removed it?");
 
   public static final RuleEntry SAVE_RESTORE =
       rule(HARD, "", "save-restore", "A snapshot holds the whole state")
           .says(
-              "After restore(save()), a new or lagging state machine behaves like the one that saved.")
+              "After restore(save()), a new or lagging state machine behaves like the one that"
+                  + " saved.")
           .from("the contract of StateMachine")
           .asks("Which fields does apply use? Does save return each, and restore replace each?");
 

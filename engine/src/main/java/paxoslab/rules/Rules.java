@@ -31,12 +31,12 @@ public final class Rules {
       rule(ADVICE, BALLOTS, "ballot-fresh", "A new round uses a new ballot")
           .says("After a ballot has been rejected, the next round must use a higher one.")
           .from(PAPER + "2.5")
-          .asks("What did the rejection tell {p}, and what did {p} do with that number?");
+          .asks("Which ballot did the rejection report, and what did {p} do with that number?");
   public static final RuleEntry BALLOT_UNIQUE =
       rule(ADVICE, BALLOTS, "ballot-unique", "No two proposers share a ballot")
           .says("Different proposers choose their ballots from disjoint sets of numbers.")
           .from(PAPER + "2.5")
-          .asks("Which other peer could compute ballot {n}, and how?");
+          .asks("How can two peers both compute ballot {n}?");
   public static final RuleEntry ONE_VALUE_PER_BALLOT =
       rule(HARD, BALLOTS, "one-value-per-ballot", "A ballot has one value")
           .says("All accept requests of one ballot carry the same value.")
@@ -52,15 +52,16 @@ public final class Rules {
                   + " accepted.")
           .from(PAPER + "phase 1(b)")
           .asks(
-              "What had {p} replied before, and where does it keep that? Is every promise and acceptance recorded there?");
+              "What had {p} replied before, and where does it keep that? Is every promise and"
+                  + " acceptance recorded there?");
   public static final RuleEntry PROMISE_HONEST =
       rule(HARD, ACCEPTOR, "promise-honest", "A promise reports what was accepted")
           .says(
               "A promise carries the highest ballot that the acceptor has accepted, and its value.")
           .from(PAPER + "phase 1(b)")
           .asks(
-              "What had {p} accepted before this promise? Which of its variables should hold that,"
-                  + " and which one doesn't?");
+              "What had {p} accepted before this promise? Which variables store that ballot and"
+                  + " value, and does the reply use them?");
   public static final RuleEntry PROMISE_KEPT =
       rule(HARD, ACCEPTOR, "promise-kept", "An acceptor keeps its promise")
           .says("Having promised n, an acceptor accepts nothing below n.")
@@ -71,8 +72,8 @@ public final class Rules {
           .says("An acceptor that has promised nothing higher replies ok.")
           .from(PAPER + "phases 1(b), 2(b)")
           .asks(
-              "What had {p} promised when it rejected this? With which number does it compare"
-                  + " ballot {n}, and what if the two are equal?");
+              "What had {p} promised when it rejected this request? With which number does it"
+                  + " compare ballot {n}, and what if the two are equal?");
 
   public static final RuleEntry QUORUM_BEFORE_ACCEPT =
       rule(HARD, PROPOSER, "quorum-before-accept", "Send accept only after a majority has promised")
@@ -135,7 +136,8 @@ public final class Rules {
       rule(HARD, LEARNER, "stable", "A decision is final")
           .says("A status of CHOSEN v never changes, except to FORGOTTEN.")
           .asks(
-              "What reached {p} between the two calls of status, and what did that overwrite or remove?");
+              "What reached {p} between the two calls of status, and what did that overwrite or"
+                  + " remove?");
   public static final RuleEntry QUIET_WHEN_DONE =
       rule(ADVICE, LEARNER, "quiet-when-done", "Peers are quiet once all is decided")
           .says(
@@ -153,34 +155,38 @@ public final class Rules {
   public static final RuleEntry DECIDES_AFTER_HEAL =
       rule(BOUND, PROPOSER, "decides-after-heal", "A connected majority decides")
           .says(
-              "Once a majority can communicate again, a started instance is decided in bounded time.")
+              "Once a majority can communicate again, a started instance is decided in bounded"
+                  + " time.")
           .from(PAPER + "2.4")
           .asks("What is each proposer waiting for now, and what would make it try again?");
   public static final RuleEntry RPC_BUDGET =
       rule(BOUND, LIMITS, "rpc-budget", "An instance needs few messages")
           .says("An instance takes no more remote calls than the test allows.")
           .from("MIT 6.824, lab 3: RPC counts")
-          .asks("Which of these calls could you leave out without any peer missing them?");
+          .asks("Which of these calls could you leave out without affecting any peer?");
   public static final RuleEntry SYNC_BUDGET =
       rule(BOUND, DISK, "sync-budget", "A decision needs few syncs")
           .says("Peers wait for their disks no more often than the test allows.")
-          .asks("Before which of its messages must {p} wait for its disk, and before which not?");
+          .asks("Which of {p}'s messages require a sync first, and which don't?");
 
   public static final RuleEntry MIN_BOUND =
       rule(HARD, FORGETTING, "min-bound", "min() waits for every peer")
           .says(
-              "min() exceeds an instance only after every peer has called done for it, or for a later one.")
+              "min() exceeds an instance only after every peer has called done for it, or for a"
+                  + " later one.")
           .asks("From which peers had {p} heard before min() returned?");
   public static final RuleEntry MIN_MONOTONE =
       rule(HARD, FORGETTING, "min-monotone", "min() never falls")
           .says("min() never falls.")
-          .asks("Which message made min() fall at {p}? Did it say anything new?");
+          .asks("Which message made min() fall at {p}? Was that message stale?");
   public static final RuleEntry MIN_PROGRESS =
       rule(BOUND, FORGETTING, "min-progress", "min() rises in time")
           .says(
-              "After done at every peer, min() rises at each of them within 10 s of a decision on a"
-                  + " healed network, even if messages were lost before.")
-          .asks("Whose done has not reached the slowest peer yet, and who will send it again?");
+              "Once every peer has called done and the network has healed, min() rises at every"
+                  + " peer within 10 s of the next decision, even if earlier messages were lost.")
+          .asks(
+              "Which peer's done number is missing at the peer with the lowest min(), and which"
+                  + " code resends it?");
   public static final RuleEntry DONE_HONEST =
       rule(HARD, FORGETTING, "done-honest", "A peer reports its own done")
           .says(
@@ -198,7 +204,9 @@ public final class Rules {
           .says(
               "An instance is FORGOTTEN exactly when it is below min(); it is not started or voted"
                   + " on again.")
-          .asks("Is instance {i} below min() at {p}, and where does {p} check that first?");
+          .asks(
+              "Is instance {i} below min() at {p}, and does {p} check that before it uses the"
+                  + " instance?");
   public static final RuleEntry SENDS_FORGOTTEN =
       rule(ADVICE, FORGETTING, "sends-forgotten", "No messages about forgotten instances")
           .says("A peer sends no accept and no choose for an instance below its own min().")
@@ -213,7 +221,7 @@ public final class Rules {
   public static final RuleEntry LESSON =
       rule(HARD, LAWS, "lesson", "The test's expectation")
           .says("A run must pass the test's own assertions.")
-          .from("the test")
+          .from("required by the test")
           .asks("What does the test expect here, and what did your code do instead?");
 
   /** All rules, in the order of the handout. */

@@ -64,7 +64,7 @@ record BoundedWait(
             supervisor.finding(
                 Rules.LESSON.id(),
                 awaited.missing()
-                    + ", but nobody's messages reached a majority while the test waited: heal the"
+                    + ", but no node's messages reached a majority while the test waited: heal the"
                     + " network first, or wait for less"));
       }
       supervisor.missed(rule, waited, awaited, first, busy);
@@ -94,7 +94,7 @@ record BoundedWait(
             Severity.ADVICE,
             rule,
             "Lost messages should not delay progress for long.",
-            "the test",
+            "required by the test",
             "How long does a retry take, and which work does it repeat?");
     return supervisor.finding(rule, text).asAdvice().by(warning);
   }

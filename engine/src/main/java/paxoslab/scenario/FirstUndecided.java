@@ -31,7 +31,7 @@ public final class FirstUndecided implements WaitCondition {
   public String missing() {
     int decided = world.knowledge().chosenCount(at);
     if (decided >= peers) {
-      return "instance %d is decided, but is still proposed in".formatted(at);
+      return "instance %d is decided, but a peer still proposes in it".formatted(at);
     }
     return decided == 0
         ? "instance %d is still undecided".formatted(at)

@@ -253,7 +253,8 @@ public final class Supervisor implements Consumer<TraceEvent> {
 
   private Finding multiplied(TraceEvent.Send prepare) {
     String text =
-        ("%s began more than %,d rounds for instance %d in one second. Does it begin one for each reply that rejects a round?")
+        ("%s began more than %,d rounds for instance %d in one second. Does it begin a new round"
+             + " for each rejection?")
             .formatted(
                 name(prepare.from()),
                 RoundFloodDetector.MOST_IN_A_SECOND,

@@ -23,7 +23,7 @@ public record TwinCheck(World world, Supervisor supervisor) {
           "save-restore-unchecked",
           "The simulator checks save and restore by replaying a server's commands on new instances"
               + " of that server.",
-          "the test",
+          "required by the test",
           "Does the constructor call replicate, and does apply depend only on the commands?");
 
   /** The violation of the first of these servers whose twins differ. Warns if it can't check. */
@@ -71,7 +71,7 @@ public record TwinCheck(World world, Supervisor supervisor) {
       if (found.isPresent()) {
         supervisor.findings().removeIf(other -> other.severity() != Severity.ADVICE);
         String then =
-            " In this run %s restored a snapshot, and the test then failed by the rule %s."
+            " In this run %s restored a snapshot, and then the rule %s was violated."
                 .formatted(supervisor.name(server), failure.rule());
         return found.get().saying(found.get().text() + then);
       }

@@ -40,7 +40,8 @@ public final class Brief {
 
   /** A record without the names of its components: as many of these as there is room for. */
   private static String components(Value.Struct struct) {
-    StringBuilder text = new StringBuilder(Value.shortType(struct.type())).append('[');
+    String type = Value.shortType(struct.type());
+    StringBuilder text = new StringBuilder(type.substring(type.lastIndexOf('$') + 1)).append('[');
     String separator = "";
     for (Value.Field field : struct.fields()) {
       String next = separator + oneLine(field.value().toString());

@@ -32,9 +32,9 @@ class QuorumStoryTest {
             "ballot 5: promised to p2 by p1 p2; \"b\" accepted by p1 p2",
             "a majority is 2 of 3",
             "p1 is in the majorities of both ballots, 3 of p0 and 5 of p2",
-            "at event 16 p1 accepts ballot 3 with \"a\" from p0; at event 20 p1 promises ballot 5 to"
-                + " p2 and reports nothing accepted; at event 28 p1 accepts ballot 5 with \"b\" from"
-                + " p2");
+            "at event 16 p1 accepts ballot 3 with \"a\" from p0; at event 20 p1 promises ballot 5"
+                + " to p2 and reports nothing accepted; at event 28 p1 accepts ballot 5 with \"b\""
+                + " from p2");
   }
 
   @Test
@@ -54,8 +54,7 @@ class QuorumStoryTest {
     run.prepare(0, 1, 3).accept(0, 1, 3, "a");
     assertThat(lines("choose-earned", run))
         .containsExactly(
-            "ballot 3: promised to p0 by p1; \"a\" accepted by p1; what p0 replied to itself"
-                + " is unknown",
+            "ballot 3: promised to p0 by p1; \"a\" accepted by p1; p0's reply to itself is unknown",
             "a majority is 2 of 3");
   }
 

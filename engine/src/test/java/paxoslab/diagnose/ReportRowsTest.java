@@ -42,7 +42,7 @@ class ReportRowsTest {
     run.deliver(prepare).promise(prepare, -1, null).timeout(prepare).late(prepare);
 
     assertThat(explained(Rules.LESSON, "Broken.", List.of()).withWholeStory().text())
-        .contains("too late")
+        .contains("after the call ended")
         .doesNotContain("lost");
   }
 

@@ -109,7 +109,8 @@ class LinearizabilityTest {
             get(1, "x", much, 6_000_000, 7_000_000));
 
     assertThat(failure.text())
-        .endsWith("append(x, \"b\") had been acknowledged at 2.5 s and is missing from it.");
+        .endsWith(
+            "append(x, \"b\") had been acknowledged at 2.5 s and is missing from that result.");
   }
 
   @Test
@@ -179,7 +180,7 @@ class LinearizabilityTest {
 
     assertThat(failure.subHistory()).containsExactly(failure.misfit());
     assertThat(failure.text())
-        .isEqualTo("get(x) returned \"z\" at 3 s, but nobody had written that to x.");
+        .isEqualTo("get(x) returned \"z\" at 3 s, but no client had written that value to x.");
   }
 
   @Test
@@ -189,8 +190,7 @@ class LinearizabilityTest {
             put(1, "x", "a", 0, 1), append(1, "x", "b", 2, 3), get(2, "x", "abz", 4, 5_000_000));
 
     assertThat(failure.text())
-        .isEqualTo(
-            "get(x) returned \"abz\" at 5 s, but the writes explain no more of it than \"ab\".");
+        .isEqualTo("get(x) returned \"abz\" at 5 s, but the writes account only for \"ab\".");
   }
 
   @Test
@@ -227,8 +227,8 @@ class LinearizabilityTest {
     assertThat(failure.subHistory()).hasSize(2);
     assertThat(failure.text())
         .isEqualTo(
-            "get(x) returned \"ba\" at 2 s, but c3 had read \"ab\" at 1 s, and no order of"
-                + " the operations gives both.");
+            "get(x) returned \"ba\" at 2 s, but c3 had read \"ab\" at 1 s, and no order of the"
+                + " operations gives both results.");
   }
 
   @Test
@@ -287,7 +287,7 @@ class LinearizabilityTest {
     assertThat(failure.text())
         .isEqualTo(
             "get(x) returned \"a\" at 0.000001 s, but no order of the operations on all keys gives"
-                + " that value, although each key by itself has one.");
+                + " that value, although each key by itself is linearizable.");
     assertLinearizable(readsY, writesX, readsX, put(2, "y", "b", 1, 2));
   }
 
@@ -426,7 +426,7 @@ class LinearizabilityTest {
 
     assertThat(verdict.outcome()).isEqualTo(Outcome.UNKNOWN);
     assertThat(verdict.unknowns().get(0).reason())
-        .isEqualTo("more than 1,000 configurations would have to be looked at");
+        .isEqualTo("more than 1,000 configurations would have to be searched");
   }
 
   @Test

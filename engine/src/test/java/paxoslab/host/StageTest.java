@@ -402,7 +402,9 @@ public class StageTest {
               fault -> {
                 assertThat(((Effect.Fault) fault).rule()).isEqualTo("task-leak");
                 assertThat(((Effect.Fault) fault).text())
-                    .startsWith("more tasks wait at one time than a machine has threads for;")
+                    .startsWith(
+                        "too many tasks wait at the same time: the simulator has run out of"
+                            + " threads;")
                     .contains("PaxosPeer.java:");
               });
       assertThat(pool.live()).isLessThanOrEqualTo(21);

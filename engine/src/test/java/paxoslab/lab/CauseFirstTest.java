@@ -26,13 +26,17 @@ class CauseFirstTest {
       delimiter = '|',
       value = {
         "raft | match-index-is-kept | T15 | 1 | only in term 1, before s0 led again in term 3",
-        "raft | late-answers-count | T15 | 3 | s0 got a late reply for term 1 when it was in term 3",
-        "raft | only-the-latest-operation-is-known | T13 | 1 | a later operation of the same client lies",
-        "raft | log-of-now-is-acknowledged | T10 | 1 | The last reply of s0 confirmed only",
+        "raft | late-answers-count | T15 | 3 | s0 got a late reply for term 1 when it was in term"
+            + " 3",
+        "raft | only-the-latest-operation-is-known | T13 | 1 | a later operation of the same client"
+            + " lies",
+        "raft | log-of-now-is-acknowledged | T10 | 1 | The last reply of s0 acknowledged only",
         "raft | entries-are-answered-before-sync | T21 | 1 | s2 replied before its disk had synced",
-        "raft | entries-wait-for-the-heartbeat | T11 | 3 | s0 is too slow with new entries: it kept",
+        "raft | entries-wait-for-the-heartbeat | T11 | 3 | s0 is too slow with new entries: it"
+            + " kept",
         "backup | server-takes-a-late-view | V11 | 1 | had just brought the older view 1",
-        "backup | backup-compares-versions-only | V12 | 1 | that fits its own accounts of view",
+        "backup | backup-compares-versions-only | V12 | 1 | that result matches its own state from"
+            + " view",
       })
   void reportStatesTheFactsThatPointToTheBug(
       String lab, String fault, String lesson, long seed, String words) {

@@ -91,7 +91,7 @@ class LabHistoryTest {
     assertThat(findings(read(add(1, 10, 11, 10, 40), add(2, 1, 11, 20, 50))))
         .containsExactly(
             "add(1) returned 11 at 0.00005 s, but a single server would return 1: c1 had got 11"
-                + " from add(10) at 0.00004 s, and no order of the operations gives both.");
+                + " from add(10) at 0.00004 s, and no order of the operations gives both results.");
   }
 
   @Test

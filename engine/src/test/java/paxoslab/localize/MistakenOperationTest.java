@@ -25,7 +25,7 @@ class MistakenOperationTest {
       delimiter = '|',
       textBlock =
           """
-          client-does-not-number        | Z01 | c0 gave add(5) #0 and add(2) #0 the same number
+          client-does-not-number        | Z01 | c0 gave add(5) #0 and add(2) #0 the same opId
           server-forgets-whose-operation | Z02 | s0 mistook c1's add(1) #1 for c0's add(1) #1
           """)
   void verdictNamesBothOperations(String fault, String id, String verdict) {

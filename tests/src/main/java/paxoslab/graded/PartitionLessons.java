@@ -89,7 +89,11 @@ class PartitionLessons {
     cluster.expect(
         decided <= 3,
         Rules.LESSON.id(),
-        "instance " + seq + " is decided at " + decided + " peers, and three could hear of it");
+        "instance "
+            + seq
+            + " is decided at "
+            + decided
+            + " peers, although only three could have learned the decision");
   }
 
   @Lesson(id = "D06")

@@ -101,12 +101,14 @@ public final class PeerGroup {
 
   /** Expects a peer to report this instance as pending, because nobody could tell it anything. */
   static void expectPending(Cluster cluster, int peer, int seq) {
-    expect(cluster, peer, seq, Fate.PENDING, Rules.LESSON, "nothing can be decided there");
+    expect(
+        cluster, peer, seq, Fate.PENDING, Rules.LESSON, "that peer can't have learned a decision");
   }
 
   /** Expects a peer to report this instance as forgotten. */
   static void expectForgotten(Cluster cluster, int peer, int seq) {
-    expect(cluster, peer, seq, Fate.FORGOTTEN, Rules.FORGOTTEN_STAYS, "it is below min");
+    expect(
+        cluster, peer, seq, Fate.FORGOTTEN, Rules.FORGOTTEN_STAYS, "that instance is below min()");
   }
 
   static void expectForgottenEverywhere(Cluster cluster, int seq) {
@@ -117,7 +119,7 @@ public final class PeerGroup {
 
   /** Expects a peer to know the decision of this instance still. */
   static void expectChosen(Cluster cluster, int peer, int seq) {
-    String why = "it was chosen, and not below min";
+    String why = "that instance was chosen, and is not below min()";
     expect(cluster, peer, seq, Fate.CHOSEN, Rules.FORGOTTEN_STAYS, why);
   }
 
@@ -146,7 +148,8 @@ public final class PeerGroup {
   static void expectMinStays(Cluster cluster, int expected) {
     for (int peer = 0; peer < cluster.size(); peer++) {
       int min = cluster.peer(peer).min();
-      String tooHigh = "min() at p%d is %d, though some peer is only done below %d";
+      String tooHigh =
+          "min() at p%d is %d, though some peer has not called done for instance %d or a later one";
       cluster.expect(min <= expected, Rules.MIN_BOUND.id(), tooHigh.formatted(peer, min, expected));
       String fell = "min() at p%d is %d, and was %d before";
       cluster.expect(min >= expected, Rules.MIN_MONOTONE.id(), fell.formatted(peer, min, expected));

@@ -233,7 +233,7 @@ class HostilePeersTest {
         peer(
             "valueThatComesThroughSharedMemoryIsSeen",
             "no-telepathy",
-            "that value never reached it",
+            "it never received that value",
             "public void start(int seq, Object value) {",
             "  max = seq;",
             "  System.getProperties().put(seq, value);",

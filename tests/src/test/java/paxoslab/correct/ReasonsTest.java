@@ -89,7 +89,7 @@ class ReasonsTest {
             "if (promised >= args.n() || (!facts.entries.containsKey(seq)"
                 + " && facts.entries.keySet().stream().anyMatch(known -> known > seq))) {",
             "A05",
-            "It would have rejected that request since event",
+            "It would have rejected that request at any time after event",
             "facts.entries.putIfAbsent("),
         new Case(
             "waitall",
@@ -97,7 +97,7 @@ class ReasonsTest {
             "(me == 1 || env.now().toSeconds() < 40) && args.n() <"
                 + " promises.entries.getOrDefault(seq, -1)) {",
             "B05",
-            "It honoured that for only 3",
+            "It kept that state for only 3",
             "env.now().toSeconds() < 40"),
         new Case(
             "waitall",
@@ -105,14 +105,14 @@ class ReasonsTest {
             "if (!promises.entries.containsKey(seq)) {\nreturn new AcceptReply(true, args.n()); }\n"
                 + accept,
             "D11",
-            "It had replied without storing that",
+            "It had replied without storing that state",
             "return new AcceptReply(true, args.n()); }"),
         new Case(
             "callbacks",
             "slot.promised = args.n();\n      slot.acceptedAt",
             "slot.acceptedAt",
             "B03",
-            "Accepting a ballot is also a promise for it, and p",
+            "Accepting a ballot also promises that ballot, and p",
             "return new AcceptReply(ok, slot.promised);"),
         new Case(
             "waitall",
@@ -153,7 +153,7 @@ class ReasonsTest {
             start,
             start + "\nif (!kind.equals(\"get\")) { proposing--; return true; }",
             "K01",
-            "when instance 0 had chosen c0's get(a) #1007. Then get(a) returned",
+            "but instance 0 had chosen c0's get(a) #1007. Then get(a) returned",
             "if (!kind.equals(\"get\"))"),
         new Case(
             "eachhandler",

@@ -155,7 +155,7 @@ class LabsTest {
   @Test
   void operationThatAllServersRefusedTookNoEffectAgain() {
     assertThat(failure("shards", "held-keys-stay-behind", "W15", 1).text())
-        .startsWith("g1 handed over shard 0 without c0's half-done swap(a, b): ");
+        .startsWith("g1 handed over shard 0 without c0's unfinished swap(a, b): ");
   }
 
   /** The server that refuses is innocent, so a law names another one. */

@@ -158,7 +158,7 @@ public final class Causality extends Monitor {
 
   private void utters(int seq, TraceEvent event, String how, @Nullable Value value) {
     if (value != null && !hasReached(event.peer(), seq, value)) {
-      String text = "%s %s %s for instance %d, but that value never reached it";
+      String text = "%s %s %s for instance %d, but it never received that value";
       report(seq, event, text.formatted(name(event.peer()), how, Brief.of(value), seq));
     }
   }

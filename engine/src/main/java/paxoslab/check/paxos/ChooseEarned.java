@@ -80,7 +80,7 @@ final class ChooseEarned extends Monitor {
         proof.add(0, late.at());
         cause = Cause.LATE_PROMISE;
         tasks =
-            " %s's promise with %s came after that accept, at event %d."
+            " %s's promise, which reported %s, arrived after that accept was sent, at event %d."
                 .formatted(name(late.acceptor()), Brief.of(value), late.at());
       }
       report(instance.seq, event, text + tasks, proof, cause);
@@ -92,7 +92,7 @@ final class ChooseEarned extends Monitor {
             .formatted(
                 most == 0 ? "no peer" : only(most),
                 atAnyBallot.size() >= book.majority()
-                    ? ", and votes at different ballots don't add up"
+                    ? ", and acceptances at different ballots can't be combined"
                     : "",
                 needed(instance, peer, late));
     MiscountedVote stray =
@@ -159,7 +159,7 @@ final class ChooseEarned extends Monitor {
     String tasks = twoTasks(won);
     for (Round next : won.instance.rounds(won.proposer)) {
       if (tasks.isEmpty() && next.began > won.began && next.began < shows) {
-        return " It had begun ballot %d as well (event %d).".formatted(next.ballot, next.began);
+        return " It had also started ballot %d (event %d).".formatted(next.ballot, next.began);
       }
     }
     return tasks;

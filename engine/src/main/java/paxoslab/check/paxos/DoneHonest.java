@@ -39,10 +39,10 @@ final class DoneHonest extends Monitor {
         && !dones.get(peer).contains(args.seq())) {
       String called =
           book.done(peer) < 0
-              ? "done has not been called there yet"
-              : "the highest done there is %d".formatted(book.done(peer));
+              ? "its application has not called done yet"
+              : "its application has called done only up to %d".formatted(book.done(peer));
       String text =
-          "%s reports that it is done up to %d, but done(%2$d) was never called there: %s."
+          "%s reports that it is done up to %d, but done(%2$d) was never called on it: %s."
               .formatted(name(peer), args.seq(), called);
       report(0, send, text, book.doneAt(peer));
     }

@@ -93,7 +93,9 @@ final class MaxLaw extends Monitor {
     if (before != null && number < before.number()) {
       report(max, " after it had returned %d".formatted(before.number()), null, before.id());
     } else if (number > its.known.seq && number == its.ignored.seq) {
-      String text = ", but it had forgotten instance %d before it heard of it".formatted(number);
+      String text =
+          ", but instance %d was already below its min() when it first heard of that instance"
+              .formatted(number);
       report(max, text, null, its.ignored.at);
     } else if (number > its.known.seq) {
       String above = its.known.seq < 0 ? "" : " above %d".formatted(its.known.seq);

@@ -41,7 +41,8 @@ final class PromiseHonest extends Monitor {
         va != null
             ? pair(na, va)
             : na < 0 ? "nothing accepted" : "ballot %d without a value".formatted(na);
-    String learned = told == TraceEvent.NONE ? "" : "; it had learned that value from a choose";
+    String learned =
+        told == TraceEvent.NONE ? "" : "; it had learned that value from a choose message";
     String who = name(handling.peer());
     // It may have accepted that ballot and crashed before its reply, so don't say that it didn't.
     boolean onlyBallot = owed.ballot() < 0 && va == null;

@@ -64,7 +64,7 @@ final class QuietWhenDone extends Monitor {
       return;
     }
     String text =
-        "%s still sends %s, %d s after the last event that could be a reason for it."
+        "%s still sends %s, %d s after the last event that could have required a message."
             .formatted(
                 name(send.from()), Messages.name(send.msg()), (send.t() - since) / 1_000_000);
     report(send.from(), send, text, sinceEvent);

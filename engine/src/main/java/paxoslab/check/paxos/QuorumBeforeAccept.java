@@ -67,8 +67,8 @@ final class QuorumBeforeAccept extends Monitor {
       why = " It skipped phase 1.";
       if (round.instance.ballots().size() == 1) {
         why +=
-            " That can be safe for the first ballot of an instance, if it belongs to one peer, as"
-                + " in Mencius; but this lab still requires promises.";
+            " Skipping it can be safe for an instance's first ballot, if only one peer may use that"
+                + " ballot, as in Mencius; but this lab still requires promises.";
       }
       cause = Cause.PHASE_SKIPPED;
     } else if (why.isEmpty() && isHalf(promised)) {

@@ -159,7 +159,7 @@ public final class CrashExplainer {
       return blame(said, with(unwritten, text, steps, said.at(), said.id(), crash, back.id()));
     }
     Finding kept = blame(said, kept(finding, who, said, own, crash, back));
-    Step unsaved = new Step(said.id(), "It wrote nothing more before it replied");
+    Step unsaved = new Step(said.id(), "It wrote nothing more to its disk before it replied");
     return kept.blamed().isPresent() ? kept.extended(kept.text(), unsaved) : kept;
   }
 
@@ -199,7 +199,7 @@ public final class CrashExplainer {
                         what,
                         write.name(),
                         spoke(said),
-                        pending ? "syncing its disk" : "making that change"),
+                        pending ? "syncing its disk" : "making that change on its disk"),
             new Step(
                 said.id(),
                 who + " didn't wait for its disk",
@@ -256,13 +256,13 @@ public final class CrashExplainer {
 
   private Finding deleted(
       Finding finding, String who, TraceEvent said, Disk deletion, List<Disk> since, Restart back) {
-    String text = " %s has deleted %s since, and has crashed%s.";
+    String text = " %s later deleted %s from its disk, and crashed%s.";
     Optional<Disk> late =
         since.stream()
             .filter(write -> write.id() > deletion.id() && lost.containsKey(write.id()))
             .filter(write -> write.op() == DiskOp.WRITE)
             .findFirst();
-    String more = late.map(w -> ", which lost its later write of " + w.name()).orElse("");
+    String more = late.map(w -> ", losing its later write of " + w.name()).orElse("");
     return with(
         finding.because(Cause.DELETED_EARLY.id()),
         text.formatted(who, deletion.name(), more),
@@ -307,7 +307,7 @@ public final class CrashExplainer {
                 + (reply.to() == reply.from() ? "itself" : header.nodes().get(reply.to()).name())
             : "sent that request";
     String text =
-        " In between, %s crashed. When it %s, its disk said%s: %s."
+        " In between, %s crashed. When it %s, its disk held%s: %s."
             .formatted(who, spoke, alone ? "" : " in " + last.name(), Brief.parts(last.value()));
     return with(
         finding.because(Cause.WRITTEN_WRONG.id()),

@@ -84,7 +84,7 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
                 Messages.name(request.msg()).replace("Args", "").toLowerCase(Locale.ROOT),
                 ballot < 0 ? "" : " " + ballot,
                 write.name(),
-                Brief.of(write.value()));
+                Brief.parts(write.value()));
     int crash =
         RunIndex.all(events, Kill.class)
             .filter(kill -> kill.peer() == write.peer() && kill.id() > write.id())
@@ -97,7 +97,7 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
         List.of(
             new Step(
                 write.id(),
-                "%s wrote %s = %s".formatted(who, write.name(), Brief.of(write.value()))),
+                "%s wrote %s = %s".formatted(who, write.name(), Brief.parts(write.value()))),
             new Step(crash, who + " crashed before it had replied"));
     return CrashExplainer.with(
         halfWritten, text, steps, write.at(), request.id(), write.id(), crash);

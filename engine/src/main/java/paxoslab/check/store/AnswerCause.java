@@ -42,7 +42,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
       return Optional.empty(); // Its record of this one may look different.
     }
     String text =
-        "%s answered %s when instance %d had chosen %s"
+        "%s answered %s, but instance %d had chosen %s"
             .formatted(
                 store.server(answer),
                 store.numbered(one),
@@ -76,7 +76,8 @@ record AnswerCause(StoreChecks store, ServerLog log) {
               : decidedBy(answer, write).stream().findFirst().orElse(null);
       Call done = decision == null ? null : log.doneUnheard(answer, decision.seq());
       if (decision != null && done != null) {
-        String text = "%s called done(%d) before it had learned what instance %d chose: %s";
+        String text =
+            "%s called done(%d) before it had learned the operation chosen in instance %d: %s";
         text =
             text.formatted(store.server(answer), done.seq(), decision.seq(), store.numbered(write));
         return told(finding, done, text, Cause.SERVER_DONE_EARLY, decision);
@@ -168,15 +169,21 @@ record AnswerCause(StoreChecks store, ServerLog log) {
     if (again.isPresent()) {
       return again;
     } else if (done != null) {
-      String text = "%s called done(%d), but its reply lacks what instance %d had chosen: %s";
+      String text =
+          "%s called done(%d), but its reply doesn't reflect the operation chosen in instance %d:"
+              + " %s";
       text = text.formatted(store.server(answer), done.seq(), lost.seq(), write);
       return told(finding, done, text, Cause.WRITE_LOST, lost.decision);
     } else if (read.decisions.isEmpty() && log.isAtOnce(answer)) {
-      String text = "%s answered %s from its local state, which lacked instance %d: %s";
+      String text =
+          "%s answered %s from its local state, which lacked the operation chosen in instance %d:"
+              + " %s";
       text = text.formatted(store.server(answer), get, lost.seq(), write);
       return told(finding, answer, text, Cause.LOCAL_READ, lost.decision);
     } else if (!read.decisions.isEmpty()) {
-      String text = "%s answered %s, which instance %d had chosen, without instance %d: %s";
+      String text =
+          "%s answered %s, which was chosen in instance %d, without the operation chosen in"
+              + " instance %d: %s";
       text = text.formatted(store.server(answer), get, read.seq(), lost.seq(), write);
       return told(finding, answer, text, Cause.READ_TOO_SOON, lost.decision, read.decisions.get(0));
     }
@@ -195,7 +202,9 @@ record AnswerCause(StoreChecks store, ServerLog log) {
       Optional<Result> after =
           decisions.stream().filter(d -> d.seq() > lost.seq() && d.seq() < read.seq()).findFirst();
       if (before.isPresent() && after.isPresent()) {
-        String text = "%s let %s take effect again, after %s: instances %d and %d had chosen it";
+        String text =
+            "%s applied %s again after %s: the repeated operation was chosen in instances %d and"
+                + " %d";
         text =
             text.formatted(
                 store.server(read.answer),
@@ -227,7 +236,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
       return Optional.empty();
     }
     String text =
-        "Asked for %s, %s proposed to put %s, which wiped out %s"
+        "To execute %s, %s proposed a put of %s, which overwrote %s"
             .formatted(
                 store.numbered(append),
                 store.server(start),

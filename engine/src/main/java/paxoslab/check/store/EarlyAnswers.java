@@ -114,7 +114,7 @@ final class EarlyAnswers {
     }
     for (int before = Math.max(0, seq - AHEAD); before < seq; before++) {
       if (isOpen(before, answer.t())) {
-        String text = "%s replied DONE to %s in instance %d, while instance %d was open";
+        String text = "%s replied DONE to %s in instance %d, while instance %d was still undecided";
         text = text.formatted(name, write, seq, before);
         return AnswerCause.told(finding, answer, text, Cause.ANSWERED_EARLY);
       }

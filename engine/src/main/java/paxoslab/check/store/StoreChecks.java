@@ -136,7 +136,7 @@ public final class StoreChecks extends AnswerChecks {
     List<Reply> replies = operation.received();
     String instead =
         sends.isEmpty()
-            ? "the client had asked none"
+            ? "the client had sent no request"
             : replies.isEmpty()
                 ? "none had replied"
                 : name(replies.get(replies.size() - 1).from()) + " had replied RETRY";
@@ -162,7 +162,7 @@ public final class StoreChecks extends AnswerChecks {
         String text = isAppend(write) ? text(write) : "";
         int first = text.isEmpty() ? -1 : text(read).indexOf(text);
         if (first >= 0 && text(read).indexOf(text, first + text.length()) >= 0 && isAlone(write)) {
-          return Optional.of(tookEffectAgain(write, read, "shows it twice"));
+          return Optional.of(tookEffectAgain(write, read, "contains that write twice"));
         }
       }
     }

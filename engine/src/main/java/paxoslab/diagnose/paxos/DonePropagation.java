@@ -157,7 +157,7 @@ public final class DonePropagation {
     }
     Send last = vain.get(vain.size() - 1).send();
     String instead =
-        "; meanwhile it sent it to %s %d times and got no reply"
+        "; meanwhile it sent that number to %s %d times and got no reply"
             .formatted(names.get(last.to()), vain.size());
     return Diagnosis.of(
         Cause.DONE_BLOCKED, text + instead, other, last.at(), Stream.of(called, last));
@@ -202,7 +202,7 @@ public final class DonePropagation {
         last.map(call -> "has called done only up to %d, not up to %d".formatted(call.seq(), seq))
             .orElse(
                 isAsked(server)
-                    ? "never called done, although clients asked it"
+                    ? "never called done, although it received client requests"
                     : "never called done: no client's request reached it, but a server must"
                         + " still learn and apply every decision");
     return Diagnosis.of(

@@ -63,7 +63,7 @@ public final class FailedRounds {
       return Optional.empty();
     }
     String text =
-        "%s begins round after round but asked only %s in the last %d; a majority is %d of %d"
+        "%s keeps starting new rounds, but sent requests only to %s in the last %d of them; a majority is %d of %d"
             .formatted(
                 log.name(last.proposer),
                 asked.size() == 1 ? "itself" : log.names(asked),
@@ -97,7 +97,7 @@ public final class FailedRounds {
     Send other = lost.accept.asked.isEmpty() ? acceptOfAnother(lost, next).orElse(null) : null;
     long asked = phase.asked.get(0).send().t();
     String text =
-        "%s begins round after round: %s %d had a majority after %s (%s), but %1$s %s and began"
+        "%s keeps starting new rounds: %s %d had a majority after %s (%s), but %1$s %s and began"
             + " ballot %d after %s";
     text =
         text.formatted(
@@ -182,7 +182,7 @@ public final class FailedRounds {
   public Optional<Diagnosis> refusalsOfItsOwn() {
     BallotAttempt lost = rounds.get(rounds.size() - 2);
     String text =
-        "%s begins round after round and rejects its own %s each time, most recently ballot %d,"
+        "%s keeps starting new rounds, and rejects its own %s each time, most recently ballot %d,"
             + " although it had promised nothing higher";
     return inEachRound(
             (round, refusal) ->

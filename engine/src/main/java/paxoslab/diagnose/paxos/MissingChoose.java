@@ -115,7 +115,7 @@ public final class MissingChoose {
             .limit(MOST_TELLERS)
             .map(
                 told ->
-                    "%s sent one only to %s"
+                    "%s sent choose only to %s"
                         .formatted(log.name(told.getKey()), log.names(told.getValue())))
             .collect(Collectors.joining(", ", known + "; ", ""));
     Send last = tellings.get(tellings.size() - 1);

@@ -116,7 +116,7 @@ public record UndecidedCause(InstanceLog log) {
 
   private Diagnosis lost(List<BallotAttempt> all) {
     BallotAttempt lost = all.get(all.size() - 2);
-    String text = "%s has begun %d rounds without success; the second to last ended with %s";
+    String text = "%s has begun %d rounds without success; the second-to-last round ended with %s";
     text = text.formatted(log.name(lost.proposer), all.size(), text(lost));
     return lost.diagnosis(Cause.ROUNDS_ALIKE, text, lost.latest().last());
   }

@@ -69,8 +69,8 @@ final class ClientRequests {
   private Optional<Diagnosis> renumbered() {
     long numbers = asked.stream().flatMap(ClientRequests::number).distinct().count();
     String text =
-        "%s sent it %d times with %d different opIds, so no server can tell that it is one"
-            + " operation";
+        "%s sent the operation %d times with %d different opIds, so no server can detect the"
+            + " duplicates";
     return numbers < 2
         ? Optional.empty()
         : Optional.of(

@@ -53,12 +53,12 @@ public final class NeedlessProposals {
     NeedlessProposals run = new NeedlessProposals(header.peers());
     events.forEach(run::see);
     if (run.idle.size() > 1) {
-      String text = "%s began %d instance%s although no client waited for anything";
+      String text = "%s began %d instance%s although no client operation was in progress";
       return Optional.of(diagnosis(run.idle, header, text));
     } else if (run.doubled.size() > 1 && 2 * run.doubled.size() >= run.starts) {
       String text =
-          "%s proposed operations in another instance, %d time%s in all, while the one before was"
-              + " still undecided";
+          "%s proposed operations in a new instance, %d time%s in all, while the previous instance"
+              + " was still undecided";
       return Optional.of(diagnosis(run.doubled, header, text));
     }
     return Optional.empty();

@@ -87,7 +87,7 @@ final class ProposedOperation {
         .filter(operation::isOld)
         .map(
             other -> {
-              String text = "%s has not proposed it again since instance %d chose %s%s";
+              String text = "%s has not proposed the operation again since instance %d chose %s%s";
               return because(
                   Cause.OPERATION_LOST,
                   text.formatted(operation.name(server), seq, winner(other), forgotten(seq)),
@@ -101,7 +101,9 @@ final class ProposedOperation {
         .filter(result -> result.peer() == server && result.seq() == seq)
         .filter(result -> result.fate() == Fate.FORGOTTEN)
         .findFirst()
-        .map(gone -> ", and has reported it as FORGOTTEN since " + VirtualTime.of(gone.t()))
+        .map(
+            gone ->
+                ", and has reported that instance as FORGOTTEN since " + VirtualTime.of(gone.t()))
         .orElse("");
   }
 

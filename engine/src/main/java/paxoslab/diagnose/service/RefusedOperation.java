@@ -164,7 +164,7 @@ public final class RefusedOperation {
     return couldAskOthers
         ? Diagnosis.of(
                 Cause.REQUESTS_LOST,
-                text + ", and " + name(call.peer()) + " asks nobody else",
+                text + ", and " + name(call.peer()) + " tries no other server",
                 call.peer(),
                 null,
                 proof)

@@ -29,7 +29,7 @@ record RetryWithoutProposal(StalledOperation operation, Deliver request) {
             retries ->
                 Diagnosis.of(
                     Cause.SERVER_IDLE,
-                    "%s %s, and has never proposed it".formatted(who, retries.words("")),
+                    "%s %s, and has never proposed the operation".formatted(who, retries.words("")),
                     request.to(),
                     retries.last().at(),
                     Stream.of(operation.call, request, retries.last())));

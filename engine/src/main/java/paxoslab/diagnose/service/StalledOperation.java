@@ -194,7 +194,7 @@ public final class StalledOperation {
     Call own = startOf(request.get());
     Call start = own != null ? own : start(server, started -> true);
     if (start == null) {
-      String text = "%s was asked at %s but has started no instance";
+      String text = "%s received the request at %s but has started no instance";
       String idle = text.formatted(who, VirtualTime.of(request.get().t()));
       return unanswered(request.get())
           .or(() -> new RetryWithoutProposal(this, request.get()).diagnosis(who))
@@ -233,7 +233,7 @@ public final class StalledOperation {
     Result known = first(Fate.CHOSEN, start.seq(), result -> result.peer() == server);
     Result elsewhere = first(Fate.CHOSEN, start.seq(), result -> true);
     if (start.id() < request.get().id() && (gone != null || known != null)) {
-      String text = "%s was asked at %s and has started no instance since";
+      String text = "%s received the request at %s and has started no instance since";
       return diagnosis(
           Cause.SERVER_IDLE,
           text.formatted(who, VirtualTime.of(request.get().t())),
@@ -245,7 +245,7 @@ public final class StalledOperation {
     if (gone != null && wentOn) {
       return Optional.of(waits(who, start, gone));
     } else if (gone != null) {
-      String text = "%s has reported %s as FORGOTTEN since %s and has started no other";
+      String text = "%s has reported %s as FORGOTTEN since %s and has started no other instance";
       return diagnosis(
           Cause.SERVER_FORGOT,
           text.formatted(who, last, VirtualTime.of(gone.t())),
@@ -256,7 +256,7 @@ public final class StalledOperation {
       if (wentOn) {
         return Optional.empty();
       }
-      String text = "%s learned the decision of %s at %s and has started no other since";
+      String text = "%s learned the decision of %s at %s and has started no other instance since";
       return diagnosis(
           Cause.SERVER_STOPPED,
           text.formatted(who, last, VirtualTime.of(known.t())),

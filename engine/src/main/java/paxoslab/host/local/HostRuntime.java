@@ -157,7 +157,7 @@ final class HostRuntime implements GuardRuntime {
     if (node.guard.isInitializing() && node.code.isInitializing()) {
       throw fault(
           HostRules.WAIT_REFUSED,
-          "a static initializer must not wait: nobody else can use its class meanwhile; wait in a"
+          "a static initializer must not wait: no other task can use its class meanwhile; wait in a"
               + " task: env.spawn(…)");
     }
     LocalTask self = node.current;
@@ -217,7 +217,7 @@ final class HostRuntime implements GuardRuntime {
     if (full != null) {
       throw node.effects.fault(Effect.Fault.ofMemory(full, at, List.of()));
     }
-    String text = "a loop runs on and on without waiting; " + remedy();
+    String text = "a loop runs endlessly without waiting; " + remedy();
     throw node.effects.fault(HostRules.BUSY_LOOP, text, at);
   }
 

@@ -168,7 +168,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
   @Override
   public @Nullable Task nextTask() {
     if (!node.over() && node.stage.isFull()) {
-      String text = "more tasks wait at one time than a machine has threads for";
+      String text = "too many tasks wait at the same time: the simulator has run out of threads";
       node.effects.fault(
           new Effect.Fault(
               HostRules.TASK_LEAK.id(),

@@ -81,7 +81,7 @@ final class Marshal {
     // Null if the student left it out, whatever the annotations of the API say.
     if (Objects.isNull(text)) {
       throw new Encoder.NullValueException(
-          "a key, value or client id is null; an empty text is \"\"");
+          "a key, value or client id is null; an empty string is \"\"");
     }
     Encoder.requireShort(text.length(), "a text");
     return new String(text);

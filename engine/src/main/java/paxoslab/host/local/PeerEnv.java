@@ -79,7 +79,7 @@ final class PeerEnv implements NodeEnv {
   private void refuseAlone(String wanted) {
     if (node.alone != null) {
       throw new IllegalStateException(
-          "%s uses %s, so it would do something else on each server; let a command bring what it needs"
+          "%s uses %s, so it would behave differently on each server; put the data that it needs in the command"
               .formatted(node.alone, wanted));
     }
   }

@@ -225,7 +225,8 @@ final class ValueAudit {
 
   private static String words(@Nullable ReferencePath path) {
     return path == null
-        ? "by a waiting task, a callback or a timer, for no path from the peer's fields leads to it"
+        ? "by a waiting task, a callback or a timer, because it is not reachable from the peer's"
+              + " fields"
         : path.words();
   }
 }

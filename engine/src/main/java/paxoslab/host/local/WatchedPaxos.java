@@ -133,8 +133,8 @@ final class WatchedPaxos implements Paxos {
 
   private Error refused(String method) {
     String text =
-        "a server calls its peer's %s; it may call start, status, done, max and min: the rest is"
-            + " the network's";
+        "a server calls its peer's %s; it may call start, status, done, max and min; the other"
+            + " methods are message handlers";
     return node.effects.fault(HostRules.REFUSED, text.formatted(method), node.code.here());
   }
 }

@@ -57,7 +57,7 @@ class CausalityTest {
   void acceptOfAValueThatNeverReachedItsSenderIsTainted() {
     run.prepare(2, 1, 5).sendAccept(2, 1, 5, "a");
     assertThat(only())
-        .isEqualTo("p2 sends accept \"a\" for instance 0, but that value never reached it");
+        .isEqualTo("p2 sends accept \"a\" for instance 0, but it never received that value");
   }
 
   @Test
@@ -65,7 +65,7 @@ class CausalityTest {
     run.prepare(2, 1, 5, 3, "a");
     assertThat(only())
         .isEqualTo(
-            "p1 replies to prepare with \"a\" for instance 0, but that value never reached it");
+            "p1 replies to prepare with \"a\" for instance 0, but it never received that value");
   }
 
   @Test

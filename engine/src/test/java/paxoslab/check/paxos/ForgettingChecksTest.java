@@ -54,8 +54,8 @@ class ForgettingChecksTest {
     assertThat(run.broken()).containsExactly("done-honest");
     assertThat(only("done-honest").text())
         .isEqualTo(
-            "p0 reports that it is done up to 5, but done(5) was never called there: the highest"
-                + " done there is 4.");
+            "p0 reports that it is done up to 5, but done(5) was never called on it: its"
+                + " application has called done only up to 4.");
   }
 
   @Test
@@ -133,7 +133,9 @@ class ForgettingChecksTest {
     int deliver = run.last() - 3;
     assertThat(run.broken()).containsExactly("max-law");
     assertThat(only("max-law").text())
-        .isEqualTo("p1 returns max() = 3, but it had forgotten instance 3 before it heard of it.");
+        .isEqualTo(
+            "p1 returns max() = 3, but instance 3 was already below its min() when it first heard"
+                + " of that instance.");
     assertThat(only("max-law").evidence()).containsExactly(deliver, run.last());
   }
 

@@ -149,7 +149,9 @@ class LearnerChecksTest {
     run.prepare(0, 0, 3).prepare(0, 1, 3).accept(0, 0, 3, "a").accept(0, 1, 3, "a");
     run.prepare(0, 2, 3, 1, "b").sendChoose(0, 1, "b");
     Finding found = run.findings().get(run.findings().size() - 1);
-    assertThat(found.text()).contains("p2's promise with \"b\" came after that accept, at event");
+    assertThat(found.text())
+        .contains(
+            "p2's promise, which reported \"b\", arrived after that accept was sent, at event");
     assertThat(found.cause()).isEqualTo(Cause.LATE_PROMISE.id());
   }
 
@@ -159,7 +161,7 @@ class LearnerChecksTest {
     run.prepare(0, 1, 6).prepare(0, 2, 6).prepare(2, 0, 9).acceptRefused(0, 0, 6, "a");
     run.accept(0, 1, 6, "a").sendChoose(0, 2, "a");
     Finding found = run.findings().get(run.findings().size() - 1);
-    assertThat(found.text()).contains("votes at different ballots don't add up");
+    assertThat(found.text()).contains("acceptances at different ballots can't be combined");
     assertThat(found.cause()).isEqualTo(Cause.LEFT_OVER.id());
     assertThat(found.evidence()).hasSize(3);
   }
@@ -272,8 +274,8 @@ class LearnerChecksTest {
     assertThat(only("choose-earned").text())
         .isEqualTo(
             "p2 reports CHOSEN \"a\" for instance 0, but knows of only 1 peer that accepted it at"
-                + " one ballot, and votes at different ballots don't add up; a majority is 2 of"
-                + " 3.");
+                + " one ballot, and acceptances at different ballots can't be combined; a majority"
+                + " is 2 of 3.");
   }
 
   @Test

@@ -428,6 +428,6 @@ class ProposerChecksTest {
     assertThat(run.findings().get(0).text())
         .endsWith(
             "The original bug may be that p2 didn't reject accept 4: it had begun ballot 5, which"
-                + " its own acceptor must promise, too.");
+                + " its own acceptor must also promise.");
   }
 }

@@ -30,7 +30,8 @@ class QuietChecksTest {
     assertThat(run.broken()).containsExactly("quiet-when-done");
     assertThat(run.findings().get(0).text())
         .isEqualTo(
-            "p0 still sends SeqArgs, 11 s after the last event that could be a reason for it.");
+            "p0 still sends SeqArgs, 11 s after the last event that could have required a"
+                + " message.");
   }
 
   @Test

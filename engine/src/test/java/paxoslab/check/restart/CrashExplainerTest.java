@@ -49,7 +49,8 @@ class CrashExplainerTest {
 
     assertThat(found.text())
         .endsWith(
-            "p1 has deleted vote/0 since, and has crashed, which lost its later write of vote/0.");
+            "p1 later deleted vote/0 from its disk, and crashed, losing its later write of"
+                + " vote/0.");
     assertThat(found.cause()).isEqualTo(Cause.DELETED_EARLY.id());
   }
 
@@ -124,7 +125,7 @@ class CrashExplainerTest {
 
     assertThat(found.text())
         .endsWith(
-            "In between, p1 crashed. When it replied to p0, its disk said in vote/0: \"record\".");
+            "In between, p1 crashed. When it replied to p0, its disk held in vote/0: \"record\".");
   }
 
   /** It had written its promise, so "nothing" would be wrong. */

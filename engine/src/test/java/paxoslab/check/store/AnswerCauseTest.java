@@ -44,7 +44,7 @@ class AnswerCauseTest {
 
     expect(
         "answers-another",
-        "s1 answered c1's get(k) #2 when instance 1 had chosen c0's append(k, \"(b)\") #2. Then",
+        "s1 answered c1's get(k) #2, but instance 1 had chosen c0's append(k, \"(b)\") #2. Then",
         "Apply.java:9");
   }
 
@@ -76,7 +76,7 @@ class AnswerCauseTest {
 
     expect(
         "append-as-put",
-        "Asked for c1's append(k, \"(b)\") #1, s1 proposed to put \"(b)\", which wiped out"
+        "To execute c1's append(k, \"(b)\") #1, s1 proposed a put of \"(b)\", which overwrote"
             + " \"(a)\". Then",
         "KvServer.java:5");
   }
@@ -88,8 +88,8 @@ class AnswerCauseTest {
 
     expect(
         "write-lost",
-        "s0 called done(0), but its reply lacks what instance 0 had chosen: c0's append(k,"
-            + " \"(a)\") #1. Then",
+        "s0 called done(0), but its reply doesn't reflect the operation chosen in instance 0: c0's"
+            + " append(k, \"(a)\") #1. Then",
         "Apply.java:9");
   }
 
@@ -106,8 +106,8 @@ class AnswerCauseTest {
 
     expect(
         "server-done-early",
-        "s1 called done(0) before it had learned what instance 0 chose: c0's append(k, \"(a)\")"
-            + " #1. Then",
+        "s1 called done(0) before it had learned the operation chosen in instance 0: c0's append(k,"
+            + " \"(a)\") #1. Then",
         "Apply.java:9");
   }
 
@@ -122,8 +122,8 @@ class AnswerCauseTest {
 
     expect(
         "applied-again",
-        "s0 let c0's put(k, \"(a)\") #1 take effect again, after c1's put(k, \"(b)\") #1: instances"
-            + " 0 and 3 had chosen it. Then",
+        "s0 applied c0's put(k, \"(a)\") #1 again after c1's put(k, \"(b)\") #1: the repeated"
+            + " operation was chosen in instances 0 and 3. Then",
         "Apply.java:9");
   }
 
@@ -144,8 +144,8 @@ class AnswerCauseTest {
 
     expect(
         "local-read",
-        "s1 answered c1's get(k) #1 from its local state, which lacked instance 0: c0's"
-            + " append(k, \"(a)\") #1. Then",
+        "s1 answered c1's get(k) #1 from its local state, which lacked the operation chosen in"
+            + " instance 0: c0's append(k, \"(a)\") #1. Then",
         "KvServer.java:5");
   }
 
@@ -177,8 +177,8 @@ class AnswerCauseTest {
 
     expect(
         "local-read",
-        "s1 answered c0's get(k) #2 from its local state, which lacked instance 1: c0's"
-            + " append(k, \"(a)\") #1. Then get(k) returned \"(p)(a)\"",
+        "s1 answered c0's get(k) #2 from its local state, which lacked the operation chosen in"
+            + " instance 1: c0's append(k, \"(a)\") #1. Then get(k) returned \"(p)(a)\"",
         "KvServer.java:5");
   }
 
@@ -194,8 +194,8 @@ class AnswerCauseTest {
 
     expect(
         "read-too-soon",
-        "s1 answered c1's get(k) #1, which instance 1 had chosen, without instance 0: c0's"
-            + " append(k, \"(a)\") #1. Then",
+        "s1 answered c1's get(k) #1, which was chosen in instance 1, without the operation chosen"
+            + " in instance 0: c0's append(k, \"(a)\") #1. Then",
         "KvServer.java:5");
   }
 

@@ -43,8 +43,8 @@ class StoreChecksTest {
               assertThat(finding.evidence()).contains(0, first, second, got);
               assertThat(finding.text())
                   .isEqualTo(
-                      "c0's append(k, \"(a)\") took effect more than once: c1's get(k) shows it"
-                          + " twice. c0 sent append(k, \"(a)\") 2 times.");
+                      "c0's append(k, \"(a)\") took effect more than once: c1's get(k) contains"
+                          + " that write twice. c0 sent append(k, \"(a)\") 2 times.");
             });
   }
 
@@ -98,8 +98,8 @@ class StoreChecksTest {
                   .isEqualTo(
                       "c0's append(k, \"(a)\") took effect more than once: c1's get(k) returned"
                           + " \"new(a)\". c0 sent append(k, \"(a)\") once, the network delivered it"
-                          + " 2 times, and it was chosen in instances 0 and 2."
-                          + " Before the get that shows it, c0's put(k, \"new\") had completed.");
+                          + " 2 times, and it was chosen in instances 0 and 2. Before the get that"
+                          + " reveals the duplicate, c0's put(k, \"new\") had completed.");
               assertThat(finding.evidence()).contains(first, second);
             });
   }
@@ -390,8 +390,8 @@ class StoreChecksTest {
               assertThat(finding.evidence()).containsExactly(call, end);
               assertThat(finding.text())
                   .isEqualTo(
-                      "c0's put(k, \"x\") completed although no server had replied DONE: the"
-                          + " client had asked none.");
+                      "c0's put(k, \"x\") completed although no server had replied DONE: the client"
+                          + " had sent no request.");
             });
   }
 

@@ -45,7 +45,8 @@ class DonePropagationTest {
                 .missingAt(0, 4)
                 .text())
         .isEqualTo(
-            "p1 never reported its done(4) to p0; meanwhile it sent it to p2 2 times and got no reply");
+            "p1 never reported its done(4) to p0; meanwhile it sent that number to p2 2 times and"
+                + " got no reply");
   }
 
   @Test
@@ -53,7 +54,8 @@ class DonePropagationTest {
     arrive(0, 4);
     ask(0);
 
-    assertThat(missing(9_000_000)).isEqualTo("p0 never called done, although clients asked it");
+    assertThat(missing(9_000_000))
+        .isEqualTo("p0 never called done, although it received client requests");
 
     done(0, 2);
     assertThat(missing(9_000_000)).isEqualTo("p0 has called done only up to 2, not up to 4");
@@ -84,7 +86,8 @@ class DonePropagationTest {
   void serverThatNobodyAskedIsInnocentIfTheOthersAreNotDoneEither() {
     ask(0);
 
-    assertThat(missing(9_000_000)).isEqualTo("p0 never called done, although clients asked it");
+    assertThat(missing(9_000_000))
+        .isEqualTo("p0 never called done, although it received client requests");
   }
 
   @Test

@@ -187,8 +187,8 @@ class InstanceLogTest {
     refuse(0, 2, 3003, 3001);
     expect(
         Cause.ROUNDS_ALIKE,
-        "p0 has begun 6 rounds without success; the second to last ended with prepare 12 at 0 s"
-            + " (p2 rejected)");
+        "p0 has begun 6 rounds without success; the second-to-last round ended with prepare 12 at 0"
+            + " s (p2 rejected)");
   }
 
   @Test
@@ -216,7 +216,8 @@ class InstanceLogTest {
     }
     expect(
         Cause.TOO_FEW_ASKED,
-        "p0 begins round after round but asked only itself in the last 4; a majority is 2 of 3");
+        "p0 keeps starting new rounds, but sent requests only to itself in the last 4 of them; a"
+            + " majority is 2 of 3");
   }
 
   @Test
@@ -227,7 +228,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.MAJORITY_UNUSED,
-        "p0 begins round after round: prepare 6 had a majority after 0 s (p0 and p1 promised), but"
+        "p0 keeps starting new rounds: prepare 6 had a majority after 0 s (p0 and p1 promised), but"
             + " p0 sent no accept and began ballot 9 after 0 s");
   }
 
@@ -240,7 +241,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.ANOTHER_PREPARED,
-        "p0 begins round after round: prepare 9 had a majority after 0 s (p0 and p1 promised), but"
+        "p0 keeps starting new rounds: prepare 9 had a majority after 0 s (p0 and p1 promised), but"
             + " p0 sent accept 1 instead and began ballot 12 after 0 s");
   }
 
@@ -268,7 +269,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.MAJORITY_UNUSED,
-        "p0 begins round after round: prepare 6 had a majority after 40 ms (p0 and p1 promised),"
+        "p0 keeps starting new rounds: prepare 6 had a majority after 40 ms (p0 and p1 promised),"
             + " but p0 sent no accept and began ballot 9 after 20 ms");
   }
 
@@ -280,7 +281,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.REFUSES_ITSELF,
-        "p0 begins round after round and rejects its own prepare each time, most recently ballot"
+        "p0 keeps starting new rounds, and rejects its own prepare each time, most recently ballot"
             + " 9, although it had promised nothing higher");
   }
 
@@ -291,7 +292,8 @@ class InstanceLogTest {
     after(5_000);
     expect(
         Cause.CHOOSE_UNSENT,
-        "p0 learned the decision at 0 s, but nobody has sent p2 a choose; p0 sent one only to p1");
+        "p0 learned the decision at 0 s, but nobody has sent p2 a choose; p0 sent choose only to"
+            + " p1");
 
     ask(0, 2, new ChooseArgs(0, V));
     after(5_000);

@@ -94,7 +94,8 @@ class LabDiagnosisTest {
       asks(0, false);
       asks(other, 1, false);
     }
-    assertThat(refused()).isEqualTo("g1a rejected its requests 2 times, and c0 asks nobody else");
+    assertThat(refused())
+        .isEqualTo("g1a rejected its requests 2 times, and c0 tries no other server");
 
     asks(CLIENT, 0, 1, false);
     asks(other, 1, 0, false);
@@ -143,7 +144,8 @@ class LabDiagnosisTest {
     asks(1, false);
     Diagnosis why = RefusedOperation.in(events, CLIENT, HEADER).orElseThrow();
     assertThat(why.peer()).isEqualTo(CLIENT);
-    assertThat(why.text()).isEqualTo("g1b rejected its requests 2 times, and c0 asks nobody else");
+    assertThat(why.text())
+        .isEqualTo("g1b rejected its requests 2 times, and c0 tries no other server");
   }
 
   @Test

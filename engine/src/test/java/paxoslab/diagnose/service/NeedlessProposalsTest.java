@@ -20,10 +20,12 @@ class NeedlessProposalsTest {
     assertThat(NeedlessProposals.in(events, HEADER)).as("one may be an accident").isEmpty();
 
     start(1, 1);
-    assertThat(text()).isEqualTo("s1 began 1 instance although no client waited for anything");
+    assertThat(text())
+        .isEqualTo("s1 began 1 instance although no client operation was in progress");
 
     start(1, 2);
-    assertThat(text()).isEqualTo("s1 began 2 instances although no client waited for anything");
+    assertThat(text())
+        .isEqualTo("s1 began 2 instances although no client operation was in progress");
   }
 
   private void start(int server, int seq) {

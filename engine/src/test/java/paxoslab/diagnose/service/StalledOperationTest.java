@@ -53,8 +53,9 @@ class StalledOperationTest {
             why -> {
               assertThat(why.text())
                   .isEqualTo(
-                      "c0 asks only s0; s0 has no decision for instance 4, the last one that it started, nor has any other server: since the partition at 100 ms it reaches"
-                          + " only 1 of 3 servers, itself included");
+                      "c0 asks only s0; s0 has no decision for instance 4, the last one that it"
+                          + " started, nor has any other server: since the partition at 100 ms it"
+                          + " reaches only 1 of 3 servers, itself included");
               assertThat(why.peer()).isZero();
               assertThat(why.evidence()).contains(0, started);
             });
@@ -71,7 +72,8 @@ class StalledOperationTest {
 
     expect(
         Cause.SERVER_UNDECIDED,
-        "s0 has no decision for instance 4, the last one that it started, nor has any other server");
+        "s0 has no decision for instance 4, the last one that it started, nor has any other"
+            + " server");
   }
 
   @Test
@@ -91,7 +93,7 @@ class StalledOperationTest {
     expect(
         Cause.SERVER_FORGOT,
         "s1 has reported instance 4, the last one that it started, as FORGOTTEN since 1.5 s and has"
-            + " started no other");
+            + " started no other instance");
   }
 
   @Test
@@ -105,8 +107,8 @@ class StalledOperationTest {
     asks(0);
     expect(
         Cause.SERVER_BEHIND,
-        "s1 hasn't learned the decision of instance 4, the last one that it started, although another server knew it at"
-            + " 1.2 s");
+        "s1 hasn't learned the decision of instance 4, the last one that it started, although"
+            + " another server knew it at 1.2 s");
 
     status(1, 4, Fate.CHOSEN);
     assertThat(diagnosis()).as("it has only just learned it").isEmpty();
@@ -115,7 +117,7 @@ class StalledOperationTest {
     expect(
         Cause.SERVER_STOPPED,
         "s1 learned the decision of instance 4, the last one that it started, at 5.2 s and has"
-            + " started no other since");
+            + " started no other instance since");
   }
 
   @Test
@@ -125,7 +127,7 @@ class StalledOperationTest {
     after(3_000);
     asks(1);
 
-    expect(Cause.SERVER_IDLE, "s2 was asked at 0 s but has started no instance");
+    expect(Cause.SERVER_IDLE, "s2 received the request at 0 s but has started no instance");
   }
 
   @Test
@@ -191,7 +193,7 @@ class StalledOperationTest {
 
     expect(
         Cause.OPERATION_LOST,
-        "s0 has not proposed it again since instance 12 chose c1's append(k, \"b\") #7");
+        "s0 has not proposed the operation again since instance 12 chose c1's append(k, \"b\") #7");
 
     start(0, 13, "append k a c0 1");
     assertThat(diagnosis()).as("it is proposed again").isEmpty();
@@ -211,8 +213,8 @@ class StalledOperationTest {
 
     expect(
         Cause.OPERATION_REPEATED,
-        "s0 learned at 20 ms that instance 3 chose c0's append(k, \"a\") #1, but proposed it again: 3"
-            + " instances have chosen it");
+        "s0 learned at 20 ms that instance 3 chose c0's append(k, \"a\") #1, but proposed it again:"
+            + " 3 instances have chosen it");
   }
 
   @Test
@@ -247,8 +249,8 @@ class StalledOperationTest {
 
     expect(
         Cause.ANSWERED_RETRY,
-        "s0 has known since 20 ms that instance 0 chose it, but has replied RETRY 3 times since"
-            + " then, without waiting");
+        "s0 has known since 20 ms that instance 0 chose the operation, but has replied RETRY 3"
+            + " times since then, without waiting");
     assertThat(diagnosis())
         .hasValueSatisfying(why -> assertThat(why.where()).isEqualTo("KvServer.java:80"));
   }
@@ -264,7 +266,8 @@ class StalledOperationTest {
     after(3_000);
     asks(1);
 
-    expect(Cause.SERVER_IDLE, "s0 was asked at 500 ms and has started no instance since");
+    expect(
+        Cause.SERVER_IDLE, "s0 received the request at 500 ms and has started no instance since");
   }
 
   @Test
@@ -274,8 +277,8 @@ class StalledOperationTest {
     after(3_000);
     isSentAway();
     String text =
-        "c0 asks only s0; s0 has replied RETRY 2 times, without waiting, and has never proposed"
-            + " it";
+        "c0 asks only s0; s0 has replied RETRY 2 times, without waiting, and has never proposed the"
+            + " operation";
     expect(Cause.SERVER_IDLE, text);
 
     start(0, 0, "append k b c1 7");
@@ -296,8 +299,8 @@ class StalledOperationTest {
     asks(1);
     expect(
         Cause.UNANSWERED,
-        "s0 has known since 20 ms that instance 1 chose it, but has not replied to the request"
-            + " that arrived at 0 s");
+        "s0 has known since 20 ms that instance 1 chose the operation, but has not replied to the"
+            + " request that arrived at 0 s");
 
     start(1, 0, "append k b c1 7");
     assertThat(diagnosis())

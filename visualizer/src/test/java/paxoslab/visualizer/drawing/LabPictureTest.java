@@ -301,7 +301,7 @@ class LabPictureTest {
         .filteredOn(words -> words.ink() == THEME.text())
         .extracting(Mark.Words::text)
         .contains("c1 read a = \"1\"", "c1 read b = \"2\"")
-        .contains("c0 wrote a = \"2\"", "c1 wrote from stale reads");
+        .contains("c0 wrote a = \"2\"", "c1 wrote back a stale value");
     assertThat(drawing.marks(Mark.Line.class))
         .as("c1 reads both keys")
         .filteredOn(line -> line.ink() == THEME.text() && line.from().x() == line.to().x())

@@ -94,8 +94,8 @@ class EvidenceTest {
     int asked = 182;
     int answered = 695;
     String text =
-        "c0's operation 2, swap(\"a\", \"b\"), is still not complete after 30 s of virtual time: c0's"
-            + " swap and c1's swap keep being refused; they may wait for each other";
+        "c0's operation 2, swap(\"a\", \"b\"), is still not complete after 30 s of virtual time:"
+            + " c0's swap and c1's swap keep being refused; they may wait for each other";
     List<Integer> both = List.of(asked, answered);
     Finding finding = new Finding("progress", Severity.BOUND, answered, 9, text, both, null);
     Evidence proof = Evidence.of(finding, new Timeline(trace));
@@ -127,7 +127,7 @@ class EvidenceTest {
             "c1 read a = \"1\"",
             "c1 read b = \"2\"",
             "c0 wrote a = \"2\"",
-            "c1 wrote from stale reads");
+            "c1 wrote back a stale value");
   }
 
   @Test
