@@ -81,7 +81,7 @@ final class WrongAnswer {
   private String reason() {
     if (!others.stream().allMatch(this::isOnItsKey)) {
       return "no order of the operations on all keys gives that value, although each key by itself"
-                 + " is linearizable";
+          + " is linearizable";
     } else if (shows && others.isEmpty()) {
       return unwritten();
     }

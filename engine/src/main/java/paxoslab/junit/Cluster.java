@@ -216,7 +216,7 @@ public final class Cluster extends LessonNetwork {
     expect(
         wanted.equals(decided),
         Rules.LESSON.id(),
-        "instance " + seq + " decided " + decided + ", and should be " + wanted);
+        "instance " + seq + " decided " + decided + ", but the test expects " + wanted);
   }
 
   /** Expects that no peer knows a decision. */
@@ -225,7 +225,11 @@ public final class Cluster extends LessonNetwork {
     expect(
         decided == 0,
         Rules.LESSON.id(),
-        "instance " + seq + " is decided at " + decided + " peers, though no majority could talk");
+        "instance "
+            + seq
+            + " is decided at "
+            + decided
+            + " peers, although no majority could communicate");
   }
 
   /** Expects at most this many requests to other peers since an earlier count. */
@@ -274,7 +278,7 @@ public final class Cluster extends LessonNetwork {
     expect(
         2 * more < count,
         HostRules.TASK_LEAK.id(),
-        "after %d more %s %d more tasks are alive".formatted(count, unit, more));
+        "after %d more %s, %d more tasks are alive".formatted(count, unit, more));
   }
 
   /** Expects no more live tasks than in an earlier count, give or take one a peer. */

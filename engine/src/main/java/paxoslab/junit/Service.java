@@ -311,7 +311,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
       cluster.expect(condition, Rules.LESSON.id(), otherwise);
       return;
     }
-    String silent = "nobody has sent a message, so " + otherwise;
+    String silent = "no node has sent a message, so " + otherwise;
     if (!condition && explored != null && !explored.hasStubs()) {
       cluster.expect(false, Rules.LESSON.id(), silent);
     } else {

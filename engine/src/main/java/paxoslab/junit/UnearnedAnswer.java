@@ -36,7 +36,7 @@ final class UnearnedAnswer {
           rule, "a client's operation completed although no server had replied to it.", client);
     }
     String text =
-        "%s told %s that its %s was done, but %1$s could not reach a majority of the servers."
+        "%s acknowledged %s's %s, but %1$s could not reach a majority of the servers."
             .formatted(run.name(answer.from()), run.name(client), last.op());
     return run.finding(rule, text)
         .at(last.id(), answer.from())

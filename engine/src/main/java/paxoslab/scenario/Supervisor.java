@@ -254,7 +254,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private Finding multiplied(TraceEvent.Send prepare) {
     String text =
         ("%s began more than %,d rounds for instance %d in one second. Does it begin a new round"
-             + " for each rejection?")
+                + " for each rejection?")
             .formatted(
                 name(prepare.from()),
                 RoundFloodDetector.MOST_IN_A_SECOND,

@@ -180,8 +180,8 @@ class EventTextTest {
     EventText words = new EventText(new TraceIndex(run.trace()));
     TraceEvent late = new TraceEvent.Drop(9, 0, run.last(), TraceEvent.Why.LATE);
     assertThat(words.sentence(late))
-        .isEqualTo("p1's reply to prepare 3 from p0 to p1 comes too late");
-    assertThat(Step.of(late, words).outcome()).isEqualTo("reply comes too late");
+        .isEqualTo("p1's reply to prepare 3 from p0 to p1 arrives after the call ended");
+    assertThat(Step.of(late, words).outcome()).isEqualTo("reply arrives after the call ended");
   }
 
   @Test

@@ -199,7 +199,7 @@ class LinearizabilityTest {
     Operation put = put(5, "seat", "12A", 700, 900);
 
     assertThat(failure(put(1, "seat", "", 1, 2), get, put).text())
-        .endsWith("but c5 called put(seat, \"12A\") only after that.");
+        .endsWith("but c5 called put(seat, \"12A\") only after that result.");
   }
 
   @Test

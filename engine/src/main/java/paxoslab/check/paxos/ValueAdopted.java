@@ -135,7 +135,7 @@ final class ValueAdopted extends Monitor {
             && round.ownPromise.isUnknown()
             && highest.at() > round.began
         ? (" The original bug may be that %s didn't reject accept %d: it had begun ballot %d, which"
-               + " its own acceptor must also promise.")
+                + " its own acceptor must also promise.")
             .formatted(name(round.proposer), highest.na(), round.ballot)
         : "";
   }

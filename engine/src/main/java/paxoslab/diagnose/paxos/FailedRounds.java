@@ -63,7 +63,8 @@ public final class FailedRounds {
       return Optional.empty();
     }
     String text =
-        "%s keeps starting new rounds, but sent requests only to %s in the last %d of them; a majority is %d of %d"
+        ("%s keeps starting new rounds, but sent requests only to %s in the last %d of them;"
+                + " a majority is %d of %d")
             .formatted(
                 log.name(last.proposer),
                 asked.size() == 1 ? "itself" : log.names(asked),

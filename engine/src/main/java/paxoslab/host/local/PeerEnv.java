@@ -79,7 +79,8 @@ final class PeerEnv implements NodeEnv {
   private void refuseAlone(String wanted) {
     if (node.alone != null) {
       throw new IllegalStateException(
-          "%s uses %s, so it would behave differently on each server; put the data that it needs in the command"
+          ("%s uses %s, so it would behave differently on each server; put the data that it"
+                  + " needs in the command")
               .formatted(node.alone, wanted));
     }
   }

@@ -226,7 +226,7 @@ final class ValueAudit {
   private static String words(@Nullable ReferencePath path) {
     return path == null
         ? "by a waiting task, a callback or a timer, because it is not reachable from the peer's"
-              + " fields"
+            + " fields"
         : path.words();
   }
 }

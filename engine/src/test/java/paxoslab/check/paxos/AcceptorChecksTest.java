@@ -338,7 +338,7 @@ class AcceptorChecksTest {
     run.choose(0, 2, "a").prepare(1, 2, 5, 0, "a");
     assertThat(only("promise-honest").text())
         .startsWith("p2 accepted nothing")
-        .endsWith("; it had learned that value from a choose.");
+        .endsWith("; it had learned that value from a choose message.");
   }
 
   @Test
