@@ -159,7 +159,8 @@ class OwnLessonsTest {
                 + " cluster.awaitDecided(0, 3); cluster.expectValue(0, \"b\");"));
 
     assertThat(lab.run("test", "--only", "X01", "--solution", peer)).isEqualTo(1);
-    assertThat(lab.out().replaceAll("\\s+", " ")).contains("decided \"a\", but the test expects \"b\"");
+    assertThat(lab.out().replaceAll("\\s+", " "))
+        .contains("decided \"a\", but the test expects \"b\"");
   }
 
   @Test

@@ -62,7 +62,8 @@ class EvidenceTest {
     Finding missed = new Finding("lesson", Severity.HARD, ANSWER, 1, text, List.of(), null);
     Trace failed = new Trace(run.header(), List.of(), run.events(), List.of(missed));
     assertThat(evidence(new Timeline(failed)).numbers().values()).containsOnly(0);
-    assertThat(FindingCaptions.rule(missed, failed)).isEqualTo("Rule: Three promises. (the test)");
+    assertThat(FindingCaptions.rule(missed, failed))
+        .isEqualTo("Rule: Three promises. (required by the test)");
   }
 
   @Test
