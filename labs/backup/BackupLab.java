@@ -52,7 +52,7 @@ public final class BackupLab implements Lab {
         CopyArgs.class,
         "state: balance {accounts.balance}, applied opId {done.opId} | state: no accounts",
         DepositArgs.class,
-        "deposit({account}, {amount}) | deposit({account}, 0), a read",
+        "deposit({account}, {amount})",
         CopyReply.class,
         "acknowledged");
   }

@@ -160,7 +160,7 @@ final class PrimaryLaws {
   }
 
   private static String kind(DepositArgs deposit) {
-    return deposit.amount() == 0 ? "read" : "deposit";
+    return deposit.amount() == 0 ? "read (a deposit of 0)" : "deposit";
   }
 
   static Law backupFirst() {

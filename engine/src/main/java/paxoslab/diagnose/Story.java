@@ -104,9 +104,9 @@ final class Story {
     }
     String fate =
         became(reply, Drop.class)
-            .map(drop -> drop.why() == Why.LATE ? "arrived after the call ended" : "lost")
-            .orElse("in flight");
-    return step.saying("%s (reply %s)".formatted(step.outcome(), fate));
+            .map(drop -> drop.why() == Why.LATE ? "call had ended" : "reply lost")
+            .orElse("reply in flight");
+    return step.saying("%s (%s)".formatted(step.outcome(), fate));
   }
 
   private <E extends TraceEvent> Optional<E> became(TraceEvent.Reply reply, Class<E> end) {

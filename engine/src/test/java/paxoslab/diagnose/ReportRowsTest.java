@@ -42,7 +42,7 @@ class ReportRowsTest {
     run.deliver(prepare).promise(prepare, -1, null).timeout(prepare).late(prepare);
 
     assertThat(explained(Rules.LESSON, "Broken.", List.of()).withWholeStory().text())
-        .contains("after the call ended")
+        .contains("call had ended")
         .doesNotContain("lost");
   }
 
