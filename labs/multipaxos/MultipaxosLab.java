@@ -60,20 +60,21 @@ public final class MultipaxosLab implements Lab {
         Map.entry(Command.class, "{text} | read"),
         Map.entry(Proposal.class, "{command} in slot {slot} at {ballot}"),
         Map.entry(PrepareArgs.class, "prepare {ballot} from slot {fromSlot}"),
-        Map.entry(PrepareReply.class, "promise: {accepted} | rejected"),
+        Map.entry(PrepareReply.class, "promise: {accepted}, {snapshot} | rejected"),
         Map.entry(AcceptArgs.class, "accept {ballot}, slot {entries.slot} ({entries.command})"),
         Map.entry(AcceptReply.class, "accepted | rejected"),
         Map.entry(HeartbeatArgs.class, "chosen: slot {chosen.slot} | heartbeat"),
         Map.entry(HeartbeatReply.class, "executed {executed}"),
         Map.entry(SnapshotArgs.class, "snapshot up to {snapshot.lastSlot}"),
-        Map.entry(Snapshot.class, "snapshot up to {lastSlot}"),
+        Map.entry(Snapshot.class, "snapshot up to {lastSlot} | no snapshot"),
         Map.entry(SubmitArgs.class, "append {text} | read"));
   }
 
   @Override
   public Map<Class<? extends Record>, String> reportWords() {
     return Map.of(
-        PrepareReply.class, "promised {ballot}: {accepted} | promised {ballot}, no proposals",
+        PrepareReply.class,
+            "promised {ballot}: {snapshot}, {accepted} | promised {ballot}: {snapshot}, no proposals",
         HeartbeatArgs.class, "heartbeat, chosen slot {chosen.slot} | heartbeat of ballot {ballot}");
   }
 

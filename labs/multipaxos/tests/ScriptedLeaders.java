@@ -123,7 +123,7 @@ final class ScriptedLeaders {
     }
     paxos.expect(
         executed == expected,
-        "s0 reports %d as its last executed slot, but it has received the chosen commands of slots 1 to %d, and none for slot %d"
+        "s0 reports %d as its last executed slot, but it was told that slots 1 to %d are chosen, and not that slot %d is"
             .formatted(executed, expected, expected + 1),
         "When does a replica execute a chosen command, and what does it do with one that arrives out of order?");
   }

@@ -96,10 +96,9 @@ record StepText(Map<String, List<String>> sources, boolean all) {
       return "  %s, when the simulator then calls status, min or max\n".formatted(file);
     } else if (newStep) {
       String when =
-          line.event() == step.event()
-              ? "now, at event %s"
-              : "earlier, at event %s, before the task waited";
-      return "  %s, %s\n".formatted(file, when.formatted(event(line.event())));
+          line.event() == step.event() ? "now, at %s" : "earlier, at %s, before the task waited";
+      String moment = line.event() < 0 ? "the start" : "event " + line.event();
+      return "  %s, %s\n".formatted(file, when.formatted(moment));
     }
     return before == null || !before.place().file().equals(file) ? "  " + file + "\n" : "";
   }

@@ -116,7 +116,10 @@ final class Legend extends Marks {
       entries.add(new Entry("filled: " + filled, 0, at -> {}));
     }
     if (table ? !Holdings.areVotes(timeline) : look.strip() == null && view.ribbon() > 0) {
-      entries.add(INFERRED);
+      // Where servers are told their view and elect nobody, no message shows that they adopt it.
+      boolean told = !table && !time.isEmpty() && !Roles.of(timeline).hasCandidates();
+      String bands = "band: latest " + time + " sent or received";
+      entries.add(told ? new Entry(bands, 0, at -> {}) : INFERRED);
     } else if (table
         && Holdings.areVotes(timeline)
         && !Forgetting.of(timeline).isTopic(plan.present())

@@ -15,6 +15,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -33,6 +34,9 @@ import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.sample.ShardRuns;
+import paxoslab.wire.LabReply;
+import paxoslab.wire.Value;
+import paxoslab.wire.Words;
 
 /** Pictures of a lab's runs show what its instructor declares, and what went wrong. */
 class LabPictureTest {
@@ -459,5 +463,24 @@ class LabPictureTest {
   void aValueThatAGroupMayNeverHaveStoredIsOnlyExpected(@TempDir Path folder) throws IOException {
     assertThat(texts(draw(new Timeline(ShardRuns.withoutKeys(folder)))))
         .containsAnyOf("should be \"1\"", "\"1\"?");
+  }
+
+  @Test
+  void theLegendSaysThatAViewIsOnlyWhatAServerWasTold() throws IOException {
+    assertThat(texts(draw(run("backup", "split-brain"))))
+        .anyMatch(text -> text.contains("view sent or received"));
+  }
+
+  @Test
+  void aPromiseNamesItsSnapshot() throws IOException {
+    Timeline run = run("multipaxos", "02-hole");
+    List<Value.Struct> promises =
+        RunIndex.all(run.trace().events(), TraceEvent.Reply.class)
+            .map(reply -> ((LabReply) reply.msg()).body())
+            .filter(body -> body.type().endsWith("PrepareReply"))
+            .toList();
+
+    assertThat(Words.of(promises.get(0)).orElseThrow()).contains("no snapshot");
+    assertThat(Words.inReports(promises.get(0)).orElseThrow()).contains("no snapshot");
   }
 }

@@ -1,11 +1,15 @@
 package paxoslab.visualizer.playback.state;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Sentences;
@@ -25,6 +29,8 @@ final class LogColumns {
 
   /** By the type of a record that stands for a log's first entries: the part that counts them. */
   private final Map<String, String> snapshots;
+
+  private final Map<Integer, List<TraceEvent.Disk>> writesByCause;
 
   /**
    * The entries in a request.
@@ -47,6 +53,10 @@ final class LogColumns {
     this.log = log;
     this.carried = carried;
     this.snapshots = snapshots;
+    this.writesByCause =
+        RunIndex.all(timeline.trace().events(), TraceEvent.Disk.class)
+            .filter(disk -> disk.op() == TraceEvent.DiskOp.WRITE)
+            .collect(Collectors.groupingBy(TraceEvent.Disk::cause));
   }
 
   /** True for a request that has room for entries, but carries none. */
@@ -76,9 +86,10 @@ final class LogColumns {
       inSnapshot(write.value())
           .filter(count -> count != log.inSnapshot(index, write.peer()))
           .ifPresent(count -> log.snapshot(index, write.peer(), count));
+      dropOverwritten(index, write);
     } else if (event instanceof TraceEvent.Kill kill
         && Disks.of(timeline).forgets(index)
-        && timeline.run().comesBack(kill)) {
+        && (timeline.run().comesBack(kill) || losesWrite(index))) {
       List<Disks.Entry> disk = Disks.of(timeline).at(index, kill.peer());
       disk.stream()
           .flatMap(entry -> inSnapshot(entry.safe()).stream())
@@ -86,6 +97,40 @@ final class LogColumns {
           .ifPresent(count -> log.snapshot(index, kill.peer(), count));
       log.crash(index, kill.peer(), disk);
     }
+  }
+
+  private boolean losesWrite(int crash) {
+    return crash + 1 < timeline.size()
+        && timeline.event(crash + 1) instanceof TraceEvent.Disk next
+        && next.op() == TraceEvent.DiskOp.LOST;
+  }
+
+  /**
+   * A server lacks the entries that it overwrites on its disk, unless the same step writes them
+   * again or takes a snapshot. A trace has no reads, so only this shows that a restarted server
+   * ignored its saved log.
+   */
+  private void dropOverwritten(int index, TraceEvent.Disk write) {
+    int dropped = log.inSnapshot(index, write.peer());
+    List<ServerLog.Entry> own = log.at(index, write.peer());
+    if (log.hasSlots() || dropped == own.size()) {
+      return;
+    }
+    Set<Value> gone = new HashSet<>();
+    Disks.of(timeline).at(index - 1, write.peer()).stream()
+        .filter(entry -> entry.name().equals(write.name()))
+        .map(entry -> entry.open() == null ? entry.safe() : entry.open().value())
+        .forEach(old -> Records.within(old, Value.Struct.class).forEach(gone::add));
+    for (TraceEvent.Disk same : writesByCause.getOrDefault(write.cause(), List.of(write))) {
+      if (inSnapshot(same.value()).orElse(0) > dropped) {
+        return;
+      }
+      Records.within(same.value(), Value.Struct.class).forEach(gone::remove);
+    }
+    IntStream.range(dropped, own.size())
+        .filter(place -> gone.contains(own.get(place).value()))
+        .findFirst()
+        .ifPresent(place -> log.cut(index, write.peer(), place));
   }
 
   /**
@@ -129,8 +174,7 @@ final class LogColumns {
   }
 
   private <V extends Value> Stream<V> written(TraceEvent arrival, Class<V> kind) {
-    return RunIndex.all(timeline.trace().events(), TraceEvent.Disk.class)
-        .filter(write -> write.cause() == arrival.id() && write.value() != null)
+    return writesByCause.getOrDefault(arrival.id(), List.of()).stream()
         .reduce((earlier, later) -> later)
         .stream()
         .flatMap(write -> Records.within(write.value(), kind));
@@ -188,9 +232,14 @@ final class LogColumns {
         .ifPresent(items -> log.put(index, got.to(), got.to(), dropped, items));
   }
 
-  /** True if, in a step of a proof, a server writes the entry that it should have replaced. */
+  /**
+   * True if a server writes the entry that it should have replaced: together with the new entries,
+   * or in a step of a proof. Otherwise the write may be from before it replaced the entry.
+   */
   private boolean writesOwn(int index, TraceEvent.Deliver got, int place) {
-    return timeline.trace().findings().stream().anyMatch(one -> one.marks().contains(got.id()))
+    boolean inProof =
+        timeline.trace().findings().stream().anyMatch(one -> one.marks().contains(got.id()));
+    return (inProof || writesLast(index))
         && writes(got, log.at(index - 1, got.to()).get(place).value());
   }
 

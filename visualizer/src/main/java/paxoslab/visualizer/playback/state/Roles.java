@@ -128,7 +128,7 @@ public final class Roles {
   }
 
   /** True if the lab declares a request with which a server asks to lead. */
-  boolean hasCandidates() {
+  public boolean hasCandidates() {
     return charge.hasCandidates();
   }
 

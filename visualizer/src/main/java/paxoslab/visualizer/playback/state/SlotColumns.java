@@ -90,6 +90,7 @@ final class SlotColumns {
       slots(reply.msg()).stream()
           .filter(slot -> !slot.chosen() && !log.in(index, lane, slot.number()).chosen())
           .forEach(s -> log.accept(index, lane, s.number(), s.value(), s.ballot(), "reports"));
+      mention(index, reply.msg(), "reports", log);
       learn(index, reply.msg(), log);
     } else if (event instanceof TraceEvent.Deliver) {
       if (timeline.answer(index).filter(reply -> Replies.isOk(reply.msg())).isPresent()) {
@@ -97,6 +98,7 @@ final class SlotColumns {
         slots(request).stream()
             .filter(slot -> !slot.chosen())
             .forEach(s -> log.accept(index, lane, s.number(), s.value(), s.ballot(), "accepts"));
+        mention(index, request, "accepts", log);
         learn(index, request, log);
       }
     } else if (event instanceof TraceEvent.DeliverReply heard) {
@@ -120,7 +122,14 @@ final class SlotColumns {
         sentToSelf.add(slot);
       }
     }
+    mention(index, (Record) send.msg(), "proposes", log);
     learn(index, (Record) send.msg(), log);
+  }
+
+  private void mention(int index, @Nullable Record message, String verb, SlotLog log) {
+    slots(message).stream()
+        .filter(slot -> !slot.chosen())
+        .forEach(slot -> log.mention(index, verb, slot.number(), slot.value()));
   }
 
   private void count(int index, TraceEvent.DeliverReply heard, Slot slot, SlotLog log) {

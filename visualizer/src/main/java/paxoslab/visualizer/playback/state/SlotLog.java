@@ -89,6 +89,14 @@ final class SlotLog extends ServerLog {
     }
   }
 
+  /** A label that describes a message includes its slots that changed nothing in the log. */
+  void mention(int index, String verb, int slot, Value value) {
+    Change change = changes.get(index);
+    if (change != null && change.verb().equals(verb)) {
+      change.slots().put(slot, Records.label(value));
+    }
+  }
+
   private List<Entry> padded(int index, int lane, int size) {
     List<Entry> log = new ArrayList<>(at(index, lane));
     while (log.size() < size) {

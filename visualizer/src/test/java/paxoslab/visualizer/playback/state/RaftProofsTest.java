@@ -18,6 +18,8 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.Runs;
@@ -37,6 +39,8 @@ import paxoslab.wire.Value;
 
 /** Boxes, line and table tell the truth about servers with Raft's known faults. */
 class RaftProofsTest {
+  private static final String DELETION = "log.subList(index - 1, log.size()).clear();";
+
   private Solution wrong;
   private Timeline run;
   private Finding finding;
@@ -64,6 +68,36 @@ class RaftProofsTest {
     }
     finding = run.trace().failure().orElseThrow();
     steps = ProofPoint.of(finding, run);
+  }
+
+  private void playEdited(Path folder, String line, String replacement, String lesson)
+      throws IOException {
+    String fault =
+        """
+        title: One line of the server is wrong
+        rule: keeps-entries
+        severity: hard
+        lesson: %s
+        file: RaftServer.java
+        --- find
+        %s
+        --- replace
+        %s
+        --- end
+        """
+            .formatted(lesson, line, replacement);
+    play(Files.writeString(folder.resolve("edited.fault"), fault), lesson, 1);
+  }
+
+  /** Each server's log is the one that survives on its disk. */
+  private void assertLogsMatchDisks(int at) {
+    for (int lane : run.peerLanes()) {
+      Value.Struct disk = (Value.Struct) Disks.of(run).at(at, lane).get(0).safe();
+      assertThat(ServerTable.of(run).log().at(at, lane))
+          .as(run.laneName(lane))
+          .extracting(ServerLog.Entry::value)
+          .isEqualTo(((Value.Sequence) Records.part(disk, "log")).items());
+    }
   }
 
   @Test
@@ -189,20 +223,7 @@ class RaftProofsTest {
   @Test
   void aLogShowsWhatItsServerAppendedAfterConflictingEntries(@TempDir Path folder)
       throws IOException {
-    String fault =
-        """
-        title: A follower appends without deleting conflicting entries
-        rule: keeps-entries
-        severity: hard
-        lesson: T15
-        file: RaftServer.java
-        --- find
-                  log.subList(index - 1, log.size()).clear();
-        --- replace
-                  // Deletes nothing.
-        --- end
-        """;
-    play(Files.writeString(folder.resolve("appends.fault"), fault), "T15", 1);
+    playEdited(folder, DELETION, "// Deletes nothing.", "T15");
     int at = run.indexOf(finding);
     Value.Struct disk = (Value.Struct) Disks.of(run).at(at, finding.peer()).get(0).safe();
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
@@ -213,5 +234,32 @@ class RaftProofsTest {
     assertThat(diagram.draw(DrawingOptions.of(1920, 1080, Theme.DARK), at).marks(Mark.Path.class))
         .as("two entries have the word, so neither is marked")
         .noneMatch(frame -> frame.ink() == Theme.DARK.violation());
+  }
+
+  @Test
+  void serversOutsideTheProofKeepTheirConflictingEntriesToo(@TempDir Path folder)
+      throws IOException {
+    playEdited(folder, DELETION, "// Deletes nothing.", "T20");
+
+    assertLogsMatchDisks(run.indexOf(finding));
+  }
+
+  @Test
+  void aServerThatIgnoresItsSavedLogHasNoneOnceItOverwritesIt(@TempDir Path folder)
+      throws IOException {
+    playEdited(folder, "log = new ArrayList<>(kept.log());", "log = new ArrayList<>();", "T21");
+
+    assertThat(ServerTable.of(run).log().at(run.indexOf(finding), finding.peer())).isEmpty();
+    assertLogsMatchDisks(run.indexOf(finding));
+  }
+
+  @Test
+  void aServerThatStaysDownLacksWhatItsDiskLost() {
+    play("entries-are-answered-before-sync", "T21", 1);
+    int firstRestart = run.where(TraceEvent.Restart.class::isInstance).nextSetBit(0);
+    List<TraceEvent> events = run.trace().events().subList(0, firstRestart);
+    run = new Timeline(new Trace(run.trace().header(), List.of(), events, List.of()));
+
+    assertLogsMatchDisks(run.size() - 1);
   }
 }

@@ -151,4 +151,14 @@ class SlotLogTest {
     assertThat(phase2).allMatch(arrow -> Selection.of(run).all().get(arrow.start()));
     assertThat(slots(table.log(), 2)).containsExactly("a!", "b!", "x!");
   }
+
+  @Test
+  void aLabelCountsAllSlotsOfItsMessageAndNotOnlyTheNewOnes() {
+    roundTrip(send(1, 1, 1, 0, "a", "b"), true);
+    int again = send(1, 1, 1, 0, "a", "b", "c", "d", "e");
+    roundTrip(again, true);
+
+    assertThat(log(FROM).update(again, 0).words()).contains("5");
+    assertThat(log(FROM).update(again + 1, 1).words()).contains("5");
+  }
 }
