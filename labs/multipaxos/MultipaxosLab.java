@@ -74,7 +74,7 @@ public final class MultipaxosLab implements Lab {
   public Map<Class<? extends Record>, String> reportWords() {
     return Map.of(
         PrepareReply.class,
-            "promised {ballot}: {snapshot}, {accepted} | promised {ballot}: {snapshot}, no proposals",
+            "promised {ballot}: {accepted}, {snapshot} | promised {ballot}: {snapshot}, no proposals",
         HeartbeatArgs.class, "heartbeat, chosen slot {chosen.slot} | heartbeat of ballot {ballot}");
   }
 

@@ -116,8 +116,8 @@ final class Legend extends Marks {
       entries.add(new Entry("filled: " + filled, 0, at -> {}));
     }
     if (table ? !Holdings.areVotes(timeline) : look.strip() == null && view.ribbon() > 0) {
-      // Where servers are told their view and elect nobody, no message shows that they adopt it.
-      boolean told = !table && !time.isEmpty() && !Roles.of(timeline).hasCandidates();
+      // A server that is only told its view need not have adopted it.
+      boolean told = !table && Roles.of(timeline).areAppointed(timeline);
       String bands = "band: latest " + time + " sent or received";
       entries.add(told ? new Entry(bands, 0, at -> {}) : INFERRED);
     } else if (table

@@ -469,6 +469,8 @@ class LabPictureTest {
   void theLegendSaysThatAViewIsOnlyWhatAServerWasTold() throws IOException {
     assertThat(texts(draw(run("backup", "split-brain"))))
         .anyMatch(text -> text.contains("view sent or received"));
+    assertThat(texts(draw(run("kv", "old-value"))))
+        .noneMatch(text -> text.contains("sent or received"));
   }
 
   @Test

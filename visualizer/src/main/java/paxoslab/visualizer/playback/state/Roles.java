@@ -128,7 +128,7 @@ public final class Roles {
   }
 
   /** True if the lab declares a request with which a server asks to lead. */
-  public boolean hasCandidates() {
+  boolean hasCandidates() {
     return charge.hasCandidates();
   }
 
@@ -165,6 +165,13 @@ public final class Roles {
   /** The indexes of the events at which a server takes charge. */
   public IntStream begins(Timeline timeline) {
     return roles.changes().stream().filter(i -> at(i, timeline.lane(i)).leads());
+  }
+
+  /** True if a server takes charge by being told so, as a primary is by a view service. */
+  public boolean areAppointed(Timeline timeline) {
+    return begins(timeline)
+        .mapToObj(timeline::event)
+        .anyMatch(e -> e instanceof TraceEvent.Deliver || e instanceof TraceEvent.DeliverReply);
   }
 
   /** The indexes at which this server learned so. */
