@@ -366,7 +366,7 @@ public final class ServiceChecks extends AnswerChecks {
   private Finding madeUp(Finding finding, ClientOperation one) {
     Reply refusal = ground(one);
     String instead =
-        refusal == null ? "no server had replied" : name(refusal.from()) + " rejected it";
+        refusal == null ? "no reply had arrived" : name(refusal.from()) + " rejected it";
     Send last = one.sends().isEmpty() ? null : one.sends().get(one.sends().size() - 1);
     return finding
         .saying("%s completed although %s. Then %s".formatted(words(one), instead, finding.text()))

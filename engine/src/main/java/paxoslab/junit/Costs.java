@@ -29,7 +29,7 @@ final class Costs {
   private static final RuleEntry MEMORY_KEPT =
       warning(
           LabRules.MEMORY_RELEASED,
-          "A server should release the values that it has discarded, or its memory grows forever.");
+          "A server should release values that it no longer needs, or its memory grows forever.");
 
   private final World world;
   private final Supervisor supervisor;

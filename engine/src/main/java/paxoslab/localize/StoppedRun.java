@@ -137,7 +137,7 @@ final class StoppedRun {
                                 finding.text(),
                                 line.getValue() == 1
                                     ? "one task waits"
-                                    : line.getValue() + " tasks in all wait",
+                                    : "a total of " + line.getValue() + " tasks wait",
                                 line.getKey()))
                     .shownBy(List.of(), line.getKey()));
   }

@@ -50,7 +50,7 @@ public enum Cause {
       "What must {p} still know after a crash? Is that on its disk before it replies, and read back"
           + " when it restarts?"),
   WRITTEN_WRONG(
-      "Does that write hold all the state on which {p}'s reply depends, and does {p} read all of it"
+      "Does that write hold everything that {p} must remember, and does {p} read all of it"
           + " back when it restarts?"),
   HALF_WRITTEN(
       "Is {p}'s disk consistent after this write alone, or only together with the next write?"),

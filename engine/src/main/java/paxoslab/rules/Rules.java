@@ -161,7 +161,7 @@ public final class Rules {
           .asks("What is each proposer waiting for now, and what would make it try again?");
   public static final RuleEntry RPC_BUDGET =
       rule(BOUND, LIMITS, "rpc-budget", "An instance needs few messages")
-          .says("An instance takes no more remote calls than the test allows.")
+          .says("Peers make no more remote calls than the test allows.")
           .from("MIT 6.824, lab 3: RPC counts")
           .asks("Which of these calls could you leave out without affecting any peer?");
   public static final RuleEntry SYNC_BUDGET =

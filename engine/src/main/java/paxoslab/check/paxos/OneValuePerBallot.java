@@ -23,7 +23,7 @@ final class OneValuePerBallot extends Monitor {
         boolean own = round.proposer == send.from();
         String tasks = own ? twoTasks(round) : "";
         String text =
-            "%s sends accept %d with %s for instance %d, but %s sent ballot %d with %s."
+            "%s sends accept %d with %s for instance %d, but %s had sent ballot %d with %s."
                 .formatted(
                     name(send.from()),
                     args.n(),

@@ -209,7 +209,7 @@ public final class CrashExplainer {
   }
 
   private static String spoke(TraceEvent said) {
-    return said instanceof Reply ? "replied" : "sent that request";
+    return said instanceof Reply ? "replied" : "sent the request of event " + said.id();
   }
 
   /** The writes and deletions of a peer after an event and before it came back. */
@@ -305,7 +305,7 @@ public final class CrashExplainer {
         said instanceof Reply reply
             ? "replied to "
                 + (reply.to() == reply.from() ? "itself" : header.nodes().get(reply.to()).name())
-            : "sent that request";
+            : spoke(said);
     String text =
         " In between, %s crashed. When it %s, its disk held%s: %s."
             .formatted(who, spoke, alone ? "" : " in " + last.name(), Brief.parts(last.value()));

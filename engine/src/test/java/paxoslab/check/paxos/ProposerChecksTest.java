@@ -371,7 +371,8 @@ class ProposerChecksTest {
     run.prepare(0, 0, 3).prepare(0, 1, 3).accept(0, 0, 3, "a").sendAccept(0, 1, 3, "b");
     assertThat(run.broken()).containsExactly("one-value-per-ballot");
     assertThat(only("one-value-per-ballot").text())
-        .isEqualTo("p0 sends accept 3 with \"b\" for instance 0, but it sent ballot 3 with \"a\".");
+        .isEqualTo(
+            "p0 sends accept 3 with \"b\" for instance 0, but it had sent ballot 3 with \"a\".");
   }
 
   @Test
