@@ -215,7 +215,7 @@ final class SwapLaws {
         one.moment()
             .explains(
                 now,
-                "g%d handed over shard %d without c%d's unfinished swap(%s, %s): g%d changed %s%s, g%1$d sent %s = \"%s\" and no record of the swap, and %s's get(%s) returned \"%s\"%s."
+                "g%d handed over shard %d without c%d's unfinished swap(%s, %s): g%d had changed %s%s, but the shard held %s = \"%s\" and no record of the swap. Then %s's get(%s) returned \"%s\"%s."
                     .formatted(
                         ShardLaws.groupOf(one.moment()),
                         one.shard().number(),

@@ -29,8 +29,7 @@ public final class HostRules {
   public static final RuleEntry EXCEPTION_ESCAPED =
       rule(HARD, TASKS, "exception-escaped", "No exception escapes")
           .says("No exception escapes from a handler, a task or a callback.")
-          .asks(
-              "Which value on that line wasn't what the code expects, and where did it come from?");
+          .asks("Why did that line throw? If a value was wrong, where did it come from?");
   public static final RuleEntry START_RETURNS =
       rule(HARD, TASKS, "start-returns", "start returns immediately")
           .says("start returns without any virtual time passing.")

@@ -111,8 +111,8 @@ public final class DonePropagation {
         newer.put(told.sender(), one);
       } else if (before != null) {
         String text =
-            "%s heard at event %d that %s is done up to %d, but an older message that says %d"
-                + " arrived at event %d";
+            "%s heard at event %d that %s is done up to %d, but an older message, \"done up to"
+                + " %d\", arrived at event %d";
         text =
             text.formatted(
                 names.get(peer),

@@ -108,8 +108,8 @@ class DonePropagationTest {
 
     assertThat(missing(9_000_000))
         .isEqualTo(
-            "p0 heard at event 2 that p1 is done up to 4, but an older message that says 1 arrived"
-                + " at event 4");
+            "p0 heard at event 2 that p1 is done up to 4, but an older message, \"done up to 1\","
+                + " arrived at event 4");
   }
 
   private void done(int peer, int seq) {
