@@ -2,6 +2,7 @@ package paxoslab.diagnose;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import paxoslab.trace.Trace;
@@ -19,6 +20,9 @@ import paxoslab.wire.ValueText;
 final class ReplicatedCommands {
   /** A command, or a result after the number of commands executed so far. */
   private static final Pattern ENCODED = Pattern.compile("(?:\\d+ )?([\\w.$]+\\(.*\\))|\\d+ ");
+
+  /** A base without state machines keeps one string, in which each command has an id and an end. */
+  private static final Pattern APPENDED = Pattern.compile("\\d+\\.\\d+\\.\\d+ ([^;]*);");
 
   private final boolean onBase;
   private final int servers;
@@ -60,16 +64,24 @@ final class ReplicatedCommands {
     } else if (value instanceof Value.Sequence list) {
       return new Value.Sequence(list.items().stream().map(this::decoded).toList());
     } else if (value instanceof Value.Text text) {
-      Matcher encoded = ENCODED.matcher(text.text());
-      return encoded.matches()
-          ? unquoted(encoded.group(1) == null ? "ok" : encoded.group(1))
-          : text;
+      return shown(text.text()).<Value>map(name -> new Value.Constant("", name)).orElse(text);
     }
     return value;
   }
 
-  private Value unquoted(String record) {
-    return new Value.Constant(
-        "", operations.getOrDefault(record, ValueText.withoutEnumTypes(record)));
+  private Optional<String> shown(String text) {
+    int lastStart = text.lastIndexOf(';', text.length() - 2) + 1;
+    Matcher last = APPENDED.matcher(text).region(lastStart, text.length());
+    if (last.matches()) {
+      return Optional.of((lastStart == 0 ? "" : "commands up to ") + name(last.group(1)));
+    }
+    Matcher encoded = ENCODED.matcher(text);
+    return encoded.matches()
+        ? Optional.of(encoded.group(1) == null ? "ok" : name(encoded.group(1)))
+        : Optional.empty();
+  }
+
+  private String name(String record) {
+    return operations.getOrDefault(record, ValueText.withoutEnumTypes(record));
   }
 }

@@ -106,9 +106,10 @@ class OnAnyLogTest {
         .isEqualTo(rule);
   }
 
-  @Test
-  void reportNamesTheClientsOperationInsteadOfItsEncoding() {
-    Solution store = SolutionCompiler.compile(store()).onPeersOf(raft("snapshots/callbacks"));
+  @ParameterizedTest
+  @ValueSource(strings = {"snapshots/callbacks", "raft/callbacks"})
+  void reportNamesTheClientsOperationInsteadOfItsEncoding(String base) {
+    Solution store = SolutionCompiler.compile(store()).onPeersOf(raft(base));
     try (CarrierPool pool = new CarrierPool()) {
       LessonMethod first = FaultyRun.lesson(Labs.find("kv", PROJECT), "J01");
       String story = Explanation.story(new LessonRunner(store, pool).run(first, 1).trace());
