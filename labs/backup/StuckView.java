@@ -43,7 +43,7 @@ final class StuckView {
         .from("handout, \"Views\"")
         .asks("Which message is {p} waiting for, and which server must send it?")
         .answers(PingArgs.class, (now, ping, answer) -> all.pinged(now, ping, answer.view()))
-        .stalls(all::stalled);
+        .stalls(end -> all.stalled());
   }
 
   private void pinged(Moment now, PingArgs ping, View answer) {
@@ -64,7 +64,7 @@ final class StuckView {
     }
   }
 
-  private void stalled(Moment end) {
+  private void stalled() {
     if (begun == null || told == null) {
       return;
     } else if (!ready) {
@@ -80,11 +80,12 @@ final class StuckView {
       }
     } else if (idle != null) {
       lacksBackup(begun, idle);
-    } else if (isSilent(view.primary(), end) != isSilent(view.backup(), end)
+    } else if (isSilent(view.primary(), told) != isSilent(view.backup(), told)
         && !view.backup().isEmpty()) {
-      boolean primary = isSilent(view.primary(), end);
+      boolean primary = isSilent(view.primary(), told);
       Moment last = requireNonNull(heard.get(primary ? view.primary() : view.backup()));
       told.step("{p} still keeps view %d", view.number())
+          .asks("What should {p} do when the primary or the backup stops pinging?")
           .breaks(
               "%s keeps %s as the %s of view %d, although that server's last ping arrived %d ms ago."
                   .formatted(
@@ -92,7 +93,7 @@ final class StuckView {
                       last.other(),
                       primary ? "primary" : "backup",
                       view.number(),
-                      end.millisSince(last)),
+                      told.millisSince(last)),
               last.step("{p} gets the last ping from {other}"));
     }
   }

@@ -306,10 +306,12 @@ public abstract class AnswerChecks {
         List.of(
             new Step((line == null ? again.call() : line).id(), sent),
             new Step(misfit.result().id(), words(misfit) + " " + shows));
+    Finding told = finding(once, misfit, line, text, evidence).saying(text, steps);
+    // Without a brief headline, the rule's would assert the repeat.
     Finding finding =
-        finding(once, misfit, line, text, evidence)
-            .saying(text, steps)
-            .headed(line == null ? headline + or : headline);
+        line == null && !or.isEmpty()
+            ? told.headed(headline + or, "An operation was lost, or took effect twice")
+            : told.headed(headline);
     return (applied == null ? finding : finding.shownBy(finding.evidence(), applied.at()))
         .because(line == null ? null : Cause.RENUMBERED.id())
         .marking(

@@ -104,8 +104,15 @@ final class WrongAnswer {
   private Optional<String> missing() {
     return writes(others)
         .filter(write -> write.precedes(misfit) && !isShown(write))
+        // If only its result is in the way, it may be a read that the model can't tell from a
+        // write.
+        .filter(write -> shows || !fitsWithoutResult(write))
         .max(Call.BY_COMPLETION)
         .map(write -> acknowledged(write) + fromIt(write) + witness(write));
+  }
+
+  private boolean fitsWithoutResult(Call other) {
+    return fits(until(misfit, with(other, other.operation().unheard())));
   }
 
   private boolean isShown(Call write) {
@@ -165,7 +172,7 @@ final class WrongAnswer {
   private Optional<String> answeredBefore() {
     return others.stream()
         .filter(Call::isAnswered)
-        .filter(other -> shows || fits(until(misfit, with(other, other.operation().unheard()))))
+        .filter(other -> shows || fitsWithoutResult(other))
         .max(Call.BY_COMPLETION)
         .map(
             last ->

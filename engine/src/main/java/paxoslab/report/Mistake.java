@@ -113,9 +113,7 @@ record Mistake(
 
   @Override
   public String cost() {
-    // A test can run and fail its own expectation before anything has happened.
-    boolean ran = isBrief() || finding.kind() == Finding.Kind.EXPECTATION;
-    long unplayed = ran ? 0 : lessons.stream().filter(r -> r.runs().get(0).events() == 0).count();
+    long unplayed = lessons.stream().filter(LessonResult::wasSkipped).count();
     String cost = PricedMistake.super.cost();
     return unplayed == 0 ? cost : cost + " (%d not run)".formatted(unplayed);
   }

@@ -179,7 +179,7 @@ public enum Cause {
 
   // Mistakes in a peer's code.
   NULL_VALUE("Which variable was still null, and what should have set it before?"),
-  FORGOTTEN_VALUE("What should {p} do when it is asked to start an instance below its min()?"),
+  FORGOTTEN_VALUE("What may {p} still send for an instance below its min()?"),
   NO_REPLY(
       "What should {p} do if no reply comes? In that case, waiting for a call throws an exception,"
           + " but future.await() returns an empty Optional."),

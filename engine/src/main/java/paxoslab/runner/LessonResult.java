@@ -65,6 +65,11 @@ public record LessonResult(
         .anyMatch(finding -> finding.severity() == Severity.HARD);
   }
 
+  /** True if the runner didn't try it. A lesson that did run may also have no events. */
+  public boolean wasSkipped() {
+    return runs.stream().anyMatch(run -> run.trace().findings().contains(LessonRunner.UNPLAYED));
+  }
+
   public int failedRuns() {
     return (int) runs.stream().filter(r -> !r.passed()).count();
   }

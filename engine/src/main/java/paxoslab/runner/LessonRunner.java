@@ -54,7 +54,7 @@ public final class LessonRunner {
    */
   private static final int ENOUGH = 5;
 
-  private static final Finding UNPLAYED =
+  static final Finding UNPLAYED =
       Finding.of(
               HostRules.RUN_LIMITS,
               "not run: the peers filled the memory in each of the tests before")

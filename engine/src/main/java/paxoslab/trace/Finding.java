@@ -200,7 +200,12 @@ public record Finding(
 
   /** The same with a headline, which has no full stop. */
   public Finding headed(String headline) {
-    return with(summary.headed(headline, headline));
+    return headed(headline, headline);
+  }
+
+  /** The same with a shorter headline for narrow places. */
+  public Finding headed(String headline, String brief) {
+    return with(summary.headed(headline, brief));
   }
 
   /** The same, where only a terminal needs this part of the text. */

@@ -87,6 +87,15 @@ class LabHistoryTest {
   }
 
   @Test
+  void operationThatOnlyReadsIsNotNamedAsALostWrite() throws IOException {
+    assertThat(findings(read(add(1, 5, 5, 1, 90), add(2, 0, 5, 10, 20), add(2, 0, 0, 30, 40))))
+        .singleElement()
+        .asString()
+        .contains("got 5")
+        .doesNotContain("acknowledged");
+  }
+
+  @Test
   void answerThatContradictsAnotherIsNamedWithIt() throws IOException {
     assertThat(findings(read(add(1, 10, 11, 10, 40), add(2, 1, 11, 20, 50))))
         .containsExactly(

@@ -10,8 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
+import paxoslab.diagnose.Verdict;
 import paxoslab.junit.Nightly;
 import paxoslab.runner.SeedRun;
+import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
@@ -62,6 +64,31 @@ class ReportFactsTest {
 
     TraceEvent crash = RunIndex.all(rows, TraceEvent.Kill.class).findFirst().orElseThrow();
     assertThat(rows).anyMatch(row -> row instanceof TraceEvent.Reply && row.peer() == crash.peer());
+  }
+
+  @Test
+  void silenceIsMeasuredBetweenTheEventsThatShowIt() throws IOException {
+    SeedRun run =
+        mutated("backup", "ViewServer.java", "begin(view.backup(), idle());", "{}", "V04");
+    Finding failure = run.failure().orElseThrow();
+    RunIndex index = new RunIndex(run.trace().events());
+    long lastPing = index.event(failure.marks().get(0)).orElseThrow().t();
+    long shown = index.event(failure.at()).orElseThrow().t();
+
+    assertThat(failure.text()).contains(" " + (shown - lastPing) / 1_000 + " ms");
+    assertThat(failure.ruleInWords().orElseThrow().question()).doesNotContain("waiting");
+  }
+
+  @Nightly
+  @Test
+  void headlineDoesNotAssertARepeatThatALostWriteExplainsAsWell() throws IOException {
+    String commit = "} else if (operation instanceof PartArgs part) {";
+    String never = "} else if (operation instanceof PartArgs part && part.opId() < 0) {";
+    SeedRun run = mutated("shards", "OwnShard.java", commit, never, "W16");
+    Finding failure = run.failure().orElseThrow();
+
+    assertThat(Verdict.of(failure, run.trace())).as(failure.text()).contains("lost");
+    assertThat(Verdict.inFull(failure, run.trace())).contains("lost");
   }
 
   @Test

@@ -17,6 +17,7 @@ import paxoslab.child.GradedHosts;
 import paxoslab.child.Hmac;
 import paxoslab.child.Jail;
 import paxoslab.config.ProjectRoot;
+import paxoslab.diagnose.LineLabel;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.host.CarrierPool;
@@ -139,6 +140,7 @@ class ServiceCostsTest {
     assertThat(found.peer()).isZero();
     assertThat(found.text()).contains("\"old\"", "LockServer.all");
     assertThat(found.where()).startsWith("LockServer.java:");
+    assertThat(LineLabel.of(found)).as("the line need not have run").isEqualTo(LineLabel.RELATED);
   }
 
   @Test

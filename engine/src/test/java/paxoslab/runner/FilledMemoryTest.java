@@ -39,8 +39,10 @@ class FilledMemoryTest {
         assertThat(full.where()).endsWith(PeerSource.here(FILLS));
       }
 
-      SeedRun unplayed = play(runner);
+      LessonResult skipped = runner.run(OneStart.LESSON, RunOptions.defaults());
+      SeedRun unplayed = skipped.runs().get(0);
 
+      assertThat(skipped.wasSkipped()).isTrue();
       assertThat(unplayed.events()).isZero();
       assertThat(unplayed.failure().orElseThrow().text()).startsWith("not run:");
     }

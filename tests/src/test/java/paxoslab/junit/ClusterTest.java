@@ -252,6 +252,9 @@ class ClusterTest {
                     + " if (min() > 0) env.call(peers.get(0), new ChooseArgs(0, null));"));
     assertThat(failure.cause()).isEqualTo(Cause.FORGOTTEN_VALUE.id());
     assertThat(failure.text()).endsWith("has forgotten that instance: min() is 2");
+    assertThat(Cause.FORGOTTEN_VALUE.question())
+        .as("nobody started the instance after it was forgotten")
+        .doesNotContain("start");
   }
 
   @Test

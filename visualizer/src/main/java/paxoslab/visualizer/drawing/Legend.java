@@ -46,7 +46,9 @@ final class Legend extends Marks {
     if (ShardHistory.of(timeline).isPresent() && look.strip() == null) {
       int faint = theme.faint(theme.muted(), 0.3);
       line("another " + ShardHistory.of(timeline).get().declared().word(), faint, 0);
-      entries.add(INFERRED);
+      // The values are computed from the operations: a server may have lost one of them.
+      entries.add(
+          new Entry("values that the replies imply; a server may hold others", 0, at -> {}));
       return;
     }
     BitSet shown = plan.shown();

@@ -474,6 +474,12 @@ class LabPictureTest {
   }
 
   @Test
+  void theLegendSaysThatAGroupNeedNotHoldTheValuesOfItsShard() throws IOException {
+    assertThat(texts(draw(run("shards", "half-a-swap"))))
+        .anyMatch(text -> text.contains("may hold others"));
+  }
+
+  @Test
   void aPromiseNamesItsSnapshot() throws IOException {
     Timeline run = run("multipaxos", "02-hole");
     List<Value.Struct> promises =

@@ -55,9 +55,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
   /** A finding without steps is told by its last marks, and by its sentence where it shows. */
   private TreeMap<Integer, String> fromMarks(String reason) {
     // A missing event is no fault of whoever did something last.
-    boolean missing =
-        isOfProgress(finding)
-            || (finding.rule().equals(Rules.LESSON.id()) && finding.evidence().isEmpty());
+    boolean expected = finding.rule().equals(Rules.LESSON.id()) || finding.facts().waited() > 0;
+    boolean missing = isOfProgress(finding) || (expected && finding.evidence().isEmpty());
     int shows = missing || isAtOtherNode() ? -1 : timeline.indexOf(finding.at());
     TreeMap<Integer, String> words = new TreeMap<>();
     Predicate<List<Integer>> counts =

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.playback.source;
 
 import java.util.Optional;
+import paxoslab.diagnose.LineLabel;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -12,6 +13,7 @@ import paxoslab.visualizer.playback.source.Code.Line;
  * that returns a variable or makes a call, that is the whole method, or the callback.
  *
  * @param isCause true if a replay has proved the line to be the cause, and it hasn't changed since
+ * @param isRelated true if the line was found in the code, and may never have run
  * @param changed true if the code is no longer what ran
  * @param place a file with the number of a line, or a method with its lines; it says if they
  *     changed
@@ -19,7 +21,13 @@ import paxoslab.visualizer.playback.source.Code.Line;
  * @param last the number of the last line
  */
 public record Blame(
-    boolean isCause, boolean changed, String place, String text, Line first, int last) {
+    boolean isCause,
+    boolean isRelated,
+    boolean changed,
+    String place,
+    String text,
+    Line first,
+    int last) {
   /** Empty if the violation names no line. */
   public static Optional<Blame> of(Finding finding, Timeline run, Code code) {
     return Line.of(finding.line()).map(named -> at(named, finding, run, code));
@@ -27,7 +35,7 @@ public record Blame(
 
   /** The words before the place. */
   public String tag() {
-    return isCause ? "Cause:" : "Detected at:";
+    return isCause ? "Cause:" : isRelated ? "Related code:" : "Detected at:";
   }
 
   private static Blame at(Line line, Finding finding, Timeline run, Code code) {
@@ -42,6 +50,7 @@ public record Blame(
     Blame single =
         new Blame(
             cause,
+            LineLabel.of(finding) == LineLabel.RELATED,
             changed,
             place + (changed ? " (edited since this run)" : ""),
             ran,
@@ -66,6 +75,8 @@ public record Blame(
 
   private Blame lines(String name, int from, int to) {
     String lines = "%s, lines %d to %d".formatted(name, from, to);
-    return from == to ? this : new Blame(false, false, lines, "", new Line(first.file(), from), to);
+    return from == to
+        ? this
+        : new Blame(false, isRelated, false, lines, "", new Line(first.file(), from), to);
   }
 }

@@ -47,6 +47,9 @@ public final class ShardHistory {
   private final BitSet rejecting = new BitSet();
   private final AccusedObjects topic;
 
+  /** The topic's objects, and others whose values an operation on two objects may bring there. */
+  private final Set<String> followed = new HashSet<>();
+
   /** The values that the objects have now, while the run is read. */
   private final Map<String, String> values = new HashMap<>();
 
@@ -109,6 +112,11 @@ public final class ShardHistory {
     this.owners = new int[parts.count()];
     Arrays.fill(owners, first());
     this.topic = AccusedObjects.of(timeline);
+    followed.addAll(objects());
+    Operations.of(timeline).all().stream()
+        .map(ClientOperation::objects)
+        .filter(touched -> touched.size() > 1)
+        .forEach(followed::addAll);
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
       if (event instanceof TraceEvent.Send send && send.msg() instanceof LabRequest request) {
@@ -126,6 +134,7 @@ public final class ShardHistory {
         }
       }
     }
+    effects.removeIf(effect -> !objects().contains(effect.object()));
     // Where the run ends, parts may have left their owner without having arrived.
     Map.copyOf(offers).forEach((target, offer) -> move(target, offer, timeline.size()));
     timeline.trace().findings().stream()
@@ -226,12 +235,12 @@ public final class ShardHistory {
   private void effect(int index, TraceEvent.Reply reply, LabRequest request) {
     RequestedOperation.Id id = RequestedOperation.id(request.body()).orElse(null);
     List<String> texts = Records.texts(request.body());
-    if (id == null || texts.size() < 2 || !objects().contains(texts.get(0))) {
+    if (id == null || texts.size() < 2 || !followed.contains(texts.get(0))) {
       return;
     }
     String its = texts.get(0);
     String last = texts.get(texts.size() - 1);
-    boolean half = groupOf(reply.to()) >= 0 && isRead(its, last, index);
+    boolean half = objects().contains(its) && groupOf(reply.to()) >= 0 && isRead(its, last, index);
     Optional<ClientOperation> open =
         Operations.of(timeline).named(id).filter(one -> half && one.isPending());
     ClientOperation operation = Operations.of(timeline).at(index).or(() -> open).orElse(null);

@@ -67,6 +67,16 @@ class EvidenceTest {
   }
 
   @Test
+  void aMissedDeadlineDoesNotAccuseWhoeverActedLast() {
+    Trace run = run("", null).trace();
+    Finding late =
+        new Finding("decides-after-heal", Severity.BOUND, ANSWER, -1, "late", List.of(), null);
+    late = late.with(late.facts().withWaited(30_000_000));
+    Trace failed = new Trace(run.header(), List.of(), run.events(), List.of(late));
+    assertThat(evidence(new Timeline(failed)).numbers().getOrDefault(ANSWER, 0)).isZero();
+  }
+
+  @Test
   void theReplyToADecisionSpeaksOfNoStore() {
     TraceBuilder b = new TraceBuilder("B23", "A decision", 2);
     int send = b.send(0, 1, new ChooseArgs(0, new Value.Text("x")), b.start(0, 0, "x"));
