@@ -215,7 +215,7 @@ final class SwapLaws {
         one.moment()
             .explains(
                 now,
-                "g%d handed over shard %d without c%d's unfinished swap(%s, %s): g%d had changed %s%s, but the shard held %s = \"%s\" and no record of the swap. Then %s's get(%s) returned \"%s\"%s."
+                "g%d handed over shard %d without c%d's unfinished swap(%s, %s): g%d had already written %s%s, but the shard was sent with %s = \"%s\" and no record of the swap. Then %s's get(%s) returned \"%s\"%s."
                     .formatted(
                         ShardLaws.groupOf(one.moment()),
                         one.shard().number(),
@@ -224,7 +224,7 @@ final class SwapLaws {
                         swap.other(),
                         ShardLaws.groupOf(one.half().moment()),
                         one.half().changed(),
-                        old.isEmpty() ? "" : " from \"%s\"".formatted(old),
+                        old.isEmpty() ? "" : " (old value \"%s\")".formatted(old),
                         one.half().unchanged(),
                         one.value(),
                         now.other(),

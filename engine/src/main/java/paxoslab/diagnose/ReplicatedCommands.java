@@ -49,31 +49,39 @@ final class ReplicatedCommands {
     }
   }
 
-  /** The body of this request or of its reply, for display. Clients' strings stay as they are. */
-  Value.Struct decoded(Send request, Value.Struct body) {
-    return onBase && request.from() < servers ? (Value.Struct) decoded(body) : body;
+  /** The body of this request, for display. Clients' strings stay as they are. */
+  Value.Struct request(Send request, Value.Struct body) {
+    return onBase && request.from() < servers ? (Value.Struct) decoded(body, false) : body;
   }
 
-  private Value decoded(Value value) {
+  /** The body of its reply, in which even a string of one command is the whole log. */
+  Value.Struct reply(Send request, Value.Struct body) {
+    return onBase && request.from() < servers ? (Value.Struct) decoded(body, true) : body;
+  }
+
+  private Value decoded(Value value, boolean isReply) {
     if (value instanceof Value.Struct record) {
       return new Value.Struct(
           record.type(),
           record.fields().stream()
-              .map(field -> new Value.Field(field.name(), decoded(field.value())))
+              .map(field -> new Value.Field(field.name(), decoded(field.value(), isReply)))
               .toList());
     } else if (value instanceof Value.Sequence list) {
-      return new Value.Sequence(list.items().stream().map(this::decoded).toList());
+      return new Value.Sequence(list.items().stream().map(item -> decoded(item, isReply)).toList());
     } else if (value instanceof Value.Text text) {
-      return shown(text.text()).<Value>map(name -> new Value.Constant("", name)).orElse(text);
+      return shown(text.text(), isReply)
+          .<Value>map(name -> new Value.Constant("", name))
+          .orElse(text);
     }
     return value;
   }
 
-  private Optional<String> shown(String text) {
+  private Optional<String> shown(String text, boolean isReply) {
     int lastStart = text.lastIndexOf(';', text.length() - 2) + 1;
     Matcher last = APPENDED.matcher(text).region(lastStart, text.length());
     if (last.matches()) {
-      return Optional.of((lastStart == 0 ? "" : "commands up to ") + name(last.group(1)));
+      return Optional.of(
+          (lastStart == 0 && !isReply ? "" : "commands up to ") + name(last.group(1)));
     }
     Matcher encoded = ENCODED.matcher(text);
     return encoded.matches()

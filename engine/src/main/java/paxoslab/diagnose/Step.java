@@ -84,7 +84,7 @@ public record Step(int id, String who, String what, String outcome, String line,
     if (!(send.msg() instanceof LabRequest lab)) {
       return words.request(send.msg(), " for instance ");
     }
-    LabRequest shown = new LabRequest(words.index.commands().decoded(send, lab.body()));
+    LabRequest shown = new LabRequest(words.index.commands().request(send, lab.body()));
     return Words.inReports(shown.body()).orElseGet(() -> words.request(shown));
   }
 
@@ -96,7 +96,7 @@ public record Step(int id, String who, String what, String outcome, String line,
     if (!(reply.msg() instanceof LabReply lab)) {
       return ofPaxos(reply, send).orElseGet(() -> words.outcome(reply));
     }
-    LabReply shown = new LabReply(words.index.commands().decoded(send, lab.body()));
+    LabReply shown = new LabReply(words.index.commands().reply(send, lab.body()));
     return Words.inReports(shown.body()).orElseGet(() -> StoreText.outcome(shown));
   }
 

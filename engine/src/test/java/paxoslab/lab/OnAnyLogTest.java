@@ -116,7 +116,7 @@ class OnAnyLogTest {
 
       assertThat(story)
           .contains("write c0's get(a)")
-          .doesNotContain("Operation(", " Answer(true, \"\")\"");
+          .doesNotContain("reply: c0's get(a)", "Operation(", " Answer(true, \"\")\"");
     }
   }
 
