@@ -5,6 +5,7 @@ import backup.api.CopyArgs;
 import backup.api.CopyReply;
 import backup.api.DepositArgs;
 import backup.api.PingArgs;
+import backup.api.PingReply;
 import backup.api.Teller;
 import backup.api.View;
 import backup.api.ViewService;
@@ -54,7 +55,9 @@ public final class BackupLab implements Lab {
         DepositArgs.class,
         "deposit({account}, {amount})",
         CopyReply.class,
-        "acknowledged");
+        "acknowledged",
+        PingReply.class,
+        "reply: view {view.number}");
   }
 
   @Override

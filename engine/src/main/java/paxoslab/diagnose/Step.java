@@ -129,7 +129,7 @@ public record Step(int id, String who, String what, String outcome, String line,
       String label = label(reply, words);
       return label.isEmpty() || Character.isLetter(label.charAt(0)) ? label : REPLY + label;
     } else if (event instanceof TraceEvent.DeliverReply) {
-      return "got reply" + words.index.reply(event).map(r -> ": " + label(r, words)).orElse("");
+      return "got " + words.index.reply(event).map(r -> asReply(label(r, words))).orElse("reply");
     } else if (event instanceof TraceEvent.Drop drop) {
       return (words.index.reply(drop).isEmpty() ? "" : "reply ") + words.fate(drop);
     } else if (event instanceof TraceEvent.Timeout) {
