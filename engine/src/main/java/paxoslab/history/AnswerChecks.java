@@ -186,8 +186,7 @@ public abstract class AnswerChecks {
             .toList();
     return repeated
         .extended(
-            "%s Before the %s that reveals the duplicate, %s."
-                .formatted(repeated.text(), misfit.call().op(), did),
+            "%s Before that %s, %s.".formatted(repeated.text(), misfit.call().op(), did),
             new Step(other.result().id(), did))
         .shownBy(evidence, repeated.where());
   }
@@ -282,23 +281,25 @@ public abstract class AnswerChecks {
                         + " the network delivered it %d times".formatted(arrivals)
                     : "",
                 (ending.coordinate() ? ", and " : "") + ending.text());
-    String headline = words(again) + " took effect more than once";
     // With several numbers it is the client that makes many operations of one.
-    if (!renumbered.isEmpty()) {
-      headline = name(again.call().peer()) + " retried an operation with a new id";
-    }
     Send line = renumbered.isEmpty() ? null : sends.get(sends.size() - 1);
     TraceEvent applied = line == null ? appliedAgain(again, misfit) : null;
     if (applied != null) {
       evidence.add(applied);
     }
-    String or = applied == null ? orLost(misfit) : "";
-    String text =
-        "%s%s took effect more than once%s: %s %s. %s."
+    // Results alone don't prove a repeat: a lost or partial write may give the same ones.
+    boolean inferred = line == null && applied == null;
+    String repeat =
+        "%s%s took effect more than once%s"
             .formatted(
-                renumbered.isEmpty() ? "" : headline + ", so ",
+                inferred ? "Results are as if " : "",
                 words(again),
-                or,
+                applied == null ? orLost(misfit) : "");
+    String retried = name(again.call().peer()) + " retried an operation with a new id";
+    String text =
+        "%s: %s %s. %s."
+            .formatted(
+                line == null ? repeat : retried + ", so " + repeat,
                 misfit == again ? "it" : words(misfit),
                 shows,
                 sent);
@@ -309,9 +310,9 @@ public abstract class AnswerChecks {
     Finding told = finding(once, misfit, line, text, evidence).saying(text, steps);
     // Without a brief headline, the rule's would assert the repeat.
     Finding finding =
-        line == null && !or.isEmpty()
-            ? told.headed(headline + or, "An operation was lost, or took effect twice")
-            : told.headed(headline);
+        inferred
+            ? told.headed(repeat, "Results are as if an operation ran twice")
+            : told.headed(line == null ? repeat : retried);
     return (applied == null ? finding : finding.shownBy(finding.evidence(), applied.at()))
         .because(line == null ? null : Cause.RENUMBERED.id())
         .marking(

@@ -43,7 +43,7 @@ class StoreChecksTest {
               assertThat(finding.evidence()).contains(0, first, second, got);
               assertThat(finding.text())
                   .isEqualTo(
-                      "c0's append(k, \"(a)\") took effect more than once: c1's get(k) contains"
+                      "Results are as if c0's append(k, \"(a)\") took effect more than once: c1's get(k) contains"
                           + " that write twice. c0 sent append(k, \"(a)\") 2 times.");
             });
   }
@@ -96,10 +96,10 @@ class StoreChecksTest {
             finding -> {
               assertThat(finding.text())
                   .isEqualTo(
-                      "c0's append(k, \"(a)\") took effect more than once: c1's get(k) returned"
+                      "Results are as if c0's append(k, \"(a)\") took effect more than once: c1's get(k) returned"
                           + " \"new(a)\". c0 sent append(k, \"(a)\") once, the network delivered it"
-                          + " 2 times, and it was chosen in instances 0 and 2. Before the get that"
-                          + " reveals the duplicate, c0's put(k, \"new\") had completed.");
+                          + " 2 times, and it was chosen in instances 0 and 2. Before that get,"
+                          + " c0's put(k, \"new\") had completed.");
               assertThat(finding.evidence()).contains(first, second);
             });
   }

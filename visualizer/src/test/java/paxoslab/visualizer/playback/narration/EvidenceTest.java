@@ -184,7 +184,8 @@ class EvidenceTest {
             "docs/gallery/16-stale-get", "c1 read \"\" after c0 had written \"a\"",
             "docs/gallery/18-early-reply", "p1 didn't report what it had accepted",
             "labs/backup/gallery/split-brain", "c0 got 5 after c1 had got 6",
-            "labs/counter/gallery/late-copy", "c0's add(5) took effect more than once");
+            "labs/counter/gallery/late-copy",
+                "Results are as if c0's add(5) took effect more than once");
     for (Map.Entry<String, String> one : verdicts.entrySet()) {
       Path file = ProjectRoot.ofProcess().resolve(one.getKey() + ".jsonl");
       Trace trace = TraceFile.open(file).trace();
