@@ -81,7 +81,7 @@ final class ReplicatedCommands {
     Matcher last = APPENDED.matcher(text).region(lastStart, text.length());
     if (last.matches()) {
       return Optional.of(
-          (lastStart == 0 && !isReply ? "" : "commands up to ") + name(last.group(1)));
+          (lastStart == 0 && !isReply ? "" : "log ending in ") + name(last.group(1)));
     }
     Matcher encoded = ENCODED.matcher(text);
     return encoded.matches()
