@@ -289,12 +289,10 @@ public abstract class AnswerChecks {
     }
     // Results alone don't prove a repeat: a lost or partial write may give the same ones.
     boolean inferred = line == null && applied == null;
+    String or = applied == null ? orLost(misfit) : "";
     String repeat =
         "%s%s took effect more than once%s"
-            .formatted(
-                inferred ? "Results are as if " : "",
-                words(again),
-                applied == null ? orLost(misfit) : "");
+            .formatted(inferred ? "Results are as if " : "", words(again), or);
     String retried = name(again.call().peer()) + " retried an operation with a new id";
     String text =
         "%s: %s %s. %s."
@@ -309,10 +307,10 @@ public abstract class AnswerChecks {
             new Step(misfit.result().id(), words(misfit) + " " + shows));
     Finding told = finding(once, misfit, line, text, evidence).saying(text, steps);
     // Without a brief headline, the rule's would assert the repeat.
+    String brief =
+        "Results are as if an operation " + (or.isEmpty() ? "" : "was lost or ") + "ran twice";
     Finding finding =
-        inferred
-            ? told.headed(repeat, "Results are as if an operation ran twice")
-            : told.headed(line == null ? repeat : retried);
+        inferred ? told.headed(repeat, brief) : told.headed(line == null ? repeat : retried);
     return (applied == null ? finding : finding.shownBy(finding.evidence(), applied.at()))
         .because(line == null ? null : Cause.RENUMBERED.id())
         .marking(
