@@ -57,7 +57,7 @@ public final class BackupLab implements Lab {
         CopyReply.class,
         "acknowledged",
         PingReply.class,
-        "reply: view {view.number}");
+        "current view is {view.number}");
   }
 
   @Override

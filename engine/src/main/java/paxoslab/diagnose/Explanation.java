@@ -267,8 +267,8 @@ public final class Explanation {
       Send request = event == null ? null : index.request(event).orElse(null);
       if (request == null || drawn.add(request.id())) {
         steps.add(step);
-      } else if (event instanceof Reply) {
-        steps.add(step.replying(index.name(request.from()), index.name(request.to())));
+      } else if (event instanceof Reply reply) {
+        steps.add(step.replying(reply, request, words));
       } else {
         steps.add(
             event instanceof TraceEvent.Deliver

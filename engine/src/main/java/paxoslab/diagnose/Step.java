@@ -47,12 +47,15 @@ public record Step(int id, String who, String what, String outcome, String line,
   }
 
   /** A reply whose request has an earlier row, so that the arrow points back. */
-  Step replying(String client, String server) {
-    return new Step(id, client + " ← " + server, what, asReply(outcome), line, proves);
+  Step replying(Reply reply, Send request, EventText words) {
+    String way = words.index.name(request.from()) + " ← " + words.index.name(request.to());
+    boolean marked = isBareValue(label(reply, words));
+    return new Step(id, way, what, marked ? outcome : REPLY + outcome, line, proves);
   }
 
-  private static String asReply(String outcome) {
-    return outcome.startsWith(REPLY) ? outcome : REPLY + outcome;
+  /** A bare value wouldn't read as a reply, so every row marks it as one. */
+  private static boolean isBareValue(String label) {
+    return !label.isEmpty() && !Character.isLetter(label.charAt(0));
   }
 
   /** The same without an arrow, because the row above has the arrow of its request. */
@@ -125,11 +128,10 @@ public record Step(int id, String who, String what, String outcome, String line,
     } else if (event instanceof TraceEvent.Deliver) {
       return "received by " + words.index.name(event.peer());
     } else if (event instanceof Reply reply) {
-      // A bare value wouldn't read as a reply.
       String label = label(reply, words);
-      return label.isEmpty() || Character.isLetter(label.charAt(0)) ? label : REPLY + label;
+      return isBareValue(label) ? REPLY + label : label;
     } else if (event instanceof TraceEvent.DeliverReply) {
-      return "got " + words.index.reply(event).map(r -> asReply(label(r, words))).orElse("reply");
+      return "got reply" + words.index.reply(event).map(r -> ": " + label(r, words)).orElse("");
     } else if (event instanceof TraceEvent.Drop drop) {
       return (words.index.reply(drop).isEmpty() ? "" : "reply ") + words.fate(drop);
     } else if (event instanceof TraceEvent.Timeout) {
