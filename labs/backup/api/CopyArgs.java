@@ -9,7 +9,7 @@ import paxoslab.api.Request;
  * @param view the number of the view in which the sender is the primary
  * @param version rises with each change, so that the backup can recognize a stale transfer
  * @param accounts all accounts
- * @param done the latest operation of each client
+ * @param done the duplicate table: the latest operation of each client
  */
 public record CopyArgs(int view, int version, List<Account> accounts, List<Done> done)
     implements Request<CopyReply> {

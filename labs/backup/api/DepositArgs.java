@@ -6,7 +6,7 @@ import paxoslab.api.Request;
  * A client asks the primary to pay into an account.
  *
  * @param clientId the client's number; no other client has it
- * @param opId the number of the client's operation: the same each time that it sends this request
+ * @param opId the number of the client's operation: a retry has the same number
  * @param account the account's name; a new account holds 0
  * @param amount how much; 0 only reads the balance
  */

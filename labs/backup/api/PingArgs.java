@@ -7,6 +7,6 @@ import paxoslab.api.Request;
  *
  * @param server its address
  * @param ready the number of the latest view for which it is ready: a primary is ready once its
- *     backup has all accounts
+ *     backup, if it has one, has acknowledged the state
  */
 public record PingArgs(String server, int ready) implements Request<PingReply> {}

@@ -1,8 +1,7 @@
 package backup.api;
 
 /**
- * Who serves the bank at present. Addresses are those of the list that each server gets; "" stands
- * for nobody.
+ * The addresses of the primary and the backup; "" means that there is none.
  *
  * @param number 0 before there is a primary; each later view has the next number
  */

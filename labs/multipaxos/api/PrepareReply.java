@@ -10,6 +10,6 @@ import java.util.List;
  * @param accepted its highest-ballot proposal in each slot from {@code fromSlot} on, in any order,
  *     except for slots that the snapshot covers
  * @param snapshot its snapshot, if it has discarded slot {@code fromSlot}; otherwise {@link
- *     Snapshot#NONE} is enough
+ *     Snapshot#NONE} is allowed
  */
 public record PrepareReply(boolean ok, int ballot, List<Proposal> accepted, Snapshot snapshot) {}

@@ -3,7 +3,7 @@ package raft.api;
 /**
  * A log entry: a client's command to append a string.
  *
- * @param term the term of the leader that put it into its log; it never changes
+ * @param term the term in which a leader created the entry; it never changes
  * @param word the string to append; "" adds nothing
  * @param clientId the client that asked for it
  * @param opId the number of that client's operation

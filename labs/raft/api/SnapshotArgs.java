@@ -7,7 +7,7 @@ import paxoslab.api.Request;
  *
  * @param term the leader's term
  * @param leaderId its address, such as {@code s0}
- * @param snapshot all of it, in one message
+ * @param snapshot the whole snapshot, in one message
  */
 public record SnapshotArgs(int term, String leaderId, Snapshot snapshot)
     implements Request<SnapshotReply> {}

@@ -7,6 +7,6 @@ public interface Change extends Request<ChangeReply> {
   /** The number of the client. */
   int clientId();
 
-  /** The number of the client's operation: the same in each of its requests. */
+  /** The number of the client's operation: a retry has the same number. */
   int opId();
 }

@@ -18,10 +18,10 @@ public record Config(int number, List<Integer> groups, List<Integer> owners) {
   /** The number of servers in a group. */
   public static final int REPLICAS = 3;
 
-  /** The master, which is a group as well, but never owns a shard. */
+  /** The master's group number. The master never owns a shard. */
   public static final int MASTER = 0;
 
-  /** Instead of a number: the latest configuration. */
+  /** In a {@link QueryArgs}, asks for the latest configuration. */
   public static final int LATEST = -1;
 
   /** In the beginning group 1 owns all shards. */

@@ -4,11 +4,11 @@ import java.util.List;
 import paxoslab.api.Request;
 
 /**
- * A group asks the former owner for shards.
+ * The new owner of some shards pulls them from their old owner.
  *
  * @param config the number of the configuration that moves them
- * @param from the former owner
- * @param to the group that asks
+ * @param from the old owner's group number
+ * @param to the new owner's group number
  * @param shards their numbers
  */
 public record FetchArgs(int config, int from, int to, List<Integer> shards)

@@ -5,6 +5,6 @@ import java.util.List;
 /**
  * The reply to {@link FetchArgs}.
  *
- * @param ok false if the former owner can't hand them over yet
+ * @param ok false if the old owner can't hand them over yet
  */
 public record FetchReply(boolean ok, List<Shard> shards) {}

@@ -3,6 +3,6 @@ package shards.api;
 /**
  * The reply to {@link GiveArgs}.
  *
- * @param ok true once the next owner has these shards, and can't lose them any more
+ * @param ok true once the new owner has replicated these shards, so that it can't lose them
  */
 public record GiveReply(boolean ok) {}

@@ -3,13 +3,13 @@ package shards.api;
 import paxoslab.api.Request;
 
 /**
- * One group asks another for its part of a swap.
+ * The coordinator of a swap asks the participant to do its part.
  *
- * @param clientId the client that wants the swap
- * @param opId the number of its operation
- * @param step which step it is, if your way has several
- * @param key the key of the group that is asked
- * @param value a value for that key, or ""
+ * @param clientId the client that requested the swap
+ * @param opId the swap's operation number, from its {@link SwapArgs}
+ * @param step COMMIT; two-phase commit also uses PREPARE and ABORT
+ * @param key the participant's key
+ * @param value the new value of that key, or "" if this step needs none
  */
 public record PartArgs(int clientId, int opId, Step step, String key, String value)
     implements Request<StoreReply>, Operation {

@@ -11,22 +11,22 @@ public interface ShardService {
 
   StoreReply append(AppendArgs args);
 
-  /** The former owner hands you shards. */
+  /** The old owner pushes shards to this group. */
   default GiveReply give(GiveArgs args) {
     throw new UnsupportedOperationException("not implemented yet: give");
   }
 
-  /** The next owner asks you for shards. */
+  /** The new owner pulls shards from this group. */
   default FetchReply fetch(FetchArgs args) {
     throw new UnsupportedOperationException("not implemented yet: fetch");
   }
 
-  /** A client wants two keys to exchange their values. */
+  /** A client asks this group to coordinate a swap. */
   default StoreReply swap(SwapArgs args) {
     throw new UnsupportedOperationException("not implemented yet: swap");
   }
 
-  /** Another group asks for your part of a swap. */
+  /** The coordinator of a swap asks this group, the participant, to do its part. */
   default StoreReply part(PartArgs args) {
     throw new UnsupportedOperationException("not implemented yet: part");
   }

@@ -12,7 +12,7 @@ public interface ShardedStore {
   /** Appends a string to a key's value. */
   void append(String key, String value);
 
-  /** Two keys exchange their values, and nobody sees only one of them changed. */
+  /** Atomically exchanges the values of two keys. */
   default void swap(String key, String other) {
     throw new UnsupportedOperationException("not implemented yet: swap");
   }
@@ -20,7 +20,7 @@ public interface ShardedStore {
   /** Adds a group, and returns all member groups in ascending order. */
   List<Integer> join(int group);
 
-  /** Removes a group, and returns the remaining ones. The last group stays. */
+  /** Removes a group, and returns the remaining ones. The only member can't leave. */
   List<Integer> leave(int group);
 
   /** Assigns a shard to a member group. */

@@ -6,7 +6,8 @@ import java.util.List;
  * A peer's stable storage. After a crash, the simulator constructs the peer again with the same
  * disk.
  *
- * <p>A crash keeps all synced writes, and some prefix of the later ones. Each write is atomic.
+ * <p>A crash keeps all synced writes. It may lose unsynced writes, but only the latest ones: if a
+ * write survives, so do all earlier writes. Each write is atomic.
  */
 public interface Disk {
   /**
@@ -24,7 +25,7 @@ public interface Disk {
    */
   <T> T read(String name, T otherwise);
 
-  /** Removes a name. It counts as a write, and takes its place in their order. */
+  /** Removes a name. This counts as a write, so a crash may undo it until it is synced. */
   void delete(String name);
 
   /** The names in use, sorted. */

@@ -45,17 +45,17 @@ public interface Paxos {
    * {@code seq < min()}. Else PENDING.
    *
    * @param seq the instance
-   * @return its fate, and its value if it is CHOSEN
+   * @return CHOSEN with the value, PENDING or FORGOTTEN
    */
   Status status(int seq);
 
   /**
-   * The application at this peer no longer needs any instance up to this one, decided or not: from
-   * now on this peer owes it nothing for them. The peer must tell the other peers ({@code
-   * updateDoneSeqs}).
+   * The application at this peer no longer needs any instance up to this one, decided or not, so
+   * this peer need not learn their decisions. The peer must send this number to the other peers
+   * with {@code updateDoneSeqs}.
    *
-   * @param seq the highest instance no longer needed; one below an earlier call's does nothing, and
-   *     one above {@link #max()} is legal
+   * @param seq the highest instance no longer needed; a lower number than in an earlier call has no
+   *     effect, and a number above {@link #max()} is legal
    */
   void done(int seq);
 
@@ -75,10 +75,10 @@ public interface Paxos {
    * if none). So it is 0 at first, and can't rise until this peer has heard from every peer,
    * including those that are dead by now. Never decreases.
    *
-   * <p>It must rise here within 10 s of virtual time after all links are healed and one more
-   * instance was agreed here, even if messages were lost before. When it rises, the peer discards
-   * all state of the instances below: their values must be unreachable from this peer, its tasks
-   * included.
+   * <p>It must be up to date within 10 s of virtual time after all links are healed and one more
+   * instance is decided at this peer, even if messages were lost before. When it rises, the peer
+   * discards all state of the instances below: their values must be unreachable from this peer, its
+   * tasks included.
    *
    * @return its number
    */
@@ -124,7 +124,7 @@ public interface Paxos {
    * out of order: the highest counts. They let {@link #min()} rise; a sender repeats its report
    * until it is acknowledged.
    *
-   * @param args the sender's index and its highest "done"
+   * @param args the sender's index, and the highest number that its application passed to done
    * @return ok, always: an acknowledgement
    */
   SeqReply updateDoneSeqs(SeqArgs args);
