@@ -48,7 +48,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
 
       ```sh
       ./lab test                                      # grade the lab that you have begun
-      ./lab why 1                                     # your first bug in detail
+      ./lab why 1                                     # explain the first problem
       ./lab test --only {test} --seeds 100               # one test with 100 seeds
       ./lab view target/lab/{test}-1.jsonl               # watch a failed run
       ./lab vars target/lab/{test}-1.jsonl               # your lines and variables in that run

@@ -53,14 +53,14 @@ import picocli.CommandLine.ParseResult;
 
 @Command(
     name = "explore",
-    description = "Search for a schedule that violates a rule, and shrink it.",
+    description = "Search random runs for one that violates a rule.",
     footer = {
       "",
-      "Tests part A. Several peers start the same instance, each with its own value.",
-      "Each seed gives one schedule, with long delays, random delivery, partitions,",
-      "stalled links or random priorities. Then the network heals, and all must learn",
-      "the decision. The first run that violates a rule is shrunk, explained, and",
-      "written to target/lab/explore-SEED.jsonl.",
+      "Without --lab, it tests part A: several peers propose different values in one",
+      "instance. Each seed gives one schedule (an order of deliveries and faults), with",
+      "long delays, reordering, partitions or stalled links. Then the network heals,",
+      "and all peers must learn the decision. The first run that violates a rule is",
+      "shortened, explained, and written to target/lab/explore-SEED.jsonl.",
       "With --exhaustive, it tries every order in which prepares, accepts and",
       "their replies can arrive at a peer, on a network without other faults.",
       "",

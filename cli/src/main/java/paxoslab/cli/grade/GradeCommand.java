@@ -60,7 +60,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Other users of the machine can see a command line, so you can put the secret",
       "into LAB_SECRET_SEED instead. Formats: gradescope, classroom, autolab, junit,",
-      "csv, canvas, moodle, html. See docs/instructor/grading.md.",
+      "csv, excel, canvas, moodle, html. See docs/instructor/grading.md.",
       "Exit status: 0 all submissions are graded, 1 some need review, 2 the command",
       "could not run, 130 it was interrupted."
     })
@@ -102,7 +102,7 @@ public final class GradeCommand extends LabCommand {
 
   @Option(
       names = "--format",
-      paramLabel = "FORM",
+      paramLabel = "FORMAT",
       split = ",",
       description = "Formats to write besides result.json; default: csv,html.")
   private List<String> formats = List.of("csv", "html");

@@ -72,7 +72,8 @@ record StepText(Map<String, List<String>> sources, boolean all) {
     String hidden =
         repeats == 0
             ? ""
-            : "  (… stands for repeated lines, %d in all; --all shows them)\n".formatted(repeats);
+            : "  (… hides repeated lines, %d in all; ./lab vars --all shows them)\n"
+                .formatted(repeats);
     List<Change> unplaced =
         step.changes().stream().filter(change -> change.place() == null).toList();
     String others =

@@ -99,7 +99,7 @@ final class VarsReport {
     if (!recording.covers(at.event)) {
       throw new DebugException(recording.notices().get(0));
     }
-    return "\nNo line is proved faulty, so here are the lines and variables of one step.\n"
+    return "\nThe bug may be on another line. Here is the code that ran, with its variables.\n"
         + StepText.notices(debugger.notices())
         + lines(at)
         + (madeNoProgress() ? waits(at) : "");

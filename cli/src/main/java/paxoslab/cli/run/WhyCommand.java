@@ -29,20 +29,20 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "why",
-    description = "Explain a bug that the last test run found.",
+    description = "Explain a problem that the last test run found.",
     footer = {
       "",
       "Examples:",
-      "  ./lab why 1      the first bug: the rule, your line, the shortest run",
-      "  ./lab why B05    the bug that fails test B05; its method name works too",
-      "  ./lab why        all bugs, tests and warnings",
+      "  ./lab why 1      the first problem: the rule, your line, the shortest run",
+      "  ./lab why B05    the failure of test B05; its method name works too",
+      "  ./lab why        all problems, tests and warnings",
       "",
-      "Exit status: 0 success, 2 there is no such bug, or no report yet."
+      "Exit status: 0 success, 2 there is no such problem, or no report yet."
     })
 public final class WhyCommand extends LabCommand {
   @Parameters(
       arity = "0..1",
-      paramLabel = "BUG",
+      paramLabel = "PROBLEM",
       description = "Its number in the report, or the id or method name of a test that it fails.")
   private String mistake = "";
 
@@ -117,7 +117,7 @@ public final class WhyCommand extends LabCommand {
     return new UserError(
         Character.isDigit(mistake.charAt(0))
             ? failed
-                ? "there is no bug " + mistake + "; ./lab why lists all"
+                ? "there is no problem " + mistake + "; ./lab why lists all"
                 : "all tests passed in the last grading; your own tests don't count there"
             : "%s didn't fail in the last grading%s; ./lab test --only %1$s runs it"
                 .formatted(mistake, interrupted ? ", which was interrupted" : ""));

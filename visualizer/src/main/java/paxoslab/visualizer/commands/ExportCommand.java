@@ -70,7 +70,7 @@ final class ExportCommand implements Callable<Integer> {
       names = "--to",
       required = true,
       paramLabel = "FILE",
-      description = "The file to write; its ending chooses the format (see below).")
+      description = "The file to write; its extension chooses the format (see below).")
   @SuppressWarnings("NullAway.Init") // required, so picocli sets it
   private Path to;
 
@@ -85,9 +85,9 @@ final class ExportCommand implements Callable<Integer> {
       names = "--at",
       paramLabel = "EVENT",
       description =
-          "Show the event with this id, as the visualizer numbers it; where a lecture asks a"
-              + " question, without the answer. Default: the end of a lecture on the run, the first"
-              + " violation, or the run's end.")
+          "Show the event with this number. If a lecture asks a question there, the answer is"
+              + " hidden. Default: the end of the run's lecture, else the first violation, else the"
+              + " end of the run.")
   private int at = TraceEvent.NONE;
 
   @Option(
@@ -123,7 +123,7 @@ final class ExportCommand implements Callable<Integer> {
   @Option(
       names = "--theme",
       paramLabel = "dark|light",
-      description = "The colours; default: dark. A page follows its reader's.")
+      description = "The colours; default: dark. A web page follows the browser's setting.")
   private String theme = "dark";
 
   @Option(

@@ -80,17 +80,17 @@ public final class GalleryCommand implements Callable<Integer> {
         names = "--show",
         paramLabel = "WORDS",
         description =
-            "Show this moment, and stop there if a text or a question follows. May be repeated."
-                + " Default: at the violation, or the end.")
+            "An event that the run must have. The lecture pauses there if --text or --ask follows."
+                + " May be repeated. Default: the violation, or the end.")
     private String show = "";
 
-    @Option(names = "--text", paramLabel = "TEXT", description = "What to see there.")
+    @Option(names = "--text", paramLabel = "TEXT", description = "The caption at that event.")
     private String text = "";
 
     @Option(names = "--ask", paramLabel = "TEXT", description = "A question for the class.")
     private String ask = "";
 
-    @Option(names = "--answer", paramLabel = "TEXT", description = "What to tell the class then.")
+    @Option(names = "--answer", paramLabel = "TEXT", description = "The answer to that question.")
     private String answer = "";
   }
 
