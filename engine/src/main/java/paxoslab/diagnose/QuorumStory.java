@@ -47,7 +47,14 @@ record QuorumStory(EventText words, int majority) {
    * the answer with which it gave its own.
    */
   private record Votes(
-      int ballot, Round round, Map<Integer, Reply> promised, Map<Integer, Reply> accepted) {}
+      int ballot, Round round, Map<Integer, Reply> promised, Map<Integer, Reply> accepted) {
+    /** The promises that have reached the proposer. */
+    Set<Integer> heard() {
+      Set<Integer> heard = new TreeSet<>(promised.keySet());
+      heard.retainAll(round.promisers());
+      return heard;
+    }
+  }
 
   /** A line for each ballot, then some on the shared acceptors; none where quorums don't matter. */
   static List<String> of(Finding finding, Trace trace, EventText words) {
@@ -74,11 +81,11 @@ record QuorumStory(EventText words, int majority) {
   private static Votes votes(int ballot, Round round) {
     Map<Integer, Reply> promised = new TreeMap<>();
     Map<Integer, Reply> accepted = new TreeMap<>();
-    Set<Integer> heard = round.promisers();
+
     for (Reply reply : round.replies()) {
       if (reply.msg() instanceof AcceptReply a && a.ok()) {
         accepted.putIfAbsent(reply.from(), reply);
-      } else if (reply.msg() instanceof PrepareReply p && p.ok() && heard.contains(reply.from())) {
+      } else if (reply.msg() instanceof PrepareReply p && p.ok()) {
         promised.putIfAbsent(reply.from(), reply);
       }
     }
@@ -89,7 +96,7 @@ record QuorumStory(EventText words, int majority) {
     List<Votes> all =
         ballots.stream()
             .flatMap(ballot -> ballot.rounds().stream().map(round -> votes(ballot.number, round)))
-            .filter(votes -> !votes.promised.isEmpty() || !votes.accepted.isEmpty())
+            .filter(votes -> !votes.heard().isEmpty() || !votes.accepted.isEmpty())
             .sorted(Comparator.comparingInt(Votes::ballot))
             .toList();
     List<Votes> shown = all.subList(Math.max(0, all.size() - MOST_BALLOTS), all.size());
@@ -105,14 +112,26 @@ record QuorumStory(EventText words, int majority) {
   private String line(Votes votes) {
     Round round = votes.round;
     String proposer = name(round.proposer);
-    String promised =
-        "ballot %d: promised to %s by %s"
-            .formatted(votes.ballot, proposer, names(votes.promised.keySet()));
-    String accepted =
-        "; %s accepted by %s".formatted(Brief.of(round.value()), names(votes.accepted.keySet()));
     // A proposer that calls its own handler leaves no trace of what it answered.
+    boolean unseen = !round.asksItself();
+    String promised =
+        "%s's ballot %d: %s promised"
+            .formatted(
+                proposer,
+                votes.ballot,
+                unseen && votes.promised.isEmpty()
+                    ? "no other peer"
+                    : names(votes.promised.keySet()));
+    Set<Integer> unheard = new TreeSet<>(votes.promised.keySet());
+    unheard.removeAll(votes.heard());
+    promised +=
+        unheard.isEmpty()
+            ? ""
+            : " (%s has no promise from %s yet)".formatted(proposer, names(unheard));
+    String accepted =
+        "; %s accepted %s".formatted(names(votes.accepted.keySet()), Brief.of(round.value()));
     String own = "; " + proposer + "'s reply to itself is unknown";
-    return promised + (votes.accepted.isEmpty() ? "" : accepted) + (round.asksItself() ? "" : own);
+    return promised + (votes.accepted.isEmpty() ? "" : accepted) + (unseen ? own : "");
   }
 
   /** The members of the last two majorities of different ballots, and what each of them said. */
@@ -131,7 +150,7 @@ record QuorumStory(EventText words, int majority) {
   private List<String> shared(Votes earlier, Votes later) {
     Set<Integer> first = earlier.accepted.keySet();
     boolean accepts = later.accepted.size() >= majority;
-    Set<Integer> second = (accepts ? later.accepted : later.promised).keySet();
+    Set<Integer> second = accepts ? later.accepted.keySet() : later.heard();
     if (first.size() < majority || second.size() < majority) {
       return List.of();
     }
@@ -160,9 +179,7 @@ record QuorumStory(EventText words, int majority) {
   }
 
   private String names(Set<Integer> votes) {
-    return votes.isEmpty()
-        ? "nobody"
-        : votes.stream().map(this::name).collect(Collectors.joining(" "));
+    return votes.isEmpty() ? "nobody" : Names.listed(votes.stream().map(this::name).toList());
   }
 
   private String name(int peer) {

@@ -40,6 +40,11 @@ final class BusiestNode {
         .orElseGet(() -> new BusiestNode(0));
   }
 
+  /** The same node with its actions in these events. */
+  BusiestNode over(List<TraceEvent> events) {
+    return in(events.stream().filter(event -> event.peer() == node).toList());
+  }
+
   private int deeds() {
     return sent + woken;
   }

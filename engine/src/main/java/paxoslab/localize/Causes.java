@@ -53,7 +53,9 @@ final class Causes {
           cause(undecided(), run -> run.eachRound(FailedRounds::unclearRefusals)),
           cause(undecided(), run -> run.eachRound(FailedRounds::unheededRefusals)),
           // Proposers keep overtaking each other.
-          cause(undecided(), run -> Duel.in(run.events, run.instance, run::name)),
+          cause(
+              undecided(),
+              run -> Duel.in(run.events, run.instance, run.state.world().now(), run::name)),
           // An acceptor refuses the proposer of its own peer each time.
           cause(undecided(), run -> run.eachRound(FailedRounds::refusalsOfItsOwn)),
 
@@ -196,8 +198,8 @@ final class Causes {
               breaks(Rules.SENDS_FORGOTTEN, Rules.RESENDS_DECIDED_FOREVER, Rules.QUIET_WHEN_DONE),
               run -> new WrongCondition(run).needless()),
           // A second proposer beside the first.
-          proved(by(Cause.RIVAL_PROPOSERS), run -> new WrongCondition(run).rivals()),
-          proved(
+          line(by(Cause.RIVAL_PROPOSERS), run -> new WrongCondition(run).rivals()),
+          line(
               breaks(Rules.ONE_VALUE_PER_BALLOT).or(by(Cause.SHARED_PROPOSAL)),
               run -> new WrongCondition(run).secondStart()),
           // A promise that was read wrongly. Any filter on the promises would change the value.
@@ -239,7 +241,7 @@ final class Causes {
 
   /** The finding of a run with too many events, most of which are this node's. */
   static Finding tooLong(RunState run, BusiestNode busiest) {
-    String text = busiest.text(run.name(busiest.node), run.world().length());
+    String text = busiest.over(run.events()).text(run.name(busiest.node), run.world().length());
     String where = busiest.at(run.hosts().get(busiest.node).waiting());
     Finding finding = run.finding(HostRules.RUN_LIMITS, text, busiest.node, where);
     Finding explained =

@@ -1,6 +1,7 @@
 package paxoslab.localize;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.check.store.OperationMatcher;
 import paxoslab.check.store.StoreChecks;
@@ -70,8 +70,7 @@ final class ChosenOperations {
         (seq, report) -> {
           Value value = Objects.requireNonNull(report.value());
           decisions.put(seq, value);
-          ClientOperation chosen = operation(value, all);
-          if (chosen != null) {
+          for (ClientOperation chosen : operations(value, all)) {
             boolean isRepeated = first.putIfAbsent(chosen, seq) != null;
             if (!first.containsKey(get)
                 && !StoreChecks.isRead(chosen)
@@ -82,13 +81,17 @@ final class ChosenOperations {
         });
   }
 
-  private static @Nullable ClientOperation operation(Value chosen, List<ClientOperation> all) {
-    return all.stream()
-        .filter(one -> !one.sends().isEmpty())
-        .filter(
-            one -> OperationMatcher.in(chosen, OperationMatcher.parts(one.sends().get(0).msg())))
-        .findFirst()
-        .orElse(null);
+  /** The operations of a decision in their order: a server may propose several as a batch. */
+  private static Collection<ClientOperation> operations(Value chosen, List<ClientOperation> all) {
+    OperationMatcher matcher = new OperationMatcher(chosen);
+    NavigableMap<Integer, ClientOperation> byPlace = new TreeMap<>();
+    for (ClientOperation one : all) {
+      one.sends().stream()
+          .map(send -> OperationMatcher.parts(send.msg()))
+          .distinct()
+          .forEach(parts -> byPlace.putIfAbsent(matcher.place(parts), one));
+    }
+    return byPlace.tailMap(0).values();
   }
 
   /** True if an instance has chosen it. */

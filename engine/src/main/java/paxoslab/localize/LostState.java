@@ -333,16 +333,13 @@ final class LostState {
               .formatted(name);
       text = "%s (event %d).".formatted(step, event);
     } else if (cause == Cause.STATE_UNSTORED) {
-      text = "It had replied without storing that state (event %d).".formatted(event);
-      step = name + " had replied without storing that state";
+      text = "In a replay, it already replies this way right after event %d.".formatted(event);
+      step = "In a replay, %s already gives the wrong reply right after this step".formatted(name);
     } else if (isRefusal()) {
       cause = Cause.REFUSES_SINCE;
       text =
-          "It would have rejected that request at any time after event %d, %s."
-              .formatted(event, when);
-      step =
-          "%s would have rejected that request at any time after this step, %s"
-              .formatted(name, when);
+          "In a replay, it begins to reject that request at event %d, %s.".formatted(event, when);
+      step = "In a replay, %s begins to reject that request at this step, %s".formatted(name, when);
     }
     // The promise that binds the peer, its loss, and the wrong answer: nothing in between matters.
     List<Integer> marks =

@@ -104,7 +104,7 @@ record MisappliedOperation(
                 decidedBefore(turn),
                 turns -> error(turns) < error && PeerReplay.goesOn(server.last(turns), before));
     // A server that never compares has no such condition.
-    boolean repeats = wrong.isRepeated() && error > 0;
+    boolean repeats = wrong.isRepeated() && error > 0 && error != UNKNOWN;
     return line.map(at -> misread(finding, PeerReplay.placeOf(at)))
         .or(() -> repeats ? lineOfWrite(turn).map(at -> misread(finding, at)) : Optional.empty());
   }
@@ -112,12 +112,12 @@ record MisappliedOperation(
   private Finding misread(Finding finding, String place) {
     String text =
         wrong.isRepeated()
-            ? " %s applied %s again in instance %d, at %s."
-            : " %s didn't apply %s, which instance %d had chosen, at %s.";
+            ? " %s applied %s again in instance %d."
+            : " %s didn't apply %s, which instance %d had chosen.";
     return told(
         finding,
         place,
-        isTold(finding) ? "" : text.formatted(name(), operation(), wrong.seq(), place),
+        isTold(finding) ? "" : text.formatted(name(), operation(), wrong.seq()),
         wrong.isRepeated() ? Cause.APPLIED_AGAIN : Cause.WRITE_LEFT_OUT);
   }
 
@@ -139,7 +139,7 @@ record MisappliedOperation(
     return IntStream.range(0, reads.size())
         .filter(turn -> reads.get(turn).stream().anyMatch(this::isDecision))
         .skip(1)
-        .filter(turn -> error(server.upTo(turn)) > 0)
+        .filter(turn -> !List.of(0, UNKNOWN).contains(error(server.upTo(turn))))
         .boxed()
         .findFirst()
         .flatMap(turn -> reads.get(turn).stream().filter(this::isDecision).findFirst())
@@ -148,7 +148,7 @@ record MisappliedOperation(
                 told(
                     finding,
                     read.at(),
-                    " %s applied instance %d once more when it read that decision again, at %s."
+                    " %s had read the decision of instance %d more than once, at %s."
                         .formatted(name(), wrong.seq(), read.at()),
                     Cause.APPLIED_TWICE));
   }
@@ -181,13 +181,15 @@ record MisappliedOperation(
     int turn = firstRead(wrong.seq());
     String value = Brief.of(new Value.Text(Objects.requireNonNull(valueAfter(turn))));
     String right = Brief.of(new Value.Text(get.chosen().valueAfter(wrong.seq())));
-    String text = "%s applied %s at %s, and then held %s instead of %s. Then %s";
+    String text =
+        "In a replay, a get at %s returns %s instead of %s once %1$s has read the decision on %s."
+            + " In the run, %s";
     return lineOfWrite(turn)
         .map(
             at ->
                 told(
                     finding.saying(
-                        text.formatted(name(), operation(), at, value, right, finding.symptom())),
+                        text.formatted(name(), value, right, operation(), finding.symptom())),
                     at,
                     "",
                     Cause.WRITE_MISAPPLIED));
@@ -195,16 +197,13 @@ record MisappliedOperation(
 
   /** The servers agreed on another write: the line at which one handles the request is to blame. */
   private Optional<Finding> putInstead(Finding finding) {
-    String text =
-        "To execute %s, %s proposed a put of the whole value, which overwrote other appends. Then"
-            + " %s";
+    String text = "To execute %s, the servers agreed on a put. Then %s";
     return Optional.ofNullable(StoreChecks.answer(wrong.operation()))
         .filter(reply -> reply.at() != null)
         .map(
             reply ->
                 told(
-                    finding.saying(
-                        text.formatted(operation(), "s" + reply.from(), finding.symptom())),
+                    finding.saying(text.formatted(operation(), finding.symptom())),
                     reply.at(),
                     "",
                     Cause.APPEND_AS_PUT));

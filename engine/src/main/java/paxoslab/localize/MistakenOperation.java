@@ -119,19 +119,18 @@ final class MistakenOperation {
                     run.index.name(request.from()),
                     StoreText.request(other.msg()),
                     StoreText.request(request.msg()))
-            : "%s mistook %s for %s".formatted(server, asked(request), asked(other));
-    String how =
-        reused
-            ? "and %s treated them as one operation".formatted(server)
-            : "which it had answered before";
-    String text = "%s, %s. Then %s".formatted(headline, how, run.finding.text());
+            : "%s gave %s the same reply as %s".formatted(server, asked(request), asked(other));
+    String text =
+        "%s; in a replay with a new opId, %s replies differently. In the run, %s"
+            .formatted(headline, server, run.finding.text());
     return run.finding
         .extended(
             text,
             new Step(before.id(), "%s answered %s".formatted(server, asked(other))),
             new Step(
                 answer.id(),
-                "%s treated %s as a duplicate of that operation".formatted(server, asked(request))))
+                "%s answered %s, and would answer differently with a new opId"
+                    .formatted(server, asked(request))))
         .headed(headline)
         .at(run.finding.at(), reused ? request.from() : answer.from())
         .because((reused ? Cause.NUMBER_REUSED : Cause.TAKEN_FOR_ANOTHER).id())

@@ -35,8 +35,8 @@ final class RepairSearch {
   /** If more lines help, nothing tells which of them is wrong. */
   private static final int MOST_LINES = 2;
 
-  /** By bug: the lines at which a change helps. */
-  private final Map<List<String>, List<String>> known = new HashMap<>();
+  /** By bug: the steps at which a change helps, with their lines. */
+  private final Map<List<String>, Map<Integer, String>> known = new HashMap<>();
 
   /** The events that all trials for a solution may still have: they take a second or two. */
   private long left = 100_000;
@@ -45,17 +45,22 @@ final class RepairSearch {
   Optional<Finding> explain(ReplayableTest test, Trace trace, Finding finding) {
     List<String> mistake = BugKey.of(finding);
     int events = trace.length();
-    if (!known.containsKey(mistake) && events <= LONGEST) {
-
-      known.put(mistake, lines(test, finding.rule(), events + MORE_EVENTS));
+    boolean searches = !known.containsKey(mistake) && events <= LONGEST;
+    if (searches) {
+      known.put(mistake, repairs(test, finding.rule(), events + MORE_EVENTS));
     }
-    List<String> lines = known.getOrDefault(mistake, List.of());
+    Map<Integer, String> steps = known.getOrDefault(mistake, Map.of());
+    List<String> lines = steps.values().stream().distinct().toList();
     if (lines.isEmpty()) {
       return Optional.empty();
     }
     // Of two, the one that the peers come to later is nearer to what goes wrong.
     String line = lines.get(lines.size() - 1);
-    String repair = " With a change at %s, this test passes.".formatted(line);
+    if (!searches && !passes(test, steps, line)) {
+      // The line was found in another test. It still groups this failure with that one.
+      return Optional.of(finding.shownBy(finding.evidence(), line));
+    }
+    String repair = " With a change at %s, this test passes with this seed.".formatted(line);
     Finding found =
         finding
             .saying(finding.text() + repair, finding.steps())
@@ -64,7 +69,14 @@ final class RepairSearch {
     return Optional.of(lines.size() == 1 ? found.proved() : found);
   }
 
-  private List<String> lines(ReplayableTest test, String rule, int mostEvents) {
+  private static boolean passes(ReplayableTest test, Map<Integer, String> steps, String line) {
+    return steps.keySet().stream()
+        .filter(step -> line.equals(steps.get(step)))
+        .map(step -> test.mutated(step, 3 * MORE_EVENTS))
+        .anyMatch(run -> run.violated() == null && run.events() < 3 * MORE_EVENTS);
+  }
+
+  private Map<Integer, String> repairs(ReplayableTest test, String rule, int mostEvents) {
     Map<Integer, String> helping = helping(test, mostEvents, steps(test));
     for (ReplayableTest other : test.siblings()) {
       if (helping.isEmpty() || left <= 0) {
@@ -73,8 +85,8 @@ final class RepairSearch {
         helping = helping(other, 3 * MORE_EVENTS, helping);
       }
     }
-    List<String> lines = helping.values().stream().distinct().toList();
-    return left <= 0 || lines.size() > MOST_LINES ? List.of() : lines;
+    long lines = helping.values().stream().distinct().count();
+    return left <= 0 || lines > MOST_LINES ? Map.of() : helping;
   }
 
   /** True for a lesson that passes without the change, or that fails by the same mistake. */

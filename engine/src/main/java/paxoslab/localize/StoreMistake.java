@@ -122,11 +122,10 @@ final class StoreMistake {
         || !right.equals(server.valueOf(get.key(), server.upTo(turn), Map.of()))) {
       return Optional.empty();
     }
-    String more = " But the store of %s held %s then, and %s returned something else.";
+    String more = " In a replay, another get at %s right afterwards returns %s.";
     return Optional.of(
         told(
-            finding.symptom()
-                + more.formatted(server(get), Brief.of(new Value.Text(right)), get.answer().at()),
+            finding.symptom() + more.formatted(server(get), Brief.of(new Value.Text(right))),
             get.answer(),
             Cause.ANSWER_MIXED_UP,
             get.answer().at(),
@@ -176,8 +175,7 @@ final class StoreMistake {
             .toList();
     if (alike.size() > 1) {
       String text =
-          "%s gave the opId %s to %d operations, and %s treated %s as a duplicate of an earlier"
-              + " one. Then %s";
+          "%s gave the opId %s to %d operations, and %s replied DONE to one of them, %s. Then %s";
       text =
           text.formatted(
               client,

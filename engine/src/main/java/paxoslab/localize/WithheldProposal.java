@@ -51,8 +51,7 @@ final class WithheldProposal {
 
   private Finding withheld(int seq, String line) {
     String idle = run.finding.summary().withoutAsides(run.finding.text());
-    String text =
-        "%s; it polls the status of instance %d, but has proposed nothing in that instance";
+    String text = "%s; it last asked for the status of instance %d, but has proposed nothing there";
     return run.finding.saying(text.formatted(idle, seq)).shownBy(run.finding.evidence(), line);
   }
 

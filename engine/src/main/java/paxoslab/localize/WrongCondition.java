@@ -167,8 +167,10 @@ final class WrongCondition {
     String acceptor = index.name(index.request(heard).orElseThrow().to());
     String text =
         heard instanceof TraceEvent.Timeout
-            ? "%s It counted an ok from %s, which had not replied (event %d)."
-            : "%s It counted an ok from %s, which had rejected the request (event %d).";
+            ? "%s Its call to %s had timed out (event %d); in a replay with a rejection instead, it"
+                + " doesn't take this step."
+            : "%s It had received a rejection from %s (event %d); in a replay without that reply,"
+                + " it doesn't take this step.";
     // The replay refutes the suspicion that a yes to another request was counted.
     String wrong =
         Cause.MISCOUNTED.id().equals(finding.cause()) ? finding.symptom() : finding.text();

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 public enum Cause {
   // Why a proposer or a learner is wrong about a value; rules of the proposer and of the learner.
   COUNTED_TWICE("How does {p} know which acceptors have replied ok, if one of them replies twice?"),
-  HALF_COUNTED("How does {p} compute a majority of {all}, and does it count its own vote once?"),
+  HALF_COUNTED(
+      "How many ok replies does {p} require among {all} peers, and what does it do if it"
+          + " gets fewer?"),
   TAKEN_FOR_CHOSEN(
       "{p} has just accepted a value itself. How many acceptors must accept it before it is"
           + " chosen?"),
@@ -24,11 +26,11 @@ public enum Cause {
   ANOTHER_PREPARED(
       "Which ballot did the acceptors promise {p}, and which one does its accept carry?"),
   SHARED_PROPOSAL(
-      "Which variables do two rounds of {p} share while both are in progress, perhaps in two"
-          + " tasks?"),
+      "Can two rounds of {p} be in progress at the same time, and which variables would"
+          + " they share?"),
   LEFT_OVER(
-      "Which of {p}'s variables keep values from the previous round, and which must each round"
-          + " reset?"),
+      "Does a variable of {p} keep its value from the previous round, and which must each"
+          + " round reset?"),
   DECISION_OVERWRITTEN(
       "Which variable holds the decision at {p}, and can a later prepare or accept overwrite it?"),
 
@@ -38,7 +40,7 @@ public enum Cause {
   // Why an answer lacks what the peer knew; rules of the acceptor and of the learner.
   STATE_LOST("What had {p} stored before {line}, and which later reply still depends on that?"),
   STATE_UNSTORED(
-      "What does {p} store before its other ok replies, but not before the one at {line}?"),
+      "What must {p} store before the reply at {line}, and does it do so in every case?"),
   VOTE_SWAYED(
       "What must {p} compare before it replies, and does it still do so after it has learned the"
           + " decision?"),
@@ -61,7 +63,7 @@ public enum Cause {
 
   // Why no peer decides; rule decides-after-heal.
   NO_PREPARE("Which task of {p} should send the prepare requests after start returns?"),
-  GAVE_UP("What is {p} waiting for now, and what would make it try again?"),
+  GAVE_UP("Does a task of {p} still work on this instance, and what would make it try again?"),
   MAJORITY_WAITS("How does {p} count promises, and what should it do once it has a majority?"),
   UNFINISHED_ROUND("Which replies does {p} still need, and what does it do if they never come?"),
   SAME_BALLOT("What does an acceptor reply if it has already promised this same ballot?"),
@@ -80,7 +82,8 @@ public enum Cause {
       "What had {p} promised when it rejected this request, and what else does it check before it"
           + " replies ok?"),
   ROUNDS_ALIKE("What do these rounds have in common, and what should the next one do differently?"),
-  DECISION_UNREPORTED("What else does {p} wait for once a majority has accepted?"),
+  DECISION_UNREPORTED(
+      "What does {p} do once a majority has accepted, and what does its status then return?"),
   RIVAL_PROPOSERS("What should start do at {p} while a proposer already works on that instance?"),
   PROPOSES_FORGOTTEN("When does {p} stop proposing in an instance whose decision it never learns?"),
   FLOOD("Which of these messages tell their receiver anything new?"),
@@ -89,7 +92,9 @@ public enum Cause {
   CHOOSE_UNSENT(
       "Who sends the decision to a peer that has missed it, and does the proposer send it to every"
           + " peer?"),
-  CHOOSE_LOST("Who resends the decision to a peer that has missed it, and how often?"),
+  CHOOSE_LOST(
+      "What happened to the choose messages of {p}, and how does a peer learn a decision"
+          + " that it lacks?"),
   CHOOSE_BLOCKED("Does an unresponsive peer delay the choose messages to the other peers?"),
 
   // Why min() does not rise; rule min-progress.
@@ -101,8 +106,8 @@ public enum Cause {
       "Which peer does {p} send to first, and does it still send to the others while that peer"
           + " doesn't reply?"),
   DONE_LOST(
-      "How long does {p} wait before it resends its done number, and how long can that wait"
-          + " become?"),
+      "Does {p} resend its done number until it is acknowledged, and how long can it wait"
+          + " in between?"),
   DONE_TOLD_ONCE(
       "How does {p} know that another peer has received its done number, and what does it do until"
           + " then?"),
@@ -121,20 +126,17 @@ public enum Cause {
   REPEATED_READ(
       "What must {p} return for a duplicate of an operation that has already taken effect?"),
   APPEND_AS_PUT(
-      "What if another client appends after {p} reads the old value, but before the new value is"
-          + " applied?"),
+      "What does this put do to text that another client has appended before it is applied?"),
   WRITE_LOST(
       "What does {p} do with a decision before it calls done, and does a later get see the"
           + " result?"),
-  WRITE_LEFT_OUT(
-      "Which operation does {p} confuse this one with, and what must it compare to distinguish"
-          + " them?"),
+  WRITE_LEFT_OUT("When may {p} skip an operation, and what does it compare to decide that?"),
   WRITE_MISAPPLIED(
-      "What does {p} do at {line} with the key's existing value, and what should it" + " do?"),
+      "What does {p} do with the key's value when this operation is chosen, and what does a"
+          + " get read?"),
   INSTANCE_SKIPPED("What must {p} know of all earlier instances before it applies this one?"),
   APPLIED_AGAIN("How does {p} detect a duplicate operation that is chosen in a second instance?"),
-  APPLIED_TWICE(
-      "Which tasks of {p} can apply the same instance, and what would let only one of them do it?"),
+  APPLIED_TWICE("Can {p} apply the same instance twice, perhaps in two tasks? What prevents it?"),
   READ_TOO_SOON(
       "When does {p} read the value that it returns, and which instances has it applied by then?"),
   LOCAL_READ("How does {p} know that its local state includes every completed operation?"),
@@ -150,17 +152,17 @@ public enum Cause {
   PROPOSED_IN_MANY(
       "When does {p} propose an operation in a new instance, and does it know the earlier"
           + " instance's decision by then?"),
-  ANSWERED_RETRY("What must {p} return when a client retries an operation that has taken effect?"),
+  ANSWERED_RETRY("What must {p} reply when a client retries an operation that has been chosen?"),
   UNANSWERED(
-      "What wakes the task at {p} that waits for this operation, and can that signal come before"
-          + " the task begins to wait?"),
+      "What does {p} do between learning this decision and replying, and what may it be"
+          + " waiting for?"),
   OPERATION_LOST(
       "What does {p} do with its operation when another operation is chosen in that instance?"),
-  SERVER_FORGOT("What does {p} do when the instance that it waits for is FORGOTTEN?"),
+  SERVER_FORGOT("What does {p} do if an instance that it has started is FORGOTTEN?"),
   SERVER_MISSED_ONE(
       "How does {p} learn the decision of an instance that it neither started nor was told of?"),
   SERVER_STOPPED("What should {p} do after it learns this decision?"),
-  SERVER_BEHIND("How does {p} learn of a decision in which it took no part?"),
+  SERVER_BEHIND("How does {p} learn a decision that another server knows?"),
   SERVER_UNDECIDED("What does {p} need for a decision, and what should its client do meanwhile?"),
   SERVER_IDLE("What should {p} do first with a request that it has not seen before?"),
   CLIENT_IDLE("When does {p} ask a server, and what does it do if no reply comes?"),

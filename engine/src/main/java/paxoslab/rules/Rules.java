@@ -31,7 +31,8 @@ public final class Rules {
       rule(ADVICE, BALLOTS, "ballot-fresh", "A new round uses a new ballot")
           .says("After a ballot has been rejected, the next round must use a higher one.")
           .from(PAPER + "2.5")
-          .asks("Which ballot did the rejection report, and what did {p} do with that number?");
+          .asks(
+              "How does {p} choose its next ballot, and how does it know which ones are used up?");
   public static final RuleEntry BALLOT_UNIQUE =
       rule(ADVICE, BALLOTS, "ballot-unique", "No two proposers share a ballot")
           .says("Different proposers choose their ballots from disjoint sets of numbers.")
@@ -98,7 +99,7 @@ public final class Rules {
           .says(
               "Only a value that was passed to start for this instance may be accepted or chosen.")
           .from(PAPER + "2.1")
-          .asks("Where does this value come from, if nobody passed it to start?");
+          .asks("Where does this value come from, if it wasn't passed to start for instance {i}?");
   public static final RuleEntry ONE_CHOICE =
       rule(HARD, PROPOSER, "one-choice", "One value is chosen")
           .says(
@@ -135,9 +136,7 @@ public final class Rules {
   public static final RuleEntry STABLE =
       rule(HARD, LEARNER, "stable", "A decision is final")
           .says("A status of CHOSEN v never changes, except to FORGOTTEN.")
-          .asks(
-              "What reached {p} between the two calls of status, and what did that overwrite or"
-                  + " remove?");
+          .asks("What happened at {p} between the two calls of status, and what did that change?");
   public static final RuleEntry QUIET_WHEN_DONE =
       rule(ADVICE, LEARNER, "quiet-when-done", "Peers are quiet once all is decided")
           .says(
@@ -151,7 +150,7 @@ public final class Rules {
               "resends-decided-forever",
               "Stop resending to a peer that never replies")
           .says("Stop announcing a decision to a peer that never acknowledges it.")
-          .asks("When does {p} stop sending to a peer that never replies?");
+          .asks("When does {p} stop sending the decision to a peer?");
   public static final RuleEntry DECIDES_AFTER_HEAL =
       rule(BOUND, PROPOSER, "decides-after-heal", "A connected majority decides")
           .says(
@@ -178,7 +177,7 @@ public final class Rules {
   public static final RuleEntry MIN_MONOTONE =
       rule(HARD, FORGETTING, "min-monotone", "min() never falls")
           .says("min() never falls.")
-          .asks("Which message made min() fall at {p}? Was that message stale?");
+          .asks("What happened at {p} just before min() fell, and may that ever lower it?");
   public static final RuleEntry MIN_PROGRESS =
       rule(BOUND, FORGETTING, "min-progress", "min() rises in time")
           .says(

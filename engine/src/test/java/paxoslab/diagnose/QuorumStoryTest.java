@@ -28,8 +28,8 @@ class QuorumStoryTest {
   void theSharedAcceptorOfTwoMajoritiesIsNamed() {
     assertThat(lines("one-choice", twoMajorities()))
         .containsExactly(
-            "ballot 3: promised to p0 by p0 p1; \"a\" accepted by p0 p1",
-            "ballot 5: promised to p2 by p1 p2; \"b\" accepted by p1 p2",
+            "p0's ballot 3: p0 and p1 promised; p0 and p1 accepted \"a\"",
+            "p2's ballot 5: p1 and p2 promised; p1 and p2 accepted \"b\"",
             "a majority is 2 of 3",
             "p1 is in the majorities of both ballots, 3 of p0 and 5 of p2",
             "at event 16 p1 accepts ballot 3 with \"a\" from p0; at event 20 p1 promises ballot 5"
@@ -43,8 +43,8 @@ class QuorumStoryTest {
     run.prepare(0, 0, 0).prepare(2, 2, 0).accept(0, 0, 0, "a");
     assertThat(lines("quorum-before-accept", run))
         .containsExactly(
-            "ballot 0: promised to p0 by p0; \"a\" accepted by p0",
-            "ballot 0: promised to p2 by p2",
+            "p0's ballot 0: p0 promised; p0 accepted \"a\"",
+            "p2's ballot 0: p2 promised",
             "a majority is 2 of 3");
   }
 
@@ -54,7 +54,7 @@ class QuorumStoryTest {
     run.prepare(0, 1, 3).accept(0, 1, 3, "a");
     assertThat(lines("choose-earned", run))
         .containsExactly(
-            "ballot 3: promised to p0 by p1; \"a\" accepted by p1; p0's reply to itself is unknown",
+            "p0's ballot 3: p1 promised; p1 accepted \"a\"; p0's reply to itself is unknown",
             "a majority is 2 of 3");
   }
 
@@ -64,7 +64,17 @@ class QuorumStoryTest {
     run.prepare(0, 0, 3).prepare(0, 1, 3).accept(0, 0, 3, "a");
     assertThat(lines("choose-earned", run))
         .containsExactly(
-            "ballot 3: promised to p0 by p0 p1; \"a\" accepted by p0", "a majority is 2 of 3");
+            "p0's ballot 3: p0 and p1 promised; p0 accepted \"a\"", "a majority is 2 of 3");
+  }
+
+  @Test
+  void promiseThatHasNotArrivedIsStillOne() {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3);
+    int prepare = run.sendPrepare(0, 1, 3);
+    run.deliver(prepare).promise(prepare, -1, null).sendAccept(0, 0, 3, "a");
+    assertThat(lines("quorum-before-accept", run))
+        .first()
+        .isEqualTo("p0's ballot 3: p0 and p1 promised (p0 has no promise from p1 yet)");
   }
 
   @Test

@@ -89,7 +89,7 @@ class ReasonsTest {
             "if (promised >= args.n() || (!facts.entries.containsKey(seq)"
                 + " && facts.entries.keySet().stream().anyMatch(known -> known > seq))) {",
             "A05",
-            "It would have rejected that request at any time after event",
+            "In a replay, it begins to reject that request at event",
             "facts.entries.putIfAbsent("),
         new Case(
             "waitall",
@@ -105,7 +105,7 @@ class ReasonsTest {
             "if (!promises.entries.containsKey(seq)) {\nreturn new AcceptReply(true, args.n()); }\n"
                 + accept,
             "D11",
-            "It had replied without storing that state",
+            "In a replay, it already replies this way right after event",
             "return new AcceptReply(true, args.n()); }"),
         new Case(
             "callbacks",

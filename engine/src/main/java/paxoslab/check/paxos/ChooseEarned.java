@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.check.ballots.Ballot;
+import paxoslab.check.ballots.Handling;
 import paxoslab.check.ballots.InstanceRecord;
 import paxoslab.check.ballots.MiscountedVote;
 import paxoslab.check.ballots.ReceivedVotes;
@@ -44,6 +45,7 @@ final class ChooseEarned extends Monitor {
     List<Integer> evidence = List.of();
     ReceivedVotes.Twice twice = null;
     Round closest = null;
+    boolean seen = true;
     Set<Integer> atAnyBallot = new HashSet<>();
     // Gathered once: after an hour of partition there are thousands of ballots.
     Map<Integer, Set<Integer>> told = told(instance.rounds(peer), value);
@@ -58,6 +60,7 @@ final class ChooseEarned extends Monitor {
       Round own = ballot.round(peer);
       if (known.size() > most) {
         most = known.size();
+        seen = ballot.votes(value).keySet().containsAll(known);
         evidence = own == null ? List.of() : own.accepted.events();
         closest = own;
       }
@@ -90,7 +93,7 @@ final class ChooseEarned extends Monitor {
     text +=
         "knows of %s that accepted it at one ballot%s; %s."
             .formatted(
-                most == 0 ? "no peer" : only(most),
+                most == 0 ? "no peer" : (seen ? "only " : "at most ") + peers(most, ""),
                 atAnyBallot.size() >= book.majority()
                     ? ", and acceptances at different ballots can't be combined"
                     : "",
@@ -114,7 +117,8 @@ final class ChooseEarned extends Monitor {
       report(instance.seq, event, text, votes, Cause.LEFT_OVER);
     } else if (twice == null) {
       Cause cause = isHalf(most) && most == atAnyBallot.size() ? Cause.HALF_COUNTED : null;
-      if (event instanceof Result result && book.changedBy(result) != null) {
+      Handling vote = event instanceof Result result ? book.changedBy(result) : null;
+      if (vote != null && vote.isAccept() && vote.isYes()) {
         cause = Cause.TAKEN_FOR_CHOSEN;
       }
       // Where it asked the others, it should have asked itself.
@@ -134,9 +138,9 @@ final class ChooseEarned extends Monitor {
         .orElse(null);
   }
 
-  /** Such as "only 2 peers". */
-  static String only(int peers) {
-    return peers == 1 ? "only 1 peer" : "only " + peers + " peers";
+  /** Such as "2 other peers". */
+  static String peers(int count, String kind) {
+    return count + " " + kind + (count == 1 ? "peer" : "peers");
   }
 
   /** This peer's round in which a majority accepted another value, or null. */

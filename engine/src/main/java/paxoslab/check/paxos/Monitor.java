@@ -199,7 +199,8 @@ abstract class Monitor {
         result.id(),
         result.peer(),
         vote.reply().at(),
-        "%s: %s from %s overwrote it.".formatted(text, what, name(vote.send.from())),
+        "%s: that changed when it handled %s from %s."
+            .formatted(text, what, name(vote.send.from())),
         all,
         Cause.DECISION_OVERWRITTEN);
   }
@@ -210,18 +211,18 @@ abstract class Monitor {
   }
 
   /**
-   * Tells that a proposer works on two ballots of an instance at once, as a sentence that follows
-   * another; "" if it doesn't.
+   * Tells that a proposer's requests for two ballots of an instance are interleaved, as a sentence
+   * that follows another; "" if it doesn't.
    */
   final String twoTasks(Round round) {
     for (Round rival : round.instance.rounds(round.proposer)) {
       if (rival != round && rival.overlaps(round)) {
-        return " %s had two rounds in progress for instance %d, with ballots %d and %d."
+        boolean first = round.began < rival.began;
+        return " %s still used ballot %d after it had begun ballot %d."
             .formatted(
                 name(round.proposer),
-                round.instance.seq,
-                Math.min(round.ballot, rival.ballot),
-                Math.max(round.ballot, rival.ballot));
+                (first ? round : rival).ballot,
+                (first ? rival : round).ballot);
       }
     }
     return "";

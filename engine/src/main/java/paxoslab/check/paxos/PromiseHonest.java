@@ -53,7 +53,7 @@ final class PromiseHonest extends Monitor {
             : "%s accepted %s for instance %d, but reported %s when it promised ballot %d%s."
                 .formatted(
                     who,
-                    owed.ballot() < 0 ? "nothing" : pair(owed.ballot(), owed.value()),
+                    owed.ballot() < 0 ? nothing(handling) : pair(owed.ballot(), owed.value()),
                     handling.seq(),
                     reported,
                     handling.ballot(),
@@ -77,6 +77,14 @@ final class PromiseHonest extends Monitor {
                 ? " reported a ballot without its value"
                 : " reported what it hadn't accepted");
     report(handling.seq(), owed.ballot() < 0 ? wrong.headed(headline) : wrong);
+  }
+
+  /** A proposer may have handed its own proposal to its acceptor without a message. */
+  private static String nothing(Handling handling) {
+    return handling.known().rounds(handling.peer()).stream()
+            .anyMatch(own -> own.value() != null && own.ownAccept.isUnasked())
+        ? "no other peer's proposal"
+        : "nothing";
   }
 
   private boolean mayReport(Handling handling, int na, @Nullable Value va) {

@@ -59,28 +59,31 @@ final class QuorumBeforeAccept extends Monitor {
                   prepared.ballot,
                   adopted == null
                       ? ""
-                      : "; %d is the ballot at which %s had accepted the value that it adopts"
+                      : "; %d is the accepted ballot that %s's promise reported"
                           .formatted(round.ballot, name(adopted.acceptor())));
       evidence.addAll(prepared.promised.events());
       cause = Cause.ANOTHER_PREPARED;
     } else if (why.isEmpty() && round.prepares.isEmpty()) {
-      why = " It skipped phase 1.";
+      why = " It sent no prepare for that ballot.";
       if (round.instance.ballots().size() == 1) {
         why +=
-            " Skipping it can be safe for an instance's first ballot, if only one peer may use that"
-                + " ballot, as in Mencius; but this lab still requires promises.";
+            " Skipping phase 1 can be safe for an instance's first ballot, if only one peer may use"
+                + " that ballot, as in Mencius; but this lab still requires promises.";
       }
       cause = Cause.PHASE_SKIPPED;
     } else if (why.isEmpty() && isHalf(promised)) {
       cause = Cause.HALF_COUNTED;
     }
+    // It may have asked its own acceptor without a message.
+    String other = round.ownPromise.isUnasked() && !round.prepares.isEmpty() ? "other " : "";
+    String none = other.isEmpty() ? "nobody" : "no other peer";
     String text =
         "%s sends accept %d for instance %d, but has promises for ballot %2$d from %s; a majority is %d of %d."
             .formatted(
                 name(send.from()),
                 round.ballot,
                 round.instance.seq,
-                promised == 0 ? "nobody" : ChooseEarned.only(promised),
+                promised == 0 ? none : "only " + ChooseEarned.peers(promised, other),
                 book.majority(),
                 book.peers());
     report(round.instance.seq, violation(send, text, evidence, cause).saying(text + why));

@@ -34,7 +34,7 @@ final class ResendsDecidedForever extends Monitor {
     streaks.put(link, new Streak(first, send.t()));
     if (send.t() - first.t() > PATIENCE) {
       String text =
-          "%s still sends %s the decision of instance %d, %d s after it first sent it."
+          "%s still sends %s the decision of instance %d, after %d s of resending it."
               .formatted(
                   name(send.from()),
                   name(send.to()),

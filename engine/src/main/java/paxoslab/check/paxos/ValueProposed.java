@@ -30,7 +30,7 @@ final class ValueProposed extends Monitor {
   }
 
   private String text(TraceEvent event, String does, InstanceRecord instance) {
-    return "%s %s for instance %d, but nobody passed that value to start."
+    return "%s %s for instance %d, but nobody passed that value to start for that instance."
         .formatted(name(event.peer()), does, instance.seq);
   }
 }

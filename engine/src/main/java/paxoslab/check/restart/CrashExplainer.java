@@ -104,7 +104,7 @@ public final class CrashExplainer {
             .flatMap(
                 id -> Stream.concat(index.answer(id).stream(), index.event(id).stream()).limit(1))
             .filter(event -> event instanceof Reply || event instanceof Send)
-            .filter(event -> backAfter(event).isPresent())
+            .filter(event -> backAfter(event).filter(back -> back.id() <= finding.at()).isPresent())
             .toList();
     // Of answers the latest one binds; of requests, the first one shows where a ballot came from.
     return said.stream()
@@ -136,7 +136,8 @@ public final class CrashExplainer {
     List<Disk> own = byTheTaskOf(said, since, all);
     for (Disk write : own) {
       Disk gone = lost.get(write.id());
-      if (gone != null) {
+      // What another task wrote after the message may have nothing to do with it.
+      if (gone != null && (write.id() < said.id() || task(write.cause()) == task(said.cause()))) {
         Finding late =
             writtenLate(finding, who, said, write, crash).because(Cause.WRITTEN_LATE.id());
         Finding told =
@@ -160,7 +161,8 @@ public final class CrashExplainer {
     }
     Finding kept = blame(said, kept(finding, who, said, own, crash, back));
     Step unsaved = new Step(said.id(), "It wrote nothing more to its disk before it replied");
-    return kept.blamed().isPresent() ? kept.extended(kept.text(), unsaved) : kept;
+    boolean last = since.stream().filter(write -> write.id() < said.id()).allMatch(own::contains);
+    return kept.blamed().isPresent() && last ? kept.extended(kept.text(), unsaved) : kept;
   }
 
   /**
@@ -307,8 +309,8 @@ public final class CrashExplainer {
                 + (reply.to() == reply.from() ? "itself" : header.nodes().get(reply.to()).name())
             : spoke(said);
     String text =
-        " In between, %s crashed. When it %s, its disk held%s: %s."
-            .formatted(who, spoke, alone ? "" : " in " + last.name(), Brief.parts(last.value()));
+        " In between, %s crashed. Before it %s, it had written to %s (%s)."
+            .formatted(who, spoke, alone ? "its disk" : last.name(), Brief.parts(last.value()));
     return with(
         finding.because(Cause.WRITTEN_WRONG.id()),
         text,

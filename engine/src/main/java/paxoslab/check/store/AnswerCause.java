@@ -175,9 +175,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
       text = text.formatted(store.server(answer), done.seq(), lost.seq(), write);
       return told(finding, done, text, Cause.WRITE_LOST, lost.decision);
     } else if (read.decisions.isEmpty() && log.isAtOnce(answer)) {
-      String text =
-          "%s answered %s from its local state, which lacked the operation chosen in instance %d:"
-              + " %s";
+      String text = "%s answered %s immediately, without the operation chosen in instance %d: %s";
       text = text.formatted(store.server(answer), get, lost.seq(), write);
       return told(finding, answer, text, Cause.LOCAL_READ, lost.decision);
     } else if (!read.decisions.isEmpty()) {
@@ -203,7 +201,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
           decisions.stream().filter(d -> d.seq() > lost.seq() && d.seq() < read.seq()).findFirst();
       if (before.isPresent() && after.isPresent()) {
         String text =
-            "%s applied %s again after %s: the repeated operation was chosen in instances %d and"
+            "%s's reply shows %s, which was chosen both before and after %s, in instances %d and"
                 + " %d";
         text =
             text.formatted(
@@ -265,7 +263,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
     String instances =
         read.decisions.stream().map(at -> String.valueOf(at.seq())).collect(joining(" and "));
     String text =
-        "%s was chosen in %s %s, and %s returned %s when it was retried"
+        "%s was chosen in %s %s, and %s later returned %s for it"
             .formatted(
                 store.numbered(read.operation),
                 read.decisions.size() > 1 ? "instances" : "instance",

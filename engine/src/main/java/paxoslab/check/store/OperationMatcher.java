@@ -34,7 +34,7 @@ public final class OperationMatcher {
   private final List<Set<String>> lines = new ArrayList<>();
 
   /** Reads a value once, for many questions. */
-  OperationMatcher(@Nullable Value value) {
+  public OperationMatcher(@Nullable Value value) {
     if (value != null) {
       read(value);
     }
@@ -91,10 +91,22 @@ public final class OperationMatcher {
 
   /** The same for the value that was read. */
   boolean have(Collection<?> parts) {
-    if (parts.isEmpty() || records.stream().anyMatch(record -> record.containsAll(parts))) {
-      return true;
+    return parts.isEmpty() || place(parts) >= 0;
+  }
+
+  /** Orders the operations of a value that holds several; -1 if it has none with these parts. */
+  public int place(Collection<?> parts) {
+    for (int i = 0; i < records.size(); i++) {
+      if (records.get(i).containsAll(parts)) {
+        return i;
+      }
     }
     List<String> words = lines.isEmpty() ? List.of() : parts.stream().map(String::valueOf).toList();
-    return lines.stream().anyMatch(line -> line.containsAll(words));
+    for (int i = 0; i < lines.size(); i++) {
+      if (lines.get(i).containsAll(words)) {
+        return records.size() + i;
+      }
+    }
+    return -1;
   }
 }

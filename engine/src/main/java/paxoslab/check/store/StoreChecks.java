@@ -136,12 +136,12 @@ public final class StoreChecks extends AnswerChecks {
     List<Reply> replies = operation.received();
     String instead =
         sends.isEmpty()
-            ? "the client had sent no request"
+            ? "it had sent no request"
             : replies.isEmpty()
-                ? "none had replied"
+                ? "no reply had arrived"
                 : name(replies.get(replies.size() - 1).from()) + " had replied RETRY";
     String text =
-        "%s completed although no server had replied DONE: %s."
+        "%s completed although its client had received no DONE: %s."
             .formatted(words(operation), instead);
     List<TraceEvent> evidence = new ArrayList<>(sends);
     evidence.addAll(replies);

@@ -141,16 +141,6 @@ final class BallotAttempt {
       return asked.get(asked.size() - 1).send;
     }
 
-    /** The number of requests to the acceptor that was asked most often. */
-    long times() {
-      return asked.stream()
-          .collect(Collectors.groupingBy(one -> one.send.to(), Collectors.counting()))
-          .values()
-          .stream()
-          .max(Long::compare)
-          .orElse(0L);
-    }
-
     /** The acceptors whose yes reached the proposer. */
     Set<Integer> yes() {
       return firstYes().keySet();
@@ -175,9 +165,12 @@ final class BallotAttempt {
     String outcome(InstanceLog log) {
       Map<Integer, String> answers = new TreeMap<>();
       for (Asked one : asked) {
-        // Asked again, an acceptor may answer otherwise: its last answer counts.
+        // Asked again, an acceptor may answer otherwise, but can't take back its vote.
         String answer = one.heard == null ? "" : isYes(one.reply) ? done : "rejected";
-        answers.merge(one.send.to(), answer, (before, now) -> now.isEmpty() ? before : now);
+        answers.merge(
+            one.send.to(),
+            answer,
+            (before, now) -> now.isEmpty() || before.equals(done) ? before : now);
       }
       return Stream.of(done, "rejected", "")
           .filter(answers::containsValue)

@@ -96,7 +96,7 @@ public final class DonePropagation {
     }
     Deliver last = heard.stream().max(Comparator.comparingInt(Deliver::id)).orElseThrow();
     String text =
-        "every other peer has told %s that it is done up to %d, the last one at event %d"
+        "every other peer has told %s that it is done up to at least %d, the last one at event %d"
             .formatted(name, seq, last.id());
     return Diagnosis.of(Cause.DONE_UNUSED, text, peer, answeredAt(last), heard.stream());
   }
@@ -111,7 +111,7 @@ public final class DonePropagation {
         newer.put(told.sender(), one);
       } else if (before != null) {
         String text =
-            "%s heard at event %d that %s is done up to %d, but an older message, \"done up to"
+            "%s heard at event %d that %s is done up to %d, but a lower number, \"done up to"
                 + " %d\", arrived at event %d";
         text =
             text.formatted(
@@ -157,14 +157,15 @@ public final class DonePropagation {
     }
     Send last = vain.get(vain.size() - 1).send();
     String instead =
-        "; meanwhile it sent that number to %s %d times and got no reply"
+        "; meanwhile it sent that number or a higher one to %s %d times and got no reply"
             .formatted(names.get(last.to()), vain.size());
     return Diagnosis.of(
         Cause.DONE_BLOCKED, text + instead, other, last.at(), Stream.of(called, last));
   }
 
-  private Diagnosis lost(int peer, int other, List<News> sent) {
-    News last = sent.get(sent.size() - 1);
+  private Diagnosis lost(int peer, int other, List<News> all) {
+    News last = all.get(all.size() - 1);
+    List<News> sent = all.stream().filter(one -> one.told().equals(last.told())).toList();
     long silent = now - last.send().t();
     boolean once = sent.size() == 1;
     String text =
@@ -178,7 +179,7 @@ public final class DonePropagation {
                 last.send().id(),
                 silent < PAUSE_MICROS ? "" : ", and not again for " + VirtualTime.of(silent));
     return Diagnosis.of(
-        once ? Cause.DONE_TOLD_ONCE : Cause.DONE_LOST,
+        once && silent >= PAUSE_MICROS ? Cause.DONE_TOLD_ONCE : Cause.DONE_LOST,
         text,
         other,
         last.send().at(),

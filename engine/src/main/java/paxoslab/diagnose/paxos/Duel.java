@@ -20,6 +20,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /**
@@ -40,6 +41,7 @@ public final class Duel {
   private final Map<Integer, TreeSet<Integer>> lost = new TreeMap<>();
 
   private final Set<Integer> overtook = new HashSet<>();
+  private long since;
   private @Nullable Send lastOvertaker;
   private @Nullable Reply lastRefusal;
 
@@ -48,9 +50,9 @@ public final class Duel {
     this.seq = seq;
   }
 
-  /** The duel that keeps an instance from being decided, if there is one. */
+  /** The duel that still keeps an instance from being decided at this virtual time, if any. */
   public static Optional<Diagnosis> in(
-      List<TraceEvent> events, int seq, IntFunction<String> names) {
+      List<TraceEvent> events, int seq, long now, IntFunction<String> names) {
     Duel duel = new Duel(events, seq);
     for (TraceEvent event : events) {
       if (event instanceof TraceEvent.Heal
@@ -59,11 +61,12 @@ public final class Duel {
         // Events in another network, or with another rival, say nothing about this one.
         duel.lost.clear();
         duel.overtook.clear();
+        duel.since = event.t();
       } else if (event instanceof Reply reply) {
         duel.answered(reply);
       }
     }
-    return duel.cause(names);
+    return duel.cause(now, names);
   }
 
   private void answered(Reply reply) {
@@ -91,9 +94,9 @@ public final class Duel {
     }
   }
 
-  private Optional<Diagnosis> cause(IntFunction<String> names) {
+  private Optional<Diagnosis> cause(long now, IntFunction<String> names) {
     List<String> losers = new ArrayList<>();
-    TreeSet<Integer> ballots = new TreeSet<>();
+    List<Integer> ballots = new ArrayList<>();
     lost.forEach(
         (proposer, refused) -> {
           if (refused.size() >= MANY && overtook.contains(proposer)) {
@@ -101,12 +104,18 @@ public final class Duel {
             ballots.addAll(refused);
           }
         });
-    if (losers.size() < 2 || lastOvertaker == null || lastRefusal == null) {
+    if (losers.size() < 2
+        || lastOvertaker == null
+        || lastRefusal == null
+        || VirtualTime.isLongAgo(lastRefusal.t(), now)) {
       return Optional.empty();
     }
     String text =
-        ("%s keep preempting each other (a livelock): %,d rounds were rejected after another proposer had prepared a higher ballot")
-            .formatted(Names.listed(losers), ballots.size());
+        ("%s keep preempting each other (a livelock): %s%,d of their ballots were rejected after another proposer had prepared a higher ballot")
+            .formatted(
+                Names.listed(losers),
+                since == 0 ? "" : "since " + VirtualTime.of(since) + ", ",
+                ballots.size());
     Stream<TraceEvent> evidence = Stream.of(lastOvertaker, lastRefusal);
     return Optional.of(
         Diagnosis.of(Cause.DUEL, text, lastOvertaker.from(), lastOvertaker.at(), evidence));

@@ -57,17 +57,18 @@ public final class FailedRounds {
   /** Rounds that could not succeed, whatever the answers. */
   public Optional<Diagnosis> tooFewAsked() {
     BallotAttempt last = rounds.get(rounds.size() - 1);
-    Set<Integer> asked = new TreeSet<>(Set.of(last.proposer));
+    Set<Integer> asked = new TreeSet<>();
     rounds.forEach(round -> round.prepare.asked.forEach(one -> asked.add(one.send().to())));
-    if (asked.size() >= log.majority()) {
+    asked.remove(last.proposer); // It may ask itself without a message.
+    if (asked.size() + 1 >= log.majority()) {
       return Optional.empty();
     }
     String text =
-        ("%s keeps starting new rounds, but sent requests only to %s in the last %d of them;"
+        ("%s keeps starting new rounds, but sent prepare to %s in the last %d of them;"
                 + " a majority is %d of %d")
             .formatted(
                 log.name(last.proposer),
-                asked.size() == 1 ? "itself" : log.names(asked),
+                asked.isEmpty() ? "no other peer" : "no other peer than " + log.names(asked),
                 rounds.size(),
                 log.majority(),
                 log.peers);
@@ -93,6 +94,9 @@ public final class FailedRounds {
   }
 
   private Optional<Diagnosis> givenUp(BallotAttempt lost) {
+    if (log.chosen.containsKey(lost.proposer)) {
+      return Optional.empty();
+    }
     BallotAttempt next = all.get(all.indexOf(lost) + 1);
     Phase phase = lost.latest();
     Send other = lost.accept.asked.isEmpty() ? acceptOfAnother(lost, next).orElse(null) : null;
@@ -139,16 +143,16 @@ public final class FailedRounds {
             refusal -> {
               BallotAttempt lost = rounds.get(rounds.size() - 2);
               String text =
-                  "%s rejected ballot %d and reported %d, so %s can't know that it needs a"
-                      + " ballot above %d";
+                  "%s rejected %s's ballot %d and reported %d, although it had replied ok to"
+                      + " ballot %d";
               int refuser = refusal.send().to();
               return diagnosis(
                   Cause.REFUSAL_UNCLEAR,
                   text.formatted(
                       log.name(refuser),
+                      log.name(lost.proposer),
                       lost.ballot,
                       refusal.told(),
-                      log.name(lost.proposer),
                       promisedBefore(refusal)),
                   refuser,
                   refusal);
@@ -183,8 +187,8 @@ public final class FailedRounds {
   public Optional<Diagnosis> refusalsOfItsOwn() {
     BallotAttempt lost = rounds.get(rounds.size() - 2);
     String text =
-        "%s keeps starting new rounds, and rejects its own %s each time, most recently ballot %d,"
-            + " although it had promised nothing higher";
+        "%s rejected its own request in %d rounds in a row, such as %s %d, although it had replied"
+            + " ok to no higher ballot";
     return inEachRound(
             (round, refusal) ->
                 refusal.send().to() == round.proposer
@@ -194,7 +198,11 @@ public final class FailedRounds {
             refusal ->
                 diagnosis(
                     Cause.REFUSES_ITSELF,
-                    text.formatted(log.name(lost.proposer), lost.latest(), lost.ballot),
+                    text.formatted(
+                        log.name(lost.proposer),
+                        ALIKE,
+                        refusal.send().msg() instanceof PrepareArgs ? lost.prepare : lost.accept,
+                        lost.ballot),
                     lost.proposer,
                     refusal));
   }

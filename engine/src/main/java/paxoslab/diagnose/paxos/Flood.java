@@ -35,7 +35,10 @@ public final class Flood {
         .stream()
         .max(
             Comparator.<List<Send>>comparingInt(List::size).thenComparing(sent -> -last(sent).id()))
-        .map(sent -> rivals(events, last(sent), names).orElseGet(() -> diagnosis(sent, names)));
+        .map(
+            sent ->
+                rivals(events, last(sent), names)
+                    .orElseGet(() -> diagnosis(sent, since > 0, names)));
   }
 
   private static Send last(List<Send> sent) {
@@ -49,7 +52,7 @@ public final class Flood {
         : RivalProposers.in(events, vote.from(), seq -> true, names);
   }
 
-  private static Diagnosis diagnosis(List<Send> sent, IntFunction<String> names) {
+  private static Diagnosis diagnosis(List<Send> sent, boolean partial, IntFunction<String> names) {
     Send last = last(sent);
     long again =
         sent.size() - sent.stream().map(send -> List.of(send.to(), send.msg())).distinct().count();
@@ -59,7 +62,8 @@ public final class Flood {
             : "%,d of which it had sent to the same peer before".formatted(again);
     String name = names.apply(last.from());
     String kind = Messages.name(last.msg());
-    String text = "%s sent %,d %s requests, %s".formatted(name, sent.size(), kind, before);
+    String span = partial ? " from event %d on".formatted(sent.get(0).id()) : "";
+    String text = "%s sent %,d %s requests%s, %s".formatted(name, sent.size(), kind, span, before);
     return Diagnosis.of(Cause.FLOOD, text, last.from(), last.at(), Stream.of(last));
   }
 }

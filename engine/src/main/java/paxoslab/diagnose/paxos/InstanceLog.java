@@ -144,6 +144,11 @@ public final class InstanceLog {
         .toList();
   }
 
+  /** Words that limit a statement to the rounds of {@link #attemptsOf}; "" if those are all. */
+  String sinceRestart(int peer) {
+    return restarts.containsKey(peer) ? " since it restarted" : "";
+  }
+
   /** Live peers that don't know the decision. */
   List<Integer> behind() {
     return IntStream.range(0, peers)

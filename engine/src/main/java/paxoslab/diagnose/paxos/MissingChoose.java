@@ -23,11 +23,9 @@ public final class MissingChoose {
   private static final int MOST_TELLERS = 3;
 
   private final InstanceLog log;
-  private final List<Send> tellings;
 
   public MissingChoose(InstanceLog log) {
     this.log = log;
-    this.tellings = log.tellings.stream().filter(send -> send.from() != send.to()).toList();
   }
 
   public Optional<Diagnosis> cause() {
@@ -46,24 +44,26 @@ public final class MissingChoose {
   }
 
   private List<Send> toldTo(int peer) {
-    return tellings.stream().filter(send -> send.to() == peer).toList();
+    return log.tellings.stream().filter(send -> send.to() == peer).toList();
   }
 
   /** A peer that tells one after another waits for a silent one, and the others hear nothing. */
   private Optional<Diagnosis> blocked(int peer) {
     for (Result known : tellers(peer).toList()) {
       int teller = known.peer();
-      List<Send> own = tellings.stream().filter(send -> send.from() == teller).toList();
+      List<Send> own = log.tellings.stream().filter(send -> send.from() == teller).toList();
       int first = own.size();
       while (first > 0 && isVain(own.get(first - 1), own.get(own.size() - 1))) {
         first--;
       }
       int times = own.size() - first;
-      if (times > 1 && own.get(first).to() != peer) {
+      if (times > 1
+          && own.get(first).to() != peer
+          && own.stream().noneMatch(send -> send.to() == peer && isAnswered(send))) {
         Send last = own.get(own.size() - 1);
         String text =
-            "%s learned the decision, but keeps sending choose to %s, and gets no reply (%d"
-                + " times since %s); meanwhile it sends none to %s";
+            "%s learned the decision, and has sent choose to %s without getting a reply (%d"
+                + " times since %s), but none to %s in that time";
         String since = VirtualTime.of(own.get(first).t());
         text = text.formatted(log.name(teller), log.name(last.to()), times, since, log.name(peer));
         return Optional.of(
@@ -74,37 +74,43 @@ public final class MissingChoose {
   }
 
   private boolean isVain(Send send, Send last) {
-    return send.to() == last.to() && log.run.about(send, DeliverReply.class).findAny().isEmpty();
+    return send.to() == last.to() && !isAnswered(send);
+  }
+
+  private boolean isAnswered(Send send) {
+    return log.run.about(send, DeliverReply.class).findAny().isPresent();
   }
 
   private Diagnosis lost(int peer) {
     List<Send> sent = toldTo(peer);
     Send last = sent.get(sent.size() - 1);
     String times = sent.size() == 1 ? "once," : sent.size() + " times, most recently";
-    boolean came =
-        sent.stream().flatMap(send -> log.run.about(send, Deliver.class)).findAny().isPresent();
+    long came =
+        sent.stream()
+            .filter(send -> log.run.about(send, Deliver.class).findAny().isPresent())
+            .count();
+    String fate =
+        sent.size() == 1
+            ? (came == 0 ? "but it has not arrived" : "and it arrived")
+            : (came == 0 ? "but none has arrived" : "and " + came + " of them arrived");
     String text =
         "%s was sent choose %s by %s at %s, %s"
             .formatted(
-                log.name(peer),
-                times,
-                log.name(last.from()),
-                VirtualTime.of(last.t()),
-                came ? "and it arrived" : "but it never arrived");
+                log.name(peer), times, log.name(last.from()), VirtualTime.of(last.t()), fate);
     return Diagnosis.of(Cause.CHOOSE_LOST, text, last.from(), last.at(), Stream.of(last));
   }
 
   private Diagnosis untold(int peer) {
     Result first = tellers(peer).findFirst().orElseThrow();
     String known =
-        "%s learned the decision at %s, but nobody has sent %s a choose"
+        "%s reported the decision at %s, but nobody has sent %s a choose"
             .formatted(log.name(first.peer()), VirtualTime.of(first.t()), log.name(peer));
-    if (tellings.isEmpty()) {
+    if (log.tellings.stream().allMatch(send -> send.from() == send.to())) {
       return Diagnosis.of(
           Cause.CHOOSE_UNSENT, known, first.peer(), accepts(first.peer()), Stream.of(first));
     }
     Map<Integer, Set<Integer>> receivers =
-        tellings.stream()
+        log.tellings.stream()
             .collect(
                 Collectors.groupingBy(
                     Send::from,
@@ -118,7 +124,7 @@ public final class MissingChoose {
                     "%s sent choose only to %s"
                         .formatted(log.name(told.getKey()), log.names(told.getValue())))
             .collect(Collectors.joining(", ", known + "; ", ""));
-    Send last = tellings.get(tellings.size() - 1);
+    Send last = log.tellings.get(log.tellings.size() - 1);
     return Diagnosis.of(Cause.CHOOSE_UNSENT, text, last.from(), last.at(), Stream.of(first, last));
   }
 

@@ -15,7 +15,7 @@ public final class RefusedRounds {
   private RefusedRounds() {}
 
   /**
-   * Such as {@code p1 and p2 had refused p0 in 100 rounds, the last one at ballot 98}.
+   * Such as {@code p1 and p2 had rejected 100 of p0's ballots, most recently ballot 98}.
    *
    * @param names of the peers
    */
@@ -33,7 +33,7 @@ public final class RefusedRounds {
     Send latest = all.get(all.size() - 1);
     List<Send> its = all.stream().filter(send -> send.from() == latest.from()).toList();
     return Optional.of(
-        "%s had rejected %s in %d rounds, the last one at ballot %d"
+        "%1$s had rejected %3$d of %2$s's ballots, most recently ballot %4$d"
             .formatted(
                 Names.listed(
                     its.stream().map(Send::to).distinct().sorted().map(names::apply).toList()),

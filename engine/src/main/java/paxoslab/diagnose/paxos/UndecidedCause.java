@@ -29,8 +29,7 @@ public record UndecidedCause(InstanceLog log) {
             .mapToObj(log::attemptsOf)
             .flatMap(List::stream)
             .toList();
-    BallotAttempt last =
-        able.stream().max(Comparator.comparingInt(a -> a.latest().last().id())).orElse(null);
+    BallotAttempt last = latest(able).orElse(null);
     Optional<Call> idle =
         log.starts.values().stream()
             .filter(start -> log.isAble(start.peer()) && log.peers > 1)
@@ -43,7 +42,7 @@ public record UndecidedCause(InstanceLog log) {
       return Optional.of(unreported(last));
     }
     boolean old = log.isOld(last.latest().last());
-    return Optional.of(old ? silent(last) : retrying(log.attemptsOf(last.proposer)));
+    return Optional.of(old ? silent(last) : retrying(last));
   }
 
   /**
@@ -65,14 +64,22 @@ public record UndecidedCause(InstanceLog log) {
     if (own.isEmpty()) {
       return Optional.of(start).filter(log::isOld).map(this::idle);
     }
-    BallotAttempt last = own.get(own.size() - 1);
-    return Optional.of(last).filter(one -> log.isOld(one.latest().last())).map(this::silent);
+    return latest(own).filter(one -> log.isOld(one.latest().last())).map(this::silent);
+  }
+
+  /** The attempt with the latest request: rounds may overlap. */
+  private static Optional<BallotAttempt> latest(List<BallotAttempt> attempts) {
+    return attempts.stream().max(Comparator.comparingInt(one -> one.latest().last().id()));
   }
 
   private Diagnosis idle(Call start) {
     String text =
-        "%s was asked to start instance %d at %s but has sent no prepare for it"
-            .formatted(log.name(start.peer()), log.seq, VirtualTime.of(start.t()));
+        "%s was asked to start instance %d at %s but has sent no prepare for it%s"
+            .formatted(
+                log.name(start.peer()),
+                log.seq,
+                VirtualTime.of(start.t()),
+                log.sinceRestart(start.peer()));
     return Diagnosis.of(Cause.NO_PREPARE, text, start.peer(), null, Stream.of(start));
   }
 
@@ -89,25 +96,33 @@ public record UndecidedCause(InstanceLog log) {
   }
 
   /** The last attempt is under way: those before it have failed. */
-  private Diagnosis retrying(List<BallotAttempt> all) {
-    BallotAttempt current = all.get(all.size() - 1);
+  private Diagnosis retrying(BallotAttempt current) {
+    List<BallotAttempt> all = log.attemptsOf(current.proposer);
     String who = log.name(current.proposer);
     Phase phase = current.latest();
     boolean many = all.size() > FailedRounds.ALIKE;
     if (!many && log.isMajority(phase) && log.isPast(phase.wonAt(log.majority()))) {
-      String text = "%s has had a majority for %s %d since %s (%s), but has sent no accept";
+      String text = "%s has had a majority for %s %d since %s (%s), but has sent no accept %3$d";
       String since = VirtualTime.of(phase.wonAt(log.majority()));
       text = text.formatted(who, phase, current.ballot, since, phase.outcome(log));
       return current.diagnosis(Cause.MAJORITY_WAITS, text, phase.last());
     }
     long times =
         all.stream()
-            .filter(round -> round.ballot == current.ballot)
-            .mapToLong(round -> round.latest().times())
-            .sum();
+            .flatMap(
+                round -> Stream.concat(round.prepare.asked.stream(), round.accept.asked.stream()))
+            .map(BallotAttempt.Asked::send)
+            .filter(send -> send.to() == phase.last().to() && send.msg().equals(phase.last().msg()))
+            .count();
     if (times >= FailedRounds.ALIKE) {
-      String text = "%s has sent the same request %d times, most recently %s";
-      text = text.formatted(who, times, text(current));
+      String text = "%s has sent %s the same request %d times%s, most recently %s";
+      text =
+          text.formatted(
+              who,
+              log.name(phase.last().to()),
+              times,
+              log.sinceRestart(current.proposer),
+              text(current));
       return current.diagnosis(Cause.SAME_BALLOT, text, phase.last());
     }
     String text = "%s last sent %s".formatted(who, text(current));
@@ -116,8 +131,11 @@ public record UndecidedCause(InstanceLog log) {
 
   private Diagnosis lost(List<BallotAttempt> all) {
     BallotAttempt lost = all.get(all.size() - 2);
-    String text = "%s has begun %d rounds without success; the second-to-last round ended with %s";
-    text = text.formatted(log.name(lost.proposer), all.size(), text(lost));
+    String text =
+        "%s has begun %d rounds without success%s; the second-to-last round ended with %s";
+    text =
+        text.formatted(
+            log.name(lost.proposer), all.size(), log.sinceRestart(lost.proposer), text(lost));
     return lost.diagnosis(Cause.ROUNDS_ALIKE, text, lost.latest().last());
   }
 

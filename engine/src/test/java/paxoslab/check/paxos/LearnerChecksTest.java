@@ -78,7 +78,8 @@ class LearnerChecksTest {
     int accepted = run.last() - 1;
 
     Finding overwritten = only("stable");
-    assertThat(overwritten.text()).endsWith("with \"b\": accept 3 \"b\" from p0 overwrote it.");
+    assertThat(overwritten.text())
+        .endsWith("with \"b\": that changed when it handled accept 3 \"b\" from p0.");
     assertThat(overwritten.where()).isEqualTo("PaxosPeer.java:88");
     assertThat(overwritten.evidence()).contains(accepted);
     assertThat(overwritten.cause()).isEqualTo(Cause.DECISION_OVERWRITTEN.id());

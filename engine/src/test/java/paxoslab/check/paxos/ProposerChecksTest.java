@@ -81,8 +81,7 @@ class ProposerChecksTest {
     Finding finding = only("quorum-before-accept");
     assertThat(finding.text())
         .endsWith(
-            " It had prepared ballot 5; 4 is the ballot at which p1 had accepted the value that it"
-                + " adopts.");
+            " It had prepared ballot 5; 4 is the accepted ballot that p1's promise reported.");
     assertThat(finding.cause()).isEqualTo(Cause.ANOTHER_PREPARED.id());
   }
 
@@ -193,8 +192,7 @@ class ProposerChecksTest {
     assertThat(two).isPositive();
 
     Finding finding = only("one-value-per-ballot");
-    assertThat(finding.text())
-        .endsWith(" p0 had two rounds in progress for instance 0, with ballots 3 and 6.");
+    assertThat(finding.text()).endsWith(" p0 still used ballot 3 after it had begun ballot 6.");
     assertThat(finding.cause()).isEqualTo(Cause.SHARED_PROPOSAL.id());
   }
 
@@ -326,7 +324,8 @@ class ProposerChecksTest {
     assertThat(run.broken()).containsExactly("value-proposed");
     assertThat(only("value-proposed").text())
         .isEqualTo(
-            "p0 sends accept 3 with \"z\" for instance 0, but nobody passed that value to start.");
+            "p0 sends accept 3 with \"z\" for instance 0, but nobody passed that value to start"
+                + " for that instance.");
   }
 
   @Test

@@ -125,7 +125,18 @@ class CrashExplainerTest {
 
     assertThat(found.text())
         .endsWith(
-            "In between, p1 crashed. When it replied to p0, its disk held in vote/0: \"record\".");
+            "In between, p1 crashed. Before it replied to p0, it had written to vote/0"
+                + " (\"record\").");
+  }
+
+  @Test
+  void laterWriteOfAnotherTaskIsNotWhatTheReplyShouldHaveAwaited() {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
+    int other = run.accept(0, 1, 3, "a").tick(1).last();
+    int write = run.disk(1, DiskOp.WRITE, "done", other).last();
+    run.kill(1).disk(1, DiskOp.LOST, "done", write).restart(1).prepare(2, 1, 5);
+
+    assertThat(forgotten(run).cause()).isEqualTo(Cause.UNWRITTEN.id());
   }
 
   /** It had written its promise, so "nothing" would be wrong. */

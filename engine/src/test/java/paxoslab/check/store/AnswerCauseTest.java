@@ -60,8 +60,7 @@ class AnswerCauseTest {
 
     expect(
         "repeated-read",
-        "c1's get(k) #1 was chosen in instances 2 and 4, and s1 returned \"\" when it was"
-            + " retried. Then",
+        "c1's get(k) #1 was chosen in instances 2 and 4, and s1 later returned \"\" for it. Then",
         "Apply.java:9");
   }
 
@@ -122,8 +121,8 @@ class AnswerCauseTest {
 
     expect(
         "applied-again",
-        "s0 applied c0's put(k, \"(a)\") #1 again after c1's put(k, \"(b)\") #1: the repeated"
-            + " operation was chosen in instances 0 and 3. Then",
+        "s0's reply shows c0's put(k, \"(a)\") #1, which was chosen both before and after"
+            + " c1's put(k, \"(b)\") #1, in instances 0 and 3. Then",
         "Apply.java:9");
   }
 
@@ -144,7 +143,7 @@ class AnswerCauseTest {
 
     expect(
         "local-read",
-        "s1 answered c1's get(k) #1 from its local state, which lacked the operation chosen in"
+        "s1 answered c1's get(k) #1 immediately, without the operation chosen in"
             + " instance 0: c0's append(k, \"(a)\") #1. Then",
         "KvServer.java:5");
   }
@@ -156,7 +155,7 @@ class AnswerCauseTest {
     int asked = calls(C1, new GetArgs("k", "c1", 1), 1);
     answers(asked, 1, new GetReply(KvResult.DONE, ""));
 
-    expect("local-read", "south answered c1's get(k) #1 from its local state", "KvServer.java:5");
+    expect("local-read", "south answered c1's get(k) #1 immediately", "KvServer.java:5");
   }
 
   @Test
@@ -177,7 +176,7 @@ class AnswerCauseTest {
 
     expect(
         "local-read",
-        "s1 answered c0's get(k) #2 from its local state, which lacked the operation chosen in"
+        "s1 answered c0's get(k) #2 immediately, without the operation chosen in"
             + " instance 1: c0's append(k, \"(a)\") #1. Then get(k) returned \"(p)(a)\"",
         "KvServer.java:5");
   }

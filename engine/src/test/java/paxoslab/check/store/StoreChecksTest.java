@@ -390,7 +390,7 @@ class StoreChecksTest {
               assertThat(finding.evidence()).containsExactly(call, end);
               assertThat(finding.text())
                   .isEqualTo(
-                      "c0's put(k, \"x\") completed although no server had replied DONE: the client"
+                      "c0's put(k, \"x\") completed although its client had received no DONE: it"
                           + " had sent no request.");
             });
   }
@@ -406,7 +406,7 @@ class StoreChecksTest {
 
     assertThat(all(2))
         .singleElement()
-        .satisfies(finding -> assertThat(finding.text()).endsWith(": none had replied."));
+        .satisfies(finding -> assertThat(finding.text()).endsWith(": no reply had arrived."));
   }
 
   @Test

@@ -45,8 +45,8 @@ class DonePropagationTest {
                 .missingAt(0, 4)
                 .text())
         .isEqualTo(
-            "p1 never reported its done(4) to p0; meanwhile it sent that number to p2 2 times and"
-                + " got no reply");
+            "p1 never reported its done(4) to p0; meanwhile it sent that number or a higher one to p2"
+                + " 2 times and got no reply");
   }
 
   @Test
@@ -108,7 +108,7 @@ class DonePropagationTest {
 
     assertThat(missing(9_000_000))
         .isEqualTo(
-            "p0 heard at event 2 that p1 is done up to 4, but an older message, \"done up to 1\","
+            "p0 heard at event 2 that p1 is done up to 4, but a lower number, \"done up to 1\","
                 + " arrived at event 4");
   }
 

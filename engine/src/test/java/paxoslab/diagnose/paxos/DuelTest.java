@@ -30,19 +30,21 @@ class DuelTest {
       accept(proposer, n, false);
     }
 
-    assertThat(Duel.in(events, 0, p -> "p" + p))
+    assertThat(Duel.in(events, 0, 0, p -> "p" + p))
         .hasValueSatisfying(
             why -> {
               assertThat(why.text())
                   .startsWith(
-                      "p0 and p1 keep preempting each other (a livelock): 20 rounds were rejected");
+                      "p0 and p1 keep preempting each other (a livelock): 20 of their ballots");
               assertThat(why.cause()).isEqualTo(Cause.DUEL);
               assertThat(why.peer()).isZero();
             });
-    assertThat(Duel.in(events, 1, p -> "p" + p)).as("another instance").isEmpty();
+    assertThat(Duel.in(events, 1, 0, p -> "p" + p)).as("another instance").isEmpty();
+
+    assertThat(Duel.in(events, 0, 60_000_000, p -> "p" + p)).as("it ended long ago").isEmpty();
 
     events.add(new TraceEvent.Kill(events.size(), events.size(), 1));
-    assertThat(Duel.in(events, 0, p -> "p" + p)).as("the rival is dead").isEmpty();
+    assertThat(Duel.in(events, 0, 0, p -> "p" + p)).as("the rival is dead").isEmpty();
   }
 
   @Test
@@ -52,7 +54,7 @@ class DuelTest {
       accept(n % 2, n, false);
     }
 
-    assertThat(Duel.in(events, 0, p -> "p" + p)).isEmpty();
+    assertThat(Duel.in(events, 0, 0, p -> "p" + p)).isEmpty();
   }
 
   @Test
@@ -61,7 +63,7 @@ class DuelTest {
       prepare(n % 2, n, false);
     }
 
-    assertThat(Duel.in(events, 0, p -> "p" + p)).isEmpty();
+    assertThat(Duel.in(events, 0, 0, p -> "p" + p)).isEmpty();
   }
 
   @Test
@@ -73,7 +75,7 @@ class DuelTest {
       accept(n % 2, n, false);
     }
 
-    assertThat(Duel.in(events, 0, p -> "p" + p)).isPresent();
+    assertThat(Duel.in(events, 0, 0, p -> "p" + p)).isPresent();
   }
 
   private void prepare(int proposer, int n, boolean ok) {

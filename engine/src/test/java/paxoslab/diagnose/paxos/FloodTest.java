@@ -29,7 +29,8 @@ class FloodTest {
 
     assertThat(Flood.in(events, 1, peer -> "p" + peer).orElseThrow().text())
         .isEqualTo(
-            "p1 sent 12 PrepareArgs requests, 9 of which it had sent to the same peer before");
+            "p1 sent 12 PrepareArgs requests from event 1 on,"
+                + " 9 of which it had sent to the same peer before");
     assertThat(Flood.in(events, events.size(), peer -> "p" + peer)).isEmpty();
   }
 

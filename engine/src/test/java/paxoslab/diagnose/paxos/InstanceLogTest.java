@@ -151,7 +151,7 @@ class InstanceLogTest {
 
     expect(
         Cause.REFUSAL_UNCLEAR,
-        "p2 rejected ballot 9 and reported 9, so p0 can't know that it needs a ballot above 3001");
+        "p2 rejected p0's ballot 9 and reported 9, although it had replied ok to ballot 3001");
     assertThat(diagnosis().orElseThrow().peer()).isEqualTo(2);
     assertThat(diagnosis().orElseThrow().where()).isEqualTo("PaxosPeer.java:80");
   }
@@ -206,7 +206,7 @@ class InstanceLogTest {
     add(new TraceEvent.Partition(id(), now, "0 | 1 2"));
     after(5_000);
 
-    expect(Cause.CHOOSE_UNSENT, "p1 learned the decision at 0 s, but nobody has sent p2 a choose");
+    expect(Cause.CHOOSE_UNSENT, "p1 reported the decision at 0 s, but nobody has sent p2 a choose");
   }
 
   @Test
@@ -216,7 +216,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.TOO_FEW_ASKED,
-        "p0 keeps starting new rounds, but sent requests only to itself in the last 4 of them; a"
+        "p0 keeps starting new rounds, but sent prepare to no other peer in the last 4 of them; a"
             + " majority is 2 of 3");
   }
 
@@ -253,7 +253,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.SAME_BALLOT,
-        "p0 has sent the same request 5 times, most recently prepare 3 at 0 s (p1 rejected)");
+        "p0 has sent p1 the same request 5 times, most recently prepare 3 at 0 s (p1 rejected)");
   }
 
   @Test
@@ -281,8 +281,8 @@ class InstanceLogTest {
     }
     expect(
         Cause.REFUSES_ITSELF,
-        "p0 keeps starting new rounds, and rejects its own prepare each time, most recently ballot"
-            + " 9, although it had promised nothing higher");
+        "p0 rejected its own request in 3 rounds in a row, such as prepare 9, although it had"
+            + " replied ok to no higher ballot");
   }
 
   @Test
@@ -292,12 +292,12 @@ class InstanceLogTest {
     after(5_000);
     expect(
         Cause.CHOOSE_UNSENT,
-        "p0 learned the decision at 0 s, but nobody has sent p2 a choose; p0 sent choose only to"
+        "p0 reported the decision at 0 s, but nobody has sent p2 a choose; p0 sent choose only to"
             + " p1");
 
     ask(0, 2, new ChooseArgs(0, V));
     after(5_000);
-    expect(Cause.CHOOSE_LOST, "p1 was sent choose once, by p0 at 0 s, but it never arrived");
+    expect(Cause.CHOOSE_LOST, "p1 was sent choose once, by p0 at 0 s, but it has not arrived");
 
     chosen(1);
     chosen(2);
@@ -315,8 +315,8 @@ class InstanceLogTest {
     chosen(1);
     expect(
         Cause.CHOOSE_BLOCKED,
-        "p0 learned the decision, but keeps sending choose to p1, and gets no reply (5 times"
-            + " since 600 ms); meanwhile it sends none to p2");
+        "p0 learned the decision, and has sent choose to p1 without getting a reply (5 times"
+            + " since 600 ms), but none to p2 in that time");
   }
 
   @Test

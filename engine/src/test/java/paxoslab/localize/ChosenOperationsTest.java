@@ -1,0 +1,54 @@
+package paxoslab.localize;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static paxoslab.trace.TraceEvent.NONE;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import paxoslab.api.AppendArgs;
+import paxoslab.api.Fate;
+import paxoslab.api.GetArgs;
+import paxoslab.api.Request;
+import paxoslab.history.ClientLog;
+import paxoslab.history.ClientOperation;
+import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Value;
+
+class ChosenOperationsTest {
+  private final List<TraceEvent> events = new ArrayList<>();
+
+  @Test
+  void everyOperationOfABatchIsChosenInTheOrderOfTheBatch() {
+    call(1, "append", "(a)", new AppendArgs("k", "(a)", "c0", 1));
+    call(2, "append", "(b)", new AppendArgs("k", "(b)", "c1", 1));
+    call(3, "get", "", new GetArgs("k", "c2", 1));
+    Value batch = batch("c1", "c0", "c2");
+    events.add(TraceEvent.Result.status(events.size(), 0, 0, 0, Fate.CHOSEN, batch, NONE));
+    List<ClientOperation> all = ClientLog.of(events);
+
+    ChosenOperations chosen = new ChosenOperations(all.get(2), all, events);
+
+    assertThat(all).allMatch(chosen::contains);
+    assertThat(chosen.value()).isEqualTo("(b)(a)");
+  }
+
+  private void call(int client, String op, String text, Request<?> request) {
+    int id = events.size();
+    events.add(new TraceEvent.Call(id, 0, client, op, id, new Value.Text(text), "k", NONE));
+    events.add(new TraceEvent.Send(id + 1, 0, id, client, 0, request, NONE, null));
+  }
+
+  private static Value batch(String... clients) {
+    List<Value.Field> operations = new ArrayList<>();
+    for (String client : clients) {
+      List<Value.Field> parts =
+          List.of(
+              new Value.Field("key", new Value.Text("k")),
+              new Value.Field("client", new Value.Text(client)),
+              new Value.Field("number", new Value.Scalar(1L)));
+      operations.add(new Value.Field(client, new Value.Struct("Op", parts)));
+    }
+    return new Value.Struct("Batch", operations);
+  }
+}
