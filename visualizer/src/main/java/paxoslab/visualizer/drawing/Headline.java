@@ -19,7 +19,6 @@ final class Headline extends Marks {
   private static final double TITLE = 30;
   private static final double SENTENCE = 72;
   private static final double LARGE = 28;
-  private static final double MEDIUM = 22;
   private static final double SMALL = 16;
 
   /** More boxes in a row are too narrow for words. */
@@ -79,15 +78,16 @@ final class Headline extends Marks {
     return "event %d, step %d of %d, %s".formatted(id, plan.present() + 1, timeline.size(), time);
   }
 
-  /** Writes it in one line, or in two of letters as small as it takes. */
+  /** Writes it in one line of letters as small as it takes, or else in two. */
   private void sentence(String text, double left, double room, int ink) {
     Font font = sketch.font(LARGE, true);
     List<String> lines = sketch.lines(text, font, room);
-    for (double size = MEDIUM; lines.size() > (size == MEDIUM ? 1 : 2) && size >= SMALL; size--) {
+    for (double size = LARGE - 2; lines.size() > 1 && size >= SMALL; size -= 2) {
       font = sketch.font(size, true);
       lines = sketch.lines(text, font, room);
     }
-    double baseline = sketch.px(SENTENCE) - (lines.size() > 1 ? font.size() * 0.8 : 0);
+    // Two lines of the smallest letters just fit between the title and the boxes.
+    double baseline = sketch.px(SENTENCE) - (lines.size() > 1 ? font.size() * 1.05 : 0);
     for (String line : lines.subList(0, Math.min(2, lines.size()))) {
       sketch.words(left, baseline, line, font, ink);
       baseline += font.size() * 1.25;

@@ -189,6 +189,14 @@ final class LaneHeads extends Marks {
     if (logs < width) {
       entries.drawHead(baseline);
     }
+    // A trace has no server's memory, so the columns say where their contents come from.
+    double above = baseline - sketch.px(LINE);
+    if (above - font.size() >= view.area().y() - sketch.px(Sizes.STRIP / 4) && !look.isForClass()) {
+      sketch.fitted(firstColumn, above, logs - firstColumn, holdings.source(), font, theme.muted());
+      if (logs < width) {
+        entries.drawSource(above);
+      }
+    }
   }
 
   /** Where a column begins; the last one takes the rest. */
@@ -356,9 +364,10 @@ final class LaneHeads extends Marks {
       }
       TraceEvent.Disk open = entry.open();
       if (open != null && isTold(open.value())) {
-        String name = entry.name();
         String value =
-            open.value() == null ? name + ": deleted" : Wording.kept(name, open.value(), HELD);
+            open.value() != null && timeline.isPaxos()
+                ? Wording.kept(entry.name(), open.value(), HELD)
+                : Disks.difference(entry, entry.safe());
         line("writing", value, changed, theme.muted());
       }
     }

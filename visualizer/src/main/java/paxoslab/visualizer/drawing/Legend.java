@@ -34,9 +34,6 @@ final class Legend extends Marks {
   /** The first messages of a long run show all kinds that it has. */
   private static final int FIRST = 5_000;
 
-  /** A trace has no server's memory, and a buggy server may hold something else. */
-  private static final Entry INFERRED = new Entry("state inferred from messages", 0, at -> {});
-
   private final List<Entry> entries = new ArrayList<>();
   private double unit;
 
@@ -47,8 +44,7 @@ final class Legend extends Marks {
       int faint = theme.faint(theme.muted(), 0.3);
       line("another " + ShardHistory.of(timeline).get().declared().word(), faint, 0);
       // The values are computed from the operations: a server may have lost one of them.
-      entries.add(
-          new Entry("values that the replies imply; a server may hold others", 0, at -> {}));
+      note("values that the replies imply; a server may hold others");
       return;
     }
     BitSet shown = plan.shown();
@@ -102,32 +98,50 @@ final class Legend extends Marks {
         sign("timeout", at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));
       }
     } else if (look.kept() == null || sketch.hasDashes()) {
-      line(look.proof() == null ? "in flight" : "in flight, or later", theme.second(), 4);
+      line("in flight, or later", theme.second(), 4);
     }
     IntFunction<String> name =
         i -> timeline.laneName(i) + (timeline.killedAt(i) < plan.present() ? " (stopped)" : "");
     var lanes = view.folded().stream().filter(i -> look.strip() == null || !timeline.isClient(i));
     List<String> absent = lanes.mapToObj(name).toList();
     if (absent.size() > 2 || !view.lanes().containsAll(timeline.peerLanes())) {
-      entries.add(new Entry("not shown: " + Brief.fit(String.join(", ", absent), 32), 0, at -> {}));
+      note("not shown: " + Brief.fit(String.join(", ", absent), 32));
     }
     boolean table = look.strip() == null && view.area().x() > LaneHeads.names(sketch, timeline);
     ServerLog log = ServerTable.of(timeline).log();
     if (!log.isEmpty()) {
       String filled = log.hasSlots() ? "majority or decision seen" : "reported as committed";
-      entries.add(new Entry("filled: " + filled, 0, at -> {}));
+      if (table) {
+        note("log: as " + LogBoxes.source(timeline));
+      }
+      note("filled: " + filled);
     }
-    if (table ? !Holdings.areVotes(timeline) : look.strip() == null && view.ribbon() > 0) {
+    if (look.strip() == null) {
+      sources(table, time);
+    }
+  }
+
+  /**
+   * A trace has no server's memory, so the legend says where the state that is drawn comes from.
+   */
+  private void sources(boolean table, String time) {
+    if (view.ribbon() > 0 && Roles.of(timeline).areAppointed(timeline)) {
       // A server that is only told its view need not have adopted it.
-      boolean told = !table && Roles.of(timeline).areAppointed(timeline);
-      String bands = "band: latest " + time + " sent or received";
-      entries.add(told ? new Entry(bands, 0, at -> {}) : INFERRED);
-    } else if (table
-        && Holdings.areVotes(timeline)
-        && !Forgetting.of(timeline).isTopic(plan.present())
-        && Acceptors.of(timeline).manyInstances()) {
-      entries.add(new Entry("#%d: instance %<d".formatted(plan.lastInstance()), 0, at -> {}));
+      note("band: " + time + " as sent or received");
+    } else if (view.ribbon() > 0) {
+      note(time + " and role: as claimed in messages");
+    } else if (table && timeline.foldsPaxos()) {
+      note("table: computed from the chosen operations");
+    } else if (table && !Forgetting.of(timeline).isTopic(plan.present())) {
+      note("table: as claimed in replies");
+      if (Holdings.areVotes(timeline) && Acceptors.of(timeline).manyInstances()) {
+        note("#%d: instance %<d".formatted(plan.lastInstance()));
+      }
     }
+  }
+
+  private void note(String text) {
+    entries.add(new Entry(text, 0, at -> {}));
   }
 
   /** Only the network loses messages: others find their receiver down, or their caller gone. */

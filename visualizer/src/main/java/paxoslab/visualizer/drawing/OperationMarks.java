@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import java.util.List;
 import java.util.stream.Stream;
+import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -170,8 +171,7 @@ final class OperationMarks extends Marks {
     Font name = sketch.font(20, true);
     double middle = top + sketch.px(BAND) / 2;
     double heads = view.area().x() - sketch.px(Sizes.INSET + 8);
-    String plain = object.name().isEmpty() ? "value" : object.name();
-    String head = endsWrong() ? (object.name() + " should be").strip() : plain;
+    String head = head();
     double left = sketch.px(Sizes.INSET);
     if (sketch.width(head, name) <= heads) {
       sketch.words(left, middle + sketch.px(7), head, name, theme.text());
@@ -188,10 +188,19 @@ final class OperationMarks extends Marks {
     shown().filter(this::isWrong).forEach(one -> back(one, top));
   }
 
-  /** True if a client is told something wrong in the end: the row has one name from the start. */
-  private boolean endsWrong() {
-    return object.repeated().isEmpty()
-        && Operations.of(timeline).all().stream().anyMatch(one -> one.isWrong(timeline));
+  /** The values come from the clients' operations; after a violation, a server may hold others. */
+  private String head() {
+    String name = object.name().isEmpty() ? "value" : object.name();
+    Finding finding = Findings.main(timeline.trace()).orElse(null);
+    if (finding == null) {
+      return name;
+    } else if (object.repeated().isPresent()
+        || Operations.of(timeline).all().stream().noneMatch(one -> one.isWrong(timeline))) {
+      return "implied " + name;
+    }
+    // Concurrent operations may allow other values as well.
+    boolean only = finding.facts().expected().size() == 1;
+    return (object.name() + (only ? " should be" : " could be")).strip();
   }
 
   private Box piece(int i, double top) {
@@ -222,7 +231,7 @@ final class OperationMarks extends Marks {
       sketch.add(new Mark.Disc(new Point(box.x(), box.y()), sketch.px(4), theme.text()));
     }
     if (by != null && held.again()) {
-      note(box.x(), box.y(), by.text(LETTERS) + " takes effect again");
+      note(box.x(), box.y(), "as if " + by.text(LETTERS) + " took effect again");
     }
   }
 
@@ -237,7 +246,8 @@ final class OperationMarks extends Marks {
       return; // What it would have been told can't be pointed at.
     } else if (place < 0) {
       sketch.blame(from, new Point(from.x(), top - sketch.px(3)), 0);
-      note(from.x(), top, "%s should have %s this".formatted(client, got));
+      boolean only = Findings.expectsOnly(object.before(wrong), timeline.trace());
+      note(from.x(), top, "%s %s have %s this".formatted(client, only ? "should" : "could", got));
       return;
     }
     Box held = piece(place, top);

@@ -10,6 +10,7 @@ import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
 import paxoslab.visualizer.playback.state.Difference;
 import paxoslab.visualizer.playback.state.ShardHistory;
@@ -215,7 +216,11 @@ final class ShardMarks extends Marks {
       String text = (first ? object + " = " : "") + '"' + one.value() + '"';
       if (isContradicted(one, all)) {
         String should = (first ? object + " " : "") + "should be \"" + one.value() + '"';
-        text = sketch.width(should, font) <= wide - sketch.px(8) ? should : text + "?";
+        // Concurrent writes may allow a client other results as well.
+        boolean only =
+            difference.orElseThrow().client() < 0
+                || Findings.expectsOnly('"' + one.value() + '"', timeline.trace());
+        text = only && sketch.width(should, font) <= wide - sketch.px(8) ? should : text + "?";
       }
       boolean tight = sketch.width(text, font) > wide - sketch.px(28);
       double room = wide - sketch.px(tight ? 8 : 28);

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.playback;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -47,6 +48,11 @@ public final class Findings {
           case OTHER -> finding.law() != null && finding.evidence().contains(run.event(index).id());
         };
     return ofResult && run.indexOf(finding) == index;
+  }
+
+  /** True if the run's violation knows that just this result would have been correct. */
+  public static boolean expectsOnly(String result, Trace trace) {
+    return main(trace).filter(one -> one.facts().expected().equals(List.of(result))).isPresent();
   }
 
   /** True if a law tells the steps, or a lab's violation knows which of its steps has the bug. */

@@ -23,6 +23,8 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
  * A diagram shows only what its trace shows, and all that its cards name. A usual build checks the
@@ -99,6 +101,7 @@ class DiagramsMatchTracesTest {
     for (int present : new int[] {end / 2, end}) {
       views.check("whole run", present, ViewFilter.ofProof(false), List.of());
     }
+    views.checkState(end);
     Stops stops = Stops.of(run);
     stops
         .notes()
@@ -113,6 +116,25 @@ class DiagramsMatchTracesTest {
   }
 
   private record Views(Timeline run, TraceFacts facts, Diagram diagram, List<String> problems) {
+    /** A log that is said to be written is on the disk, and a term is its server's own. */
+    void checkState(int present) {
+      ServerTable table = ServerTable.of(run);
+      for (int lane : run.peerLanes()) {
+        List<String> drawn =
+            table.log().at(present, lane).stream()
+                .skip(table.log().inSnapshot(present, lane))
+                .map(entry -> entry.value().toString())
+                .toList();
+        if (table.hasLogsFromDisk() && !drawn.equals(facts.savedLog(lane, present))) {
+          problems.add("log: %s has not written %s".formatted(run.laneName(lane), drawn));
+        }
+        int term = Roles.of(run).at(present, lane).number();
+        if (term >= 0 && !facts.confirms(lane, term)) {
+          problems.add("term: %s never sends or writes %d".formatted(run.laneName(lane), term));
+        }
+      }
+    }
+
     void check(String view, int present, ViewFilter filter, List<ProofPoint> cards) {
       DiagramLayout layout = diagram.layOut(FRAME, present, filter);
       DiagramAudit audit =

@@ -171,8 +171,8 @@ class LabPictureTest {
         .as("where the duplicate arrives")
         .isEqualTo(run.lastOfStep(13));
     assertThat(texts(draw(run)))
-        .contains("value", "13", "14", "opId 1")
-        .anyMatch(text -> text.startsWith("add(5) "))
+        .contains("implied value", "13", "14", "opId 1")
+        .anyMatch(text -> text.startsWith("as if add(5) "))
         .doesNotContain("should be");
     assertThat(texts(draw(run, 12))).doesNotContain("13", "14");
   }
@@ -386,7 +386,7 @@ class LabPictureTest {
   void legendExplainsOnlyWhatIsDrawn() throws IOException {
     Timeline run = run("raft", "forgotten-vote");
     assertThat(run.arrows().stream()).anyMatch(arrow -> arrow.outcome() == Arrow.Outcome.LOST);
-    assertThat(texts(draw(run))).contains("in flight").doesNotContain("lost");
+    assertThat(texts(draw(run))).contains("in flight, or later").doesNotContain("lost");
   }
 
   @Test
@@ -468,7 +468,7 @@ class LabPictureTest {
   @Test
   void theLegendSaysThatAViewIsOnlyWhatAServerWasTold() throws IOException {
     assertThat(texts(draw(run("backup", "split-brain"))))
-        .anyMatch(text -> text.contains("view sent or received"));
+        .anyMatch(text -> text.contains("view as sent or received"));
     assertThat(texts(draw(run("kv", "old-value"))))
         .noneMatch(text -> text.contains("sent or received"));
   }

@@ -53,11 +53,11 @@ class RouteTest {
     assertThat(lastStop("09-forgetting", 1920, 1080).marks(Mark.Words.class))
         .extracting(Mark.Words::text)
         .contains("phase 1, prepare", "decided")
-        .doesNotContain("in flight", "lost");
+        .doesNotContain("in flight, or later", "lost");
     assertThat(lastStop("10-why-a-majority", 1920, 1080).marks(Mark.Words.class))
         .extracting(Mark.Words::text)
         .contains("phase 1, prepare", "lost")
-        .doesNotContain("decided", "in flight");
+        .doesNotContain("decided", "in flight, or later");
   }
 
   private static boolean begins(Mark.Path way, Box sign) {

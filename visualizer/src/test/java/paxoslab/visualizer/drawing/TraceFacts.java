@@ -156,6 +156,40 @@ final class TraceFacts {
         .orElse(-1);
   }
 
+  /**
+   * The entries in the last value that a node has written by the time of an event, and not lost in
+   * a crash; they follow its snapshot.
+   */
+  List<String> savedLog(int node, int index) {
+    List<TraceEvent.Disk> writes = new ArrayList<>();
+    for (TraceEvent event : events) {
+      if (event instanceof TraceEvent.Disk disk
+          && disk.peer() == node
+          && disk.t() <= events.get(index).t()) {
+        if (disk.op() == TraceEvent.DiskOp.WRITE && (indexOf(disk.cause()) <= index)) {
+          writes.add(disk);
+        }
+        writes.removeIf(write -> disk.op() == TraceEvent.DiskOp.LOST && write.id() == disk.cause());
+      }
+    }
+    return writes.stream()
+        .skip(Math.max(0, writes.size() - 1))
+        .flatMap(write -> parts(write.value()))
+        .filter(part -> part instanceof Value.Struct s && s.type().endsWith("Entry"))
+        .map(Object::toString)
+        .toList();
+  }
+
+  /** True if a node sends or writes a number, in whichever field, or the run has no disks. */
+  boolean confirms(int node, int number) {
+    return events.stream().noneMatch(TraceEvent.Disk.class::isInstance)
+        || IntStream.range(0, events.size())
+            .filter(i -> events.get(i).peer() == node)
+            .filter(i -> !(events.get(i) instanceof TraceEvent.Deliver))
+            .filter(i -> !(events.get(i) instanceof TraceEvent.DeliverReply))
+            .anyMatch(i -> texts(i).contains(String.valueOf(number)));
+  }
+
   /** True for a heal, and for a partition that replaces all cuts; a one-way cut only adds one. */
   boolean endsCuts(int index) {
     return events.get(index) instanceof TraceEvent.Heal

@@ -130,8 +130,7 @@ public final class Acceptors {
     TraceEvent.Reply reply = (TraceEvent.Reply) event;
     if (asked instanceof PrepareArgs prepare && reply.msg() instanceof PrepareReply answer) {
       if (!answer.ok()) {
-        // The ballot that was refused is no promise.
-        return answer.n() == prepare.n() ? before : before.refused(answer.n());
+        return before.refused(answer.n());
       }
       // Unless it lost what it was seen to accept, a promise may be wrong, and not its state.
       boolean hides = answer.na() < before.na() || isDishonest(reply, timeline);

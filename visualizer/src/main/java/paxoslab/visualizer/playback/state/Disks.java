@@ -41,7 +41,17 @@ public final class Disks {
    * @param open the last write or deletion that a crash may undo, or null if there is none
    * @param changed the index of the event that made it so
    */
-  public record Entry(String name, @Nullable Value safe, @Nullable Disk open, int changed) {}
+  public record Entry(String name, @Nullable Value safe, @Nullable Disk open, int changed) {
+    /** The value that was written last, durable or not; null if there is none. */
+    @Nullable Value latest() {
+      return open == null ? safe : open.value();
+    }
+
+    /** True if that value is, or contains, another one. */
+    boolean holds(Value part) {
+      return Records.within(latest(), Value.class).anyMatch(part::equals);
+    }
+  }
 
   /** One peer's disk. */
   private static final class Shelf {
@@ -94,6 +104,21 @@ public final class Disks {
     }
   }
 
+  /** True if any peer writes to its disk. */
+  boolean areUsed() {
+    return !shelves.isEmpty();
+  }
+
+  /** True if the step that begins at an event writes a value, or one that contains it. */
+  boolean writes(int index, Value part) {
+    TraceEvent cause = events.get(index);
+    return events.subList(index, events.size()).stream()
+        .takeWhile(event -> event.t() == cause.t())
+        .filter(event -> event instanceof Disk && event.cause() == cause.id())
+        .flatMap(write -> Records.within(((Disk) write).value(), Value.class))
+        .anyMatch(part::equals);
+  }
+
   /** True for a write that a crash undid. */
   public boolean isUndone(TraceEvent event) {
     return lost.contains(event.id());
@@ -119,15 +144,22 @@ public final class Disks {
   public String unreported(int index, int peer) {
     int sent = lastSent.at(index, peer);
     ChangingValues<String, Entry> entries = shelves.getOrDefault(peer, new Shelf()).entries;
-    List<String> news = new ArrayList<>();
-    for (Entry entry : at(index, peer)) {
-      Value now = entry.open() == null ? entry.safe() : entry.open().value();
-      Value before = entries.at(sent, entry.name()).safe();
-      if (now != null && !now.equals(before)) {
-        changed(entry.name(), now, before).map(Disks::inWords).forEach(news::add);
-      }
+    return at(index, peer).stream()
+        .filter(entry -> entry.latest() != null)
+        .map(entry -> difference(entry, entries.at(sent, entry.name()).safe()))
+        .filter(words -> !words.isEmpty())
+        .collect(Collectors.joining(", "));
+  }
+
+  /** How an entry's latest value differs from an earlier one, in words; "" if it doesn't. */
+  public static String difference(Entry entry, @Nullable Value before) {
+    Value now = entry.latest();
+    if (now == null) {
+      return entry.name() + ": deleted";
     }
-    return String.join(", ", news);
+    Stream<Value.Field> fields =
+        now.equals(before) ? Stream.of() : changed(entry.name(), now, before);
+    return fields.map(Disks::inWords).collect(Collectors.joining(", "));
   }
 
   private static Stream<Value.Field> changed(String name, Value now, @Nullable Value before) {

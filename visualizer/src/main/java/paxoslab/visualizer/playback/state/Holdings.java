@@ -40,8 +40,15 @@ public record Holdings(Timeline timeline, int instance, boolean forgetting) {
     }
     List<String> heads = ServerTable.of(timeline).heads();
     return timeline.foldsPaxos()
-        ? heads.stream().map(ServerStores.of(timeline)::heading).toList()
+        ? heads.stream().map(key -> key + ", from the log").toList()
         : heads;
+  }
+
+  /** Where the columns' values come from; "" if their heads say so. */
+  public String source() {
+    return forgetting || timeline.foldsPaxos()
+        ? ""
+        : areVotes(timeline) ? "in its replies" : "claimed";
   }
 
   /** What stands in a column right after an event. */

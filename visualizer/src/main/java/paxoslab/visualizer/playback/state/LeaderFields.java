@@ -70,12 +70,7 @@ final class LeaderFields {
 
   boolean asksToLead(@Nullable Record message) {
     Value.Struct record = Records.body(message);
-    return record != null && candidacies.containsKey(simpleName(record));
-  }
-
-  private static String simpleName(Value.Struct record) {
-    String type = Value.shortType(record.type());
-    return type.substring(type.lastIndexOf('$') + 1);
+    return record != null && candidacies.containsKey(Records.simpleName(record));
   }
 
   private static Optional<Sentence> sentence(String words) {
@@ -98,7 +93,7 @@ final class LeaderFields {
   }
 
   private Optional<Role> news(Role known, String server, String sender, Value.Struct record) {
-    String type = simpleName(record);
+    String type = Records.simpleName(record);
     MatchResult candidacy = candidacies.get(type);
     if (candidacy != null) {
       return Records.number(record, candidacy.group(2))

@@ -132,6 +132,12 @@ public record ObjectHistory(String name, List<Held> values) {
     return both.stream().map(Held::by).filter(Objects::nonNull).toList();
   }
 
+  /** The value when an operation begins. */
+  public String before(ClientOperation operation) {
+    Stream<Held> earlier = values.stream().takeWhile(held -> held.from() < operation.call());
+    return earlier.map(Held::value).reduce("", (first, later) -> later);
+  }
+
   /** The place of the last value before an operation began that is what it was told; or -1. */
   public int source(Timeline timeline, ClientOperation operation) {
     Stream<Held> before = values.stream().takeWhile(held -> held.from() < operation.call());

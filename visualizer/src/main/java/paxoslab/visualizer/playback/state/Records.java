@@ -46,6 +46,12 @@ final class Records {
     }
   }
 
+  /** The name of a record's class, without that of an enclosing one. */
+  static String simpleName(Value.Struct record) {
+    String type = Value.shortType(record.type());
+    return type.substring(type.lastIndexOf('$') + 1);
+  }
+
   static @Nullable Value part(Value.Struct record, String name) {
     for (Value.Field field : record.fields()) {
       if (field.name().equals(name)) {
@@ -68,10 +74,10 @@ final class Records {
     } else if (value instanceof Value.Struct record) {
       return Words.of(record)
           .map(label -> Brief.oneLine(label).replaceFirst("^\"([^\"]+)\"$", "$1"))
-          .or(() -> texts(record).stream().findFirst())
+          .or(() -> texts(record).stream().findFirst().map(text -> text.isEmpty() ? "\"\"" : text))
           .orElseGet(() -> Brief.of(record));
     }
-    return value instanceof Value.Text text ? text.text() : Brief.of(value);
+    return value instanceof Value.Text t && !t.text().isEmpty() ? t.text() : Brief.of(value);
   }
 
   /** The texts in a record, such as a key and a value. */

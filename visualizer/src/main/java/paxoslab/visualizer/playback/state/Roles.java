@@ -12,11 +12,12 @@ import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.wire.Value;
 
 /**
  * Which server of a lab is in charge, as far as it knows, and in which view or term it is. Its
- * messages tell: it follows the highest number that it has sent or received, unless the next
- * message that it sends shows that it has not adopted that number.
+ * messages tell. A higher number that it receives counts from its arrival if the server's next
+ * message or its disk confirms it. A lower one counts if the server replies with it.
  */
 public final class Roles {
   private final ChangingValues<Integer, Role> roles = new ChangingValues<>(Role.NONE);
@@ -71,16 +72,47 @@ public final class Roles {
       boolean told = !(Timeline.isOnTheWay(timeline.event(i)) || timeline.isClient(lane));
       if (lane >= 0 && sent >= 0 && told && !(timeline.event(i) instanceof TraceEvent.Timeout)) {
         String sender = timeline.laneName(timeline.lane(sent));
-        Role next =
-            charge.after(at(i, lane), timeline.laneName(lane), sender, timeline.carries(sent));
-        boolean ignores = sent != own && next.number() > nextOwn[i];
-        roles.set(i, lane, ignores ? at(i, lane) : next);
+        Record message = timeline.carries(sent);
+        String name = timeline.laneName(lane);
+        Role next = charge.after(at(i, lane), name, sender, message);
+        if (sent == own) {
+          Role stated = charge.after(Role.NONE, name, sender, message);
+          roles.set(i, lane, falls(timeline, i, stated.number()) ? stated : next);
+        } else if (!ignores(timeline, i, next.number(), nextOwn[i])) {
+          roles.set(i, lane, next);
+        }
       } else if (timeline.event(i) instanceof TraceEvent.Kill) {
         roles.set(i, lane, Role.NONE);
       }
     }
     Stream<String> times = roles.keys().stream().map(lane -> at(Integer.MAX_VALUE, lane).time());
     time = times.filter(its -> !its.isEmpty()).findFirst().orElse("");
+  }
+
+  /**
+   * True if a server doesn't adopt a number that it receives. Without a later message, one that has
+   * a disk must write the number.
+   */
+  private boolean ignores(Timeline timeline, int arrival, int number, int nextOwn) {
+    int lane = timeline.lane(arrival);
+    if (nextOwn != Integer.MAX_VALUE || number == at(arrival, lane).number()) {
+      return number > nextOwn;
+    }
+    Disks disks = Disks.of(timeline);
+    return disks.areUsed() && !disks.writes(arrival, new Value.Scalar(number));
+  }
+
+  /**
+   * True if a server states a lower number than it had when it began that step. Only a reply or a
+   * violation shows this, because a correct server may retransmit an old request.
+   */
+  private boolean falls(Timeline timeline, int index, int number) {
+    int lane = timeline.lane(index);
+    return number >= 0
+        && number < at(index, lane).number()
+        && number < at(Origins.trigger(timeline, index), lane).number()
+        && (timeline.event(index) instanceof TraceEvent.Reply
+            || timeline.findingIndexes().contains(index));
   }
 
   /**

@@ -12,8 +12,11 @@ import java.util.stream.Stream;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
-/** The log of each server of a lab, as far as its messages, snapshots and crashes show it. */
+/** The log of each server of a lab, as far as its messages or its disk show it. */
 public sealed class ServerLog permits SlotLog {
+  /** A buggy server may name any index; this many entries always fit into memory. */
+  static final int MOST = 10_000;
+
   private final String head;
   private final String time;
   private final ChangingValues<Integer, List<Entry>> logs = new ChangingValues<>(List.of());
@@ -118,6 +121,23 @@ public sealed class ServerLog permits SlotLog {
     set(index, lane, log);
   }
 
+  /** From an event on, a server has exactly these entries after its snapshot. */
+  void replace(int index, int lane, List<Value> entries) {
+    int dropped = snapshots.at(index, lane);
+    List<Entry> log = new ArrayList<>(padded(index, lane, dropped).subList(0, dropped));
+    entries.forEach(value -> log.add(entry(value)));
+    set(index, lane, log);
+  }
+
+  /** A copy of a server's log, with holes up to a size. */
+  final List<Entry> padded(int index, int lane, int size) {
+    List<Entry> log = new ArrayList<>(at(index, lane));
+    while (log.size() < size) {
+      log.add(Entry.HOLE);
+    }
+    return log;
+  }
+
   private Entry entry(Value value) {
     if (!(value instanceof Value.Struct record)) {
       return new Entry(
@@ -145,24 +165,14 @@ public sealed class ServerLog permits SlotLog {
     snapshots.set(index, lane, Math.max(0, count));
   }
 
-  /** A server keeps its log, although what it is sent at an event replaces a part of that. */
-  void keep(int index, int lane) {
-    logs.set(index, lane, at(index - 1, lane));
-  }
-
-  /** How many of a server's first entries are the same before and after an event. */
-  int unchanged(int index, int lane) {
-    return shared(at(index - 1, lane), at(index, lane));
-  }
-
   /** How many entries two logs have in common before they differ, or one ends. */
-  static int shared(List<Entry> one, List<Entry> other) {
+  private static int shared(List<Entry> one, List<Entry> other) {
     int differs = Arrays.mismatch(one.toArray(), other.toArray());
     return differs < 0 ? one.size() : differs;
   }
 
   /** A server deletes all entries but so many. */
-  void cut(int index, int lane, int count) {
+  private void cut(int index, int lane, int count) {
     logs.set(index, lane, List.copyOf(at(index, lane).subList(0, count)));
   }
 
@@ -243,7 +253,7 @@ public sealed class ServerLog permits SlotLog {
     if (inSnapshot(index, lane) != inSnapshot(index - 1, lane)) {
       return Update.snapshot(inSnapshot(index, lane));
     }
-    int same = unchanged(index, lane);
+    int same = shared(before, now);
     if (same < now.size()) {
       String entry = now.get(same).text();
       return same == before.size()

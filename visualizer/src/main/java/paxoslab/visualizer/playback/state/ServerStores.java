@@ -10,31 +10,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import paxoslab.api.GetReply;
-import paxoslab.api.KvResult;
 import paxoslab.rules.StoreRules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 
 /**
- * Each server's store, computed from the instances that its peer knows without a hole. Where a
- * server that reads its own copy says something else, it has not applied them: then its answer
- * counts.
+ * The store that follows from the instances which a server's peer knows without a hole. The trace
+ * doesn't show whether the server has applied them.
  */
 public final class ServerStores {
   private final Timeline timeline;
   private final List<Known> learned = new ArrayList<>();
-  private final List<Read> reads = new ArrayList<>();
 
   /** The writes that a client has seen take effect each time that they were chosen. */
   private final Set<ClientOperation> repeated = new HashSet<>();
 
   /** The operations chosen in an instance, and the event at which a server knows of them. */
   private record Known(int lane, int instance, List<RequestedOperation> operations, int at) {}
-
-  /** A value that a server read in its own copy, and the one that its peer's decisions give. */
-  private record Read(int lane, String key, String value, String computed) {}
 
   public static ServerStores of(Timeline timeline) {
     return timeline.cached(ServerStores.class, () -> new ServerStores(timeline));
@@ -57,11 +50,6 @@ public final class ServerStores {
       }
     }
     learned.sort(Comparator.comparingInt(Known::instance));
-    for (int i = 0; i < timeline.size() && timeline.hasClients(); i++) {
-      if (timeline.carries(i) instanceof GetReply answer && answer.result() == KvResult.DONE) {
-        read(i, answer.value());
-      }
-    }
   }
 
   /** The indexes of the events at which a server learns a decision, with their messages. */
@@ -77,18 +65,6 @@ public final class ServerStores {
       changes.set(sent < 0 ? told : sent);
     }
     return changes;
-  }
-
-  /** An answer shows the server's copy unless the read has an instance: then it may be older. */
-  private void read(int index, String value) {
-    int lane = timeline.lane(index);
-    ClientOperation read = Operations.of(timeline).at(index).orElse(null);
-    if (read != null && Operations.of(timeline).chosenAt(read) < 0) {
-      String computed = computed(index, lane).getOrDefault(read.key(), "");
-      if (!value.equals(computed)) {
-        reads.add(new Read(lane, read.key(), value, computed));
-      }
-    }
   }
 
   /**
@@ -124,27 +100,8 @@ public final class ServerStores {
     return Wording.quotedEnd(told, told.equals(value) ? limit : told.length());
   }
 
-  /**
-   * The heading of a key's column. The trace shows what a server has learned, and not whether it
-   * has applied that, unless an answer tells.
-   */
-  String heading(String key) {
-    return reads.stream().anyMatch(read -> read.key().equals(key)) ? key : key + ", from the log";
-  }
-
-  /** The value of each key at a server, right after an event. */
+  /** The value of each key by a server's log, right after an event. */
   public Map<String, String> at(int index, int lane) {
-    Map<String, String> store = computed(index, lane);
-    for (Read read : reads) {
-      if (read.lane() == lane && read.computed().equals(store.getOrDefault(read.key(), ""))) {
-        store.put(read.key(), read.value());
-        store.remove(read.key(), "");
-      }
-    }
-    return store;
-  }
-
-  private Map<String, String> computed(int index, int lane) {
     Map<String, String> store = new LinkedHashMap<>();
     Set<RequestedOperation> done = new HashSet<>();
     int next = 0;

@@ -89,6 +89,7 @@ public final class ServerTable {
     }
     Map<String, MatchResult> logs = new TreeMap<>();
     Map<String, String> snapshots = new HashMap<>();
+    Set<String> entryTypes = new HashSet<>();
     // A map may have another order each time.
     for (var record : declared.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
       String type = record.getKey().getSimpleName();
@@ -100,6 +101,7 @@ public final class ServerTable {
           snapshots.put(type, form.group(2));
         } else if ("after".equals(form.group(3))) {
           logs.put(type, form.toMatchResult());
+          SavedLogs.itemType(record.getKey(), form.group(2)).ifPresent(entryTypes::add);
         } else {
           declare(type, form);
         }
@@ -112,7 +114,7 @@ public final class ServerTable {
             .findFirst()
             .<ServerLog>map(its -> new SlotLog(its, time))
             .orElseGet(() -> new ServerLog(head, time));
-    this.entries = new LogColumns(timeline, log, logs, snapshots);
+    this.entries = new LogColumns(timeline, log, logs, snapshots, entryTypes);
     for (int i = 0; i < timeline.size() && !declared.isEmpty(); i++) {
       see(i, timeline.event(i));
       entries.see(i);
@@ -327,6 +329,11 @@ public final class ServerTable {
   /** The servers' logs; empty if the lab declares none. */
   public ServerLog log() {
     return log;
+  }
+
+  /** True if the logs are those that the servers wrote, and not what their messages claim. */
+  public boolean hasLogsFromDisk() {
+    return entries.isFromDisk();
   }
 
   /** What stands beside a server right after an event. */

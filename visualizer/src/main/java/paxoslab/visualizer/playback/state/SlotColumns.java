@@ -19,9 +19,6 @@ import paxoslab.wire.Words;
 
 /** Fills a {@link SlotLog} from the messages that a lab declares to carry slots. */
 final class SlotColumns {
-  /** A buggy server may name any slot; so many always fit into memory. */
-  private static final int MOST_SLOTS = 10_000;
-
   private final Timeline timeline;
 
   /** By the type of a record, its matches of {@link Sentences#SLOTS}. */
@@ -135,7 +132,7 @@ final class SlotColumns {
   private void count(int index, TraceEvent.DeliverReply heard, Slot slot, SlotLog log) {
     Set<Integer> voters = votes.computeIfAbsent(slot, any -> new HashSet<>());
     voters.add(heard.from());
-    if (!sentToSelf.contains(slot)) {
+    if (!voters.contains(heard.to()) && votesLocally(index, heard.to(), slot)) {
       voters.add(heard.to());
     }
     if (2 * voters.size() > timeline.peerLanes().size()) {
@@ -143,11 +140,23 @@ final class SlotColumns {
     }
   }
 
+  /**
+   * A proposer may vote without a message. If servers use their disks, its own has to show that.
+   */
+  private boolean votesLocally(int index, int lane, Slot slot) {
+    Disks disks = Disks.of(timeline);
+    return !sentToSelf.contains(slot)
+        && (!disks.areUsed()
+            || disks.at(index, lane).stream().anyMatch(e -> e.holds(slot.value())));
+  }
+
   private void learn(int index, @Nullable Record message, SlotLog log) {
     int lane = timeline.lane(index);
+    // The trace doesn't show what a server does with a decision that it receives.
+    String verb = timeline.carries(index) == null ? "is told" : "announces";
     slots(message).stream()
         .filter(Slot::chosen)
-        .forEach(slot -> log.learn(index, lane, slot.number(), slot.value(), "learns"));
+        .forEach(slot -> log.learn(index, lane, slot.number(), slot.value(), verb));
     Value.Struct body = Records.body(message);
     MatchResult form = body == null ? null : chosenUpTo.get(Value.shortType(body.type()));
     if (body != null && form != null) {
@@ -157,7 +166,7 @@ final class SlotColumns {
       for (int slot = 1; slot <= last; slot++) {
         ServerLog.Entry entry = own.get(slot - 1);
         if (!entry.isHole() && !entry.chosen() && entry.number() == ballot) {
-          log.learn(index, lane, slot, entry.value(), "learns");
+          log.learn(index, lane, slot, entry.value(), verb);
         }
       }
     }
@@ -180,7 +189,7 @@ final class SlotColumns {
       for (int i = 0; i < values.size() && (consecutive ? 0 : i) < numbers.size(); i++) {
         int number = consecutive ? numbers.get(0) + i : numbers.get(i);
         int ballot = ballots.isEmpty() ? -1 : ballots.get(Math.min(i, ballots.size() - 1));
-        if (number >= 1 && number <= Math.max(MOST_SLOTS, timeline.size())) {
+        if (number >= 1 && number <= Math.max(ServerLog.MOST, timeline.size())) {
           slots.add(new Slot(number, values.get(i), ballot, form.group(6) != null));
         }
       }

@@ -97,14 +97,6 @@ final class SlotLog extends ServerLog {
     }
   }
 
-  private List<Entry> padded(int index, int lane, int size) {
-    List<Entry> log = new ArrayList<>(at(index, lane));
-    while (log.size() < size) {
-      log.add(Entry.HOLE);
-    }
-    return log;
-  }
-
   @Override
   void snapshot(int index, int lane, int count) {
     int before = inSnapshot(index, lane);

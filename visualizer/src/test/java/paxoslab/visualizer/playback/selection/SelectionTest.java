@@ -157,7 +157,7 @@ class SelectionTest {
         .filteredOn(
             i -> ServerTable.of(run).log().update(i, run.lane(i)).words().equals("adds \"old\""))
         .extracting(run::laneName)
-        .hasSize(3);
+        .hasSize(4);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -63,6 +64,31 @@ class OnlyProvenStateTest {
     int lastReply = run.where(e -> e instanceof TraceEvent.Reply r && r.from() == 1).length() - 1;
     assertThat(Roles.of(run).at(lastReply, 1).number()).isZero();
     assertThat(Roles.of(run).at(lastReply, 2).number()).isEqualTo(1);
+  }
+
+  @Test
+  void aTermThatFallsInAReplyFallsInTheDiagram() throws IOException {
+    Timeline run =
+        edited(
+            ONE_WORD,
+            line ->
+                line.matches(".*\"reply\",\"rpc\":\\d+,\"from\":1,.*EntriesReply.*")
+                    ? withNumber(line, "term", 0)
+                    : line);
+    BitSet replies = run.where(e -> e instanceof TraceEvent.Reply r && r.from() == 1);
+
+    assertThat(Roles.of(run).at(replies.nextSetBit(0), 1).number()).as("its vote").isEqualTo(1);
+    assertThat(Roles.of(run).at(replies.length() - 1, 1).number()).isZero();
+  }
+
+  @Test
+  void aTermThatAServerNeitherSendsNorWritesIsNotItsOwn() throws IOException {
+    Timeline run = recorded(ONE_WORD);
+    int arrives = Roles.of(run).changes(1).get(0);
+    int writes = run.where(e -> e instanceof TraceEvent.Disk d && d.peer() == 1).nextSetBit(0);
+
+    assertThat(Roles.of(until(run, arrives)).at(arrives, 1).number()).isNegative();
+    assertThat(Roles.of(until(run, writes)).at(arrives, 1).number()).isEqualTo(1);
   }
 
   @Test

@@ -181,7 +181,7 @@ class OperationsTest {
 
   /** Its peer knows the decision, but the server has not applied it. */
   @Test
-  void aServerThatReadsAnOlderCopyHoldsWhatItAnswers() {
+  void aStoreFollowsFromTheLogWhateverItsServerAnswers() {
     TraceBuilder b = TraceBuilder.store("T", "test", 2, 2);
     Value value = StoreSample.op("c0", 1, "put");
     int ask = b.asks(2, "put", 0, "k", "v");
@@ -193,8 +193,8 @@ class OperationsTest {
     Timeline timeline = new Timeline(b.build());
     ServerStores stores = ServerStores.of(timeline);
     assertThat(stores.at(timeline.size() - 1, 0)).isEqualTo(Map.of("k", "v"));
-    assertThat(stores.at(told, 1)).isEmpty();
-    assertThat(stores.at(timeline.size() - 1, 1)).isEmpty();
+    assertThat(stores.at(told - 1, 1)).isEmpty();
+    assertThat(stores.at(timeline.size() - 1, 1)).isEqualTo(Map.of("k", "v"));
   }
 
   // ---- words ----

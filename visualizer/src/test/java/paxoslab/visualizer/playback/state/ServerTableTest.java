@@ -61,25 +61,48 @@ class ServerTableTest {
     return id;
   }
 
-  @ParameterizedTest
-  @CsvSource({"false, 'loses \"a\"'", "true, ''"})
-  void aServerThatRefusesToContinueItsLogLostItWithTheOlderMessage(boolean ok, String told) {
-    int heartbeat = send(0);
-    answer(send(0, ENTRY), true);
-    int late = answer(heartbeat, true);
-    answer(send(1), ok);
-    assertThat(log().update(late, 0).words()).isEqualTo(told);
+  /** The follower s0 writes a list while it handles a request. */
+  private int write(int arrival, String name, Value... entries) {
+    int id = events.size();
+    Value list = new Value.Sequence(List.of(entries));
+    long now = events.get(id - 1).t();
+    events.add(new TraceEvent.Disk(id, now, 0, TraceEvent.DiskOp.WRITE, name, list, arrival, null));
+    return id;
+  }
+
+  private static Value entry(int term, String word) {
+    return new Value.Struct(
+        "Entry", List.of(part("term", term), part("word", new Value.Text(word))));
+  }
+
+  private List<String> words(int index) {
+    return log().at(index, 0).stream().map(ServerLog.Entry::text).toList();
   }
 
   @Test
-  void aServerThatRefusesToContinueAnotherEntryHasKeptItsOwn() {
-    answer(send(0, ENTRY), true);
-    Value other =
-        new Value.Struct("Entry", List.of(part("term", 2), part("word", new Value.Text("b"))));
-    int ignored = answer(send(0, other), true);
-    answer(send(1), false);
+  void aLogIsWhatItsServerWroteWhateverItAcknowledged() {
+    int first = write(answer(send(0, ENTRY), true), "log");
+    int second = write(answer(send(0, ENTRY), true), "log", ENTRY, ENTRY);
 
-    assertThat(log().at(ignored, 0)).extracting(ServerLog.Entry::text).containsExactly("a");
+    assertThat(words(first)).isEmpty();
+    assertThat(words(second)).containsExactly("a", "a");
+    assertThat(ServerTable.of(run(List.of())).hasLogsFromDisk()).isTrue();
+  }
+
+  @Test
+  void aDummyAtIndexZeroIsNoEntry() {
+    int wrote = write(answer(send(0, ENTRY), true), "log", entry(0, ""), ENTRY);
+
+    assertThat(words(wrote)).containsExactly("a");
+  }
+
+  @Test
+  void aLogThatIsWrittenInPiecesIsWhatItsServerAcknowledged() {
+    write(answer(send(0, ENTRY), true), "log-1", ENTRY);
+    int wrote = write(answer(send(1, entry(1, "b")), true), "log-2", entry(1, "b"));
+
+    assertThat(words(wrote)).containsExactly("a", "b");
+    assertThat(ServerTable.of(run(List.of())).hasLogsFromDisk()).isFalse();
   }
 
   @ParameterizedTest
@@ -91,19 +114,6 @@ class ServerTableTest {
     assertThat(log().at(crash, 0)).as("it doesn't come back").hasSize(1);
     events.add(new TraceEvent.Restart(crash + 1, crash + 1, 0, memory));
     assertThat(log().at(crash, 0)).hasSize(kept);
-  }
-
-  @Test
-  void aYesThatBreaksARuleDoesNotFillTheLog() {
-    send(0, ENTRY);
-    int got = answer(send(1), true);
-    assertThat(log().at(got, 0)).as("a yes that is right").hasSize(1);
-
-    String text = "s0 said yes to a heartbeat, although it has never taken an entry 1.";
-    Finding broken =
-        new Finding("has-previous", Severity.HARD, got + 1, 0, text, List.of(got + 1), null);
-    Timeline run = run(List.of(broken));
-    assertThat(ServerTable.of(run).log().at(got, 0)).isEmpty();
   }
 
   @Test

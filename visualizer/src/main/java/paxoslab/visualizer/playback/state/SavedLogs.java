@@ -1,0 +1,83 @@
+package paxoslab.visualizer.playback.state;
+
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.wire.Value;
+
+/**
+ * Reads the logs of servers that write their whole log as one list. Unlike a reply, such a write
+ * shows what even a buggy server has done with the entries that it was sent.
+ *
+ * @param name under which the servers write it
+ * @param entryTypes the simple names of the records that a log holds
+ * @param padding how many placeholders precede the first entry, as with a dummy at index 0
+ */
+record SavedLogs(String name, Set<String> entryTypes, int padding) {
+  /** The simple name of the items' type in a list field of a record; empty if it is no list. */
+  static Optional<String> itemType(Class<? extends Record> record, String field) {
+    return Stream.of(record.getRecordComponents())
+        .filter(component -> component.getName().equals(field))
+        .map(RecordComponent::getGenericType)
+        .map(type -> type instanceof ParameterizedType of ? of.getActualTypeArguments()[0] : null)
+        .flatMap(item -> Stream.ofNullable(item instanceof Class<?> c ? c.getSimpleName() : null))
+        .findFirst();
+  }
+
+  /**
+   * Empty if the servers write no entries, or spread them and their snapshots over several names.
+   *
+   * @param hasSnapshot true for a value that holds a snapshot
+   * @param isSent true for an entry that some request carries
+   */
+  static Optional<SavedLogs> of(
+      Timeline run, Set<String> entryTypes, Predicate<Value> hasSnapshot, Predicate<Value> isSent) {
+    SavedLogs any = new SavedLogs("", entryTypes, 0);
+    List<TraceEvent.Disk> writes =
+        RunIndex.all(run.trace().events(), TraceEvent.Disk.class)
+            .filter(disk -> disk.op() == TraceEvent.DiskOp.WRITE && !entryTypes.isEmpty())
+            .toList();
+    Set<String> names =
+        writes.stream()
+            .filter(write -> any.hasEntry(write.value()) || hasSnapshot.test(write.value()))
+            .map(TraceEvent.Disk::name)
+            .collect(Collectors.toSet());
+    if (names.size() != 1 || writes.stream().allMatch(w -> any.entries(w.value()).isEmpty())) {
+      return Optional.empty();
+    }
+    String name = names.iterator().next();
+    boolean padded =
+        writes.stream()
+            .filter(write -> name.equals(write.name()))
+            .map(write -> any.entries(write.value()))
+            .allMatch(list -> !list.isEmpty() && !isSent.test(list.get(0)));
+    return Optional.of(new SavedLogs(name, entryTypes, padded ? 1 : 0));
+  }
+
+  /** The entries in a value that is written under {@link #name}. */
+  List<Value> entries(@Nullable Value written) {
+    return Records.within(written, Value.Sequence.class)
+        .map(Value.Sequence::items)
+        .filter(items -> !items.isEmpty() && isEntry(items.get(0)))
+        .findFirst()
+        .map(items -> items.subList(padding, items.size()))
+        .orElse(List.of());
+  }
+
+  private boolean hasEntry(@Nullable Value written) {
+    return Records.within(written, Value.Struct.class).anyMatch(this::isEntry);
+  }
+
+  private boolean isEntry(Value value) {
+    return value instanceof Value.Struct record && entryTypes.contains(Records.simpleName(record));
+  }
+}
