@@ -32,6 +32,19 @@ record Call(int index, Operation operation, Model model, Model.Effect effect) {
     return calls;
   }
 
+  /** These calls, with another operation in the place of one of them. */
+  static List<Call> with(List<Call> calls, Call one, Operation instead) {
+    Call other = new Call(one.index, instead, one.model);
+    return calls.stream().map(call -> call.equals(one) ? other : call).toList();
+  }
+
+  /** The other operations that had been invoked when this one got its answer. */
+  List<Call> knownAmong(List<Call> calls) {
+    return calls.stream()
+        .filter(call -> !call.equals(this) && call.operation.begin() <= operation.end())
+        .toList();
+  }
+
   /** The same operation, whatever its answer was. */
   Call unheard() {
     return isAnswered() ? new Call(index, operation.unheard(), model) : this;

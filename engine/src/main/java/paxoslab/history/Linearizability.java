@@ -124,7 +124,7 @@ public final class Linearizability {
     List<Call> candidates =
         calls.size() <= MOST_CANDIDATES
             ? calls
-            : new WrongAnswer(misfit, calls, List.of(), limits).dependencies().orElse(calls);
+            : new RightAnswers(misfit, calls, limits).dependencies().orElse(calls);
     SubHistory smallest = new SubHistory(misfit, candidates, limits);
     WrongAnswer wrong = new WrongAnswer(misfit, calls, smallest.calls(), limits);
     return new KeyVerdict.NotLinearizable(

@@ -79,7 +79,7 @@ public final class ServiceChecks extends AnswerChecks {
             verdict.filter(it -> !it.rule().equals(LabRules.UNDECIDED.id())).isEmpty();
         Optional<Finding> again =
             undecided && outcome == Outcome.NOT_LINEARIZABLE
-                ? tookEffectAgain(done)
+                ? repeats(done).find()
                 : Optional.empty();
         again.or(() -> verdict).ifPresent(sink);
       }
@@ -131,20 +131,19 @@ public final class ServiceChecks extends AnswerChecks {
 
   /** Each reply shows that a server handled the operation. */
   @Override
-  protected Ending ending(ClientOperation again, List<TraceEvent> evidence) {
+  protected String handling(ClientOperation again, List<TraceEvent> evidence) {
     evidence.addAll(answers(again));
+    answers(again).stream().findFirst().flatMap(again::loss).ifPresent(evidence::add);
     // A server may have executed it, and then crashed before it replied.
     again.arrivals().stream()
         .limit(1)
         .filter(first -> answers(again).stream().noneMatch(reply -> reply.cause() == first.id()))
         .forEach(evidence::add);
     List<Reply> groups = groups(again);
-    return new Ending(
-        groups.size() < 2
-            ? afterTheNext(again, evidence)
-            : ": first %s had replied, then %s replied"
-                .formatted(name(groups.get(0).from()), name(groups.get(1).from())),
-        false);
+    return groups.size() < 2
+        ? afterTheNext(again, evidence)
+        : "; first %s replied, and then %s, in another group"
+            .formatted(name(groups.get(0).from()), name(groups.get(1).from()));
   }
 
   /** Tells that the last copy of an operation's request arrived after the client's next one. */
@@ -153,7 +152,7 @@ public final class ServiceChecks extends AnswerChecks {
         .map(
             next -> {
               evidence.addAll(List.of(next.call(), last(again)));
-              return ", the last time after %s had moved on to %s"
+              return "; the last copy arrived after %s had moved on to %s"
                   .formatted(name(next.call().peer()), call(next));
             })
         .orElse("");
@@ -290,8 +289,8 @@ public final class ServiceChecks extends AnswerChecks {
     Optional<ClientOperation> between = between(first, last, now);
     String why =
         between
-            .map(other -> ", which was the result of %s.".formatted(words(other)))
-            .orElse(". Only %s is consistent with the other results.".formatted(Brief.of(right)));
+            .map(other -> ", which it had also answered to %s".formatted(words(other)))
+            .orElse("; %s would be consistent with the other results".formatted(Brief.of(right)));
     List<Integer> marks =
         Stream.concat(Stream.of(first, last), between.flatMap(ServiceChecks::firstAnswer).stream())
             .map(Reply::id)
@@ -308,7 +307,7 @@ public final class ServiceChecks extends AnswerChecks {
     return Optional.of(
         finding
             .saying(
-                "%s answered %s differently when it was retried: first %s, then %s%s"
+                "%s answered %s differently when its request arrived again: first %s, then %s%s."
                     .formatted(name(last.from()), words(one), Brief.of(right), Brief.of(told), why),
                 List.of(
                     new Step(
@@ -317,9 +316,8 @@ public final class ServiceChecks extends AnswerChecks {
                             .formatted(name(last.from()), Brief.of(right), words(one))),
                     new Step(
                         last.id(),
-                        "%s got a retry, and returned %s%s"
-                            .formatted(
-                                name(last.from()), Brief.of(told), why.replaceFirst("\\.$", "")))))
+                        "%s got the request again, and returned %s%s"
+                            .formatted(name(last.from()), Brief.of(told), why))))
             .at(one.result().id(), last.from())
             .because(Cause.REPEATED_READ.id())
             .shownBy(proof, last.at())
@@ -365,9 +363,11 @@ public final class ServiceChecks extends AnswerChecks {
 
   private Finding madeUp(Finding finding, ClientOperation one) {
     Reply refusal = ground(one);
-    String instead =
-        refusal == null ? "no reply had arrived" : name(refusal.from()) + " rejected it";
     Send last = one.sends().isEmpty() ? null : one.sends().get(one.sends().size() - 1);
+    String instead =
+        refusal != null
+            ? name(refusal.from()) + " rejected it"
+            : last == null ? "no request was sent for it" : "no reply to its request had arrived";
     return finding
         .saying("%s completed although %s. Then %s".formatted(words(one), instead, finding.text()))
         .at(finding.at(), one.call().peer())

@@ -3,28 +3,18 @@ package paxoslab.history;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.history.HistoryVerdict.Outcome;
-import paxoslab.history.Model.State;
 import paxoslab.trace.VirtualTime;
-import paxoslab.wire.Value;
 
 /**
  * Explains why an answer fits nowhere, in a sentence whose every word can be checked in the
  * history.
  */
 final class WrongAnswer {
-  /** So many right answers are named. */
-  private static final int MOST_NAMED = 3;
-
-  /** Each operation that may be left out costs a search of the whole history. */
-  private static final int MOST_DEPENDENCIES = 500;
-
   private final Call misfit;
   private final List<Call> calls;
   private final List<Call> others;
@@ -33,7 +23,7 @@ final class WrongAnswer {
   /** True if the model knows from an answer which writes it shows; else a search has to tell. */
   private final boolean shows;
 
-  private final Set<Value> right;
+  private final RightAnswers right;
 
   /** The times that the sentence names. */
   private final Set<Long> times = new HashSet<>();
@@ -53,7 +43,7 @@ final class WrongAnswer {
     this.others = proof.stream().filter(call -> !call.equals(misfit)).toList();
     this.limits = limits;
     this.shows = misfit.model().unseen() != null;
-    this.right = shows ? Set.of() : rightAnswers();
+    this.right = new RightAnswers(misfit, calls, limits);
   }
 
   /** Its times are in milliseconds, unless two of them would then be the same. */
@@ -93,7 +83,7 @@ final class WrongAnswer {
             .or(this::outOfOrder);
     return shows
         ? why.orElse("no order of the other operations gives that value")
-        : onOneMachine() + why.map(": "::concat).orElse("");
+        : right.onOneMachine() + why.map(": "::concat).orElse("");
   }
 
   private boolean isOnItsKey(Call call) {
@@ -108,11 +98,11 @@ final class WrongAnswer {
         // write.
         .filter(write -> shows || !fitsWithoutResult(write))
         .max(Call.BY_COMPLETION)
-        .map(write -> acknowledged(write) + fromIt(write) + witness(write));
+        .map(write -> completed(write) + fromIt(write) + witness(write));
   }
 
   private boolean fitsWithoutResult(Call other) {
-    return fits(until(misfit, with(other, other.operation().unheard())));
+    return fits(until(misfit, Call.with(calls, other, other.operation().unheard())));
   }
 
   private boolean isShown(Call write) {
@@ -125,11 +115,9 @@ final class WrongAnswer {
     return hidden ? " and is missing from that result" : "";
   }
 
-  private String acknowledged(Call write) {
+  private String completed(Call write) {
     Operation operation = write.operation();
-    return OperationText.call(operation)
-        + " had been acknowledged at "
-        + time(operation.completed());
+    return OperationText.call(operation) + " had completed at " + time(operation.completed());
   }
 
   private String witness(Call write) {
@@ -170,8 +158,8 @@ final class WrongAnswer {
 
   /** Another operation got an answer that contradicts this one. */
   private Optional<String> answeredBefore() {
-    return others.stream()
-        .filter(Call::isAnswered)
+    List<Call> answered = others.stream().filter(Call::isAnswered).toList();
+    return answered.stream()
         .filter(other -> shows || fitsWithoutResult(other))
         .max(Call.BY_COMPLETION)
         .map(
@@ -179,7 +167,8 @@ final class WrongAnswer {
                 had(last)
                     + (last.precedes(misfit)
                         ? ""
-                        : ", and no order of the operations gives both results"));
+                        : ", and no order of the operations gives "
+                            + (answered.size() == 1 ? "both results" : "all their results")));
   }
 
   /** The answer would be right if a write had taken effect once more. */
@@ -195,7 +184,7 @@ final class WrongAnswer {
                   count == 1
                       ? "once, by c" + write.operation().client()
                       : count + " times, first by c" + write.operation().client();
-              return OperationText.call(write.operation()) + " was called only " + once;
+              return OperationText.call(write.operation()) + " had been called only " + once;
             });
   }
 
@@ -216,7 +205,7 @@ final class WrongAnswer {
       for (Call second : writes(others).toList()) {
         if (first.precedes(second)) {
           return Optional.of(
-              acknowledged(first)
+              completed(first)
                   + ", before "
                   + OperationText.call(second.operation())
                   + " was called at "
@@ -279,94 +268,8 @@ final class WrongAnswer {
     return most;
   }
 
-  /** The answers that would have been right, for a model that can't say what a wrong one shows. */
-  private Set<Value> rightAnswers() {
-    Operation asked = misfit.operation().unheard();
-    Set<Value> found = new LinkedHashSet<>();
-    Value next = rightAnswer(asked, found);
-    while (next != null && found.add(next) && found.size() <= MOST_NAMED) {
-      next = rightAnswer(asked, found);
-    }
-    return found;
-  }
-
-  /**
-   * The operations on which the right results depend. Without any of the others, those results are
-   * still right and the wrong one is still wrong. Empty if no right result is known.
-   */
-  Optional<List<Call>> dependencies() {
-    List<Call> kept = new ArrayList<>(known());
-    if (right.isEmpty() || kept.size() > MOST_DEPENDENCIES) {
-      return Optional.empty();
-    }
-    kept.add(misfit);
-    // Latest first: a write can go only after the reads that saw it.
-    for (boolean shrunk = true; shrunk; ) {
-      shrunk = false;
-      for (Call call : kept.stream().sorted(Call.BY_COMPLETION.reversed()).toList()) {
-        List<Call> fewer = kept.stream().filter(other -> !other.equals(call)).toList();
-        // The write of a stale value stays: without it, nobody would have written that value.
-        boolean stays =
-            call.equals(misfit)
-                || call.operation().arguments().stream()
-                    .anyMatch(value -> value.equals(misfit.operation().answer()));
-        if (!stays && hasSameResults(fewer)) {
-          shrunk = kept.remove(call);
-        }
-      }
-    }
-    return Optional.of(kept.stream().sorted(Comparator.comparing(Call::index)).toList());
-  }
-
-  private boolean hasSameResults(List<Call> some) {
-    return new LinearizationSearch(until(misfit, some), limits).run() == Outcome.NOT_LINEARIZABLE
-        && right.stream()
-            .allMatch(
-                result ->
-                    fits(until(misfit, with(some, misfit, misfit.operation().answered(result)))));
-  }
-
   List<String> expected() {
-    return right.stream().limit(MOST_NAMED).map(OperationText::value).toList();
-  }
-
-  private String onOneMachine() {
-    String named = String.join(" or ", expected());
-    return right.isEmpty()
-        ? "no order of the operations gives that result"
-        : "a single server would return "
-            + named
-            + (right.size() > MOST_NAMED ? ", for example" : "");
-  }
-
-  /** A right answer besides those that are known, or null. */
-  private @Nullable Value rightAnswer(Operation asked, Set<Value> known) {
-    LinearizationProblem puzzle = until(misfit, with(misfit, asked));
-    Model model = () -> new Asked(misfit.model().initial(), asked, known);
-    LinearizationSearch search =
-        new LinearizationSearch(
-            new LinearizationProblem(model, puzzle.required(), puzzle.optional(), List.of()),
-            limits);
-    State state = misfit.model().initial();
-    if (search.run() == Outcome.LINEARIZABLE) {
-      for (Call call : search.order) {
-        if (call.equals(misfit) || state == null) {
-          return state == null ? null : state.answer(asked);
-        }
-        state = state.after(call.operation());
-      }
-    }
-    return null;
-  }
-
-  /** A state in which one operation gets none of the answers that are known. */
-  private record Asked(State state, Operation asked, Set<Value> known) implements State {
-    @Override
-    public @Nullable State after(Operation operation) {
-      Value answer = operation.equals(asked) ? state.answer(asked) : null;
-      State next = answer != null && known.contains(answer) ? null : state.after(operation);
-      return next == null ? null : new Asked(next, asked, known);
-    }
+    return right.expected();
   }
 
   private static LinearizationProblem until(Call last, List<Call> calls) {
@@ -377,25 +280,12 @@ final class WrongAnswer {
     return calls.stream().filter(call -> !call.equals(one)).toList();
   }
 
-  private List<Call> with(Call one, Operation instead) {
-    return with(calls, one, instead);
-  }
-
-  private static List<Call> with(List<Call> calls, Call one, Operation instead) {
-    Call other = new Call(one.index(), instead, one.model());
-    return calls.stream().map(call -> call.equals(one) ? other : call).toList();
-  }
-
   private boolean fits(LinearizationProblem puzzle) {
     return new LinearizationSearch(puzzle, limits).run() == Outcome.LINEARIZABLE;
   }
 
-  /** The operations that had been invoked when the answer came. */
   private List<Call> known() {
-    return calls.stream()
-        .filter(call -> !call.equals(misfit))
-        .filter(call -> call.operation().begin() <= misfit.operation().end())
-        .toList();
+    return misfit.knownAmong(calls);
   }
 
   private static Stream<Call> writes(List<Call> calls) {

@@ -5,8 +5,7 @@
  * <p>A {@link paxoslab.history.History} holds operations, each with the times of its call and its
  * answer. {@link paxoslab.history.Linearizability} looks for an order that explains all answers,
  * and shows why if there is none. {@link paxoslab.history.AnswerChecks} does so for a run, and
- * finds operations that took effect more than once. The file format is {@code
- * docs/formats/history.md}.
+ * finds repeats that would explain a result. The file format is {@code docs/formats/history.md}.
  *
  * <p>Imports {@code rules}, {@code trace}, {@code wire}.
  *

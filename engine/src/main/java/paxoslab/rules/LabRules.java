@@ -13,9 +13,13 @@ import java.util.stream.Stream;
  */
 public final class LabRules {
   public static final RuleEntry ONCE =
-      rule(HARD, "", "once", "An operation takes effect at most once")
-          .says("An operation takes effect at most once, however often its request arrives.")
-          .asks("How can a server know that an operation has already taken effect?");
+      rule(HARD, "", "once", "An operation takes effect exactly once")
+          .says(
+              "Results show each completed operation's effect exactly once, however often its"
+                  + " request arrives.")
+          .asks(
+              "What does a server do with this operation when its request first arrives, and what"
+                  + " when it arrives again?");
 
   public static final RuleEntry LINEARIZABLE =
       rule(HARD, "", "linearizable", "The service is linearizable")

@@ -17,13 +17,13 @@ public final class StoreRules {
               "How does {p} know that its operation took effect? What does it do after a RETRY, and"
                   + " what if nobody replies?");
   public static final RuleEntry KV_ONCE =
-      rule(HARD, HANDOUT, "kv-once", "An operation takes effect at most once")
+      rule(HARD, HANDOUT, "kv-once", "An operation takes effect exactly once")
           .says(
-              "An operation takes effect at most once, however often it is retried, at any"
-                  + " server.")
+              "Results show each completed operation's effect exactly once, however often it is"
+                  + " retried, at any server.")
           .asks(
-              "Which servers agreed on this operation, and in which instances? How could they have"
-                  + " recognised that it was the same one?");
+              "Which instances chose this operation, and what did the server do with each of these"
+                  + " decisions?");
   public static final RuleEntry KV_LINEARIZABLE =
       rule(HARD, HANDOUT, "kv-linearizable", "The store is linearizable")
           .says(

@@ -94,8 +94,7 @@ class LinearizabilityTest {
     assertThat(failure.subHistory()).containsExactly(lost, get);
     assertThat(failure.minimal()).isTrue();
     assertThat(failure.text())
-        .isEqualTo(
-            "get(x) returned \"ac\" at 7 s, but append(x, \"b\") had been acknowledged at 2.5 s.");
+        .isEqualTo("get(x) returned \"ac\" at 7 s, but append(x, \"b\") had completed at 2.5 s.");
   }
 
   @Test
@@ -109,8 +108,7 @@ class LinearizabilityTest {
             get(1, "x", much, 6_000_000, 7_000_000));
 
     assertThat(failure.text())
-        .endsWith(
-            "append(x, \"b\") had been acknowledged at 2.5 s and is missing from that result.");
+        .endsWith("append(x, \"b\") had completed at 2.5 s and is missing from that result.");
   }
 
   @Test
@@ -124,7 +122,7 @@ class LinearizabilityTest {
 
     assertThat(failure.text())
         .isEqualTo(
-            "get(x) returned \"a\" at 4.2 s, but append(x, \"b\") had been acknowledged at 3.9 s,"
+            "get(x) returned \"a\" at 4.2 s, but append(x, \"b\") had completed at 3.9 s,"
                 + " and c2 had read \"ab\" at 4 s.");
   }
 
@@ -133,11 +131,10 @@ class LinearizabilityTest {
     Operation put = put(1, "x", "b", 1_000_000, 3_987_970);
 
     assertThat(failure(put, get(2, "x", "", 4_000_000, 7_195_977)).text())
-        .isEqualTo(
-            "get(x) returned \"\" at 7.196 s, but put(x, \"b\") had been acknowledged at 3.988 s.");
+        .isEqualTo("get(x) returned \"\" at 7.196 s, but put(x, \"b\") had completed at 3.988 s.");
     assertThat(failure(put, get(2, "x", "", 3_987_980, 3_988_010)).text())
         .isEqualTo(
-            "get(x) returned \"\" at 3.98801 s, but put(x, \"b\") had been acknowledged at"
+            "get(x) returned \"\" at 3.98801 s, but put(x, \"b\") had completed at"
                 + " 3.98797 s.");
   }
 
@@ -148,8 +145,7 @@ class LinearizabilityTest {
 
     assertThat(failure.subHistory()).hasSize(3);
     assertThat(failure.text())
-        .isEqualTo(
-            "get(x) returned \"a\" at 2 s, but put(x, \"b\") had been acknowledged at 0.000003 s.");
+        .isEqualTo("get(x) returned \"a\" at 2 s, but put(x, \"b\") had completed at 0.000003 s.");
   }
 
   @Test
@@ -163,7 +159,7 @@ class LinearizabilityTest {
     assertThat(failure.text())
         .isEqualTo(
             "get(x) returned \"abb\" at 5 s,"
-                + " but append(x, \"b\") was called only once, by c2.");
+                + " but append(x, \"b\") had been called only once, by c2.");
   }
 
   @Test
@@ -171,7 +167,7 @@ class LinearizabilityTest {
     NotLinearizable failure =
         failure(append(1, "x", "b", 0, PENDING), get(2, "x", "bb", 1, 1_000_000));
 
-    assertThat(failure.text()).endsWith("but append(x, \"b\") was called only once, by c1.");
+    assertThat(failure.text()).endsWith("but append(x, \"b\") had been called only once, by c1.");
   }
 
   @Test
@@ -241,7 +237,7 @@ class LinearizabilityTest {
 
     assertThat(failure.text())
         .isEqualTo(
-            "get(x) returned \"ba\" at 5 s, but append(x, \"a\") had been acknowledged at 1 s,"
+            "get(x) returned \"ba\" at 5 s, but append(x, \"a\") had completed at 1 s,"
                 + " before append(x, \"b\") was called at 2 s.");
   }
 
@@ -263,8 +259,7 @@ class LinearizabilityTest {
     NotLinearizable failure = failure(put(1, "x", "a", 0, 1), get(2, "x", "", 2, 3_000_000));
 
     assertThat(failure.text())
-        .isEqualTo(
-            "get(x) returned \"\" at 3 s, but put(x, \"a\") had been acknowledged at 0.000001 s.");
+        .isEqualTo("get(x) returned \"\" at 3 s, but put(x, \"a\") had completed at 0.000001 s.");
   }
 
   @Test

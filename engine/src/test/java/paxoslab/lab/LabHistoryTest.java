@@ -82,8 +82,8 @@ class LabHistoryTest {
   void lostOperationIsNamedWithWhatTheAnswerWouldBe() throws IOException {
     assertThat(findings(read(add(1, 5, 5, 1, 2), add(1, 2, 7, 3, 4), add(2, 1, 6, 5, 6))))
         .containsExactly(
-            "add(1) returned 6 at 0.000006 s, but a single server would return 8: add(2) had been"
-                + " acknowledged at 0.000004 s.");
+            "add(1) returned 6 at 0.000006 s, but a single server would return 8: add(2) had"
+                + " completed at 0.000004 s.");
   }
 
   @Test
@@ -92,7 +92,7 @@ class LabHistoryTest {
         .singleElement()
         .asString()
         .contains("got 5")
-        .doesNotContain("acknowledged");
+        .doesNotContain("completed");
   }
 
   @Test

@@ -181,17 +181,15 @@ public final class StoreChecks extends AnswerChecks {
 
   /** The instances in which it was chosen, if they are several: one explains nothing. */
   @Override
-  protected Ending ending(ClientOperation again, List<TraceEvent> evidence) {
+  protected String handling(ClientOperation again, List<TraceEvent> evidence) {
     List<Result> instances = instancesOf(again);
     evidence.addAll(instances);
     List<String> numbers = instances.stream().map(i -> String.valueOf(i.seq())).toList();
     int last = numbers.size() - 1;
     return last < 1
-        ? Ending.NONE
-        : new Ending(
-            "it was chosen in instances %s and %s"
-                .formatted(String.join(", ", numbers.subList(0, last)), numbers.get(last)),
-            true);
+        ? ""
+        : "; it was chosen in instances %s and %s"
+            .formatted(String.join(", ", numbers.subList(0, last)), numbers.get(last));
   }
 
   /** The call by which the server of a get was done with the second instance. */

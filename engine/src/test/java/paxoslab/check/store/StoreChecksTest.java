@@ -69,7 +69,7 @@ class StoreChecksTest {
             finding -> {
               assertThat(finding.text())
                   .endsWith(
-                      "c0 sent append(k, \"(a)\") 2 times, and it was chosen in instances 3 and"
+                      "c0 sent append(k, \"(a)\") 2 times; it was chosen in instances 3 and"
                           + " 7.");
               assertThat(finding.evidence()).contains(third, seventh);
             });
@@ -97,8 +97,8 @@ class StoreChecksTest {
               assertThat(finding.text())
                   .isEqualTo(
                       "Results are as if c0's append(k, \"(a)\") took effect more than once: c1's get(k) returned"
-                          + " \"new(a)\". c0 sent append(k, \"(a)\") once, the network delivered it"
-                          + " 2 times, and it was chosen in instances 0 and 2. Before that get,"
+                          + " \"new(a)\". c0 sent append(k, \"(a)\") once, and the network delivered it"
+                          + " 2 times; it was chosen in instances 0 and 2. Before that get,"
                           + " c0's put(k, \"new\") had completed.");
               assertThat(finding.evidence()).contains(first, second);
             });
@@ -268,7 +268,7 @@ class StoreChecksTest {
               assertThat(finding.evidence()).contains(0, 1, reply, got);
               assertThat(finding.text())
                   .startsWith("get(k) returned \"\"")
-                  .contains("put(k, \"new\") had been acknowledged");
+                  .contains("put(k, \"new\") had completed");
             });
   }
 

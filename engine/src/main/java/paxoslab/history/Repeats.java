@@ -1,0 +1,192 @@
+package paxoslab.history;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import paxoslab.rules.Cause;
+import paxoslab.rules.RuleEntry;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Finding.Step;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Brief;
+import paxoslab.wire.Value;
+
+/**
+ * Explains a wrong result that would be right if an operation had taken effect again. Results never
+ * prove that it did: a lost or misapplied write may give the same ones. So the report says "as if".
+ */
+final class Repeats {
+  /** How often one operation may take effect besides. */
+  private static final int MOST_REPEATS = 20;
+
+  private final AnswerChecks checks;
+  private final RuleEntry once;
+  private final ClientOperation misfit;
+
+  /**
+   * Prepares to explain the result of one operation.
+   *
+   * @param once the rule that an operation takes effect once
+   */
+  Repeats(AnswerChecks checks, RuleEntry once, ClientOperation misfit) {
+    this.checks = checks;
+    this.once = once;
+    this.misfit = misfit;
+  }
+
+  /** The operation whose further effects, alone or with those of others, explain the result. */
+  Optional<Finding> find() {
+    Map<ClientOperation, Integer> again = new LinkedHashMap<>(checks.mayRepeat(misfit));
+    String returned = "returned " + Brief.of(misfit.result().value());
+    for (Map.Entry<ClientOperation, Integer> one : again.entrySet()) {
+      if (fits(Map.ofEntries(one))) {
+        return Optional.of(of(one.getKey(), returned));
+      }
+    }
+    if (again.size() < 2 || !fits(again)) {
+      return Optional.empty();
+    }
+    for (ClientOperation one : List.copyOf(again.keySet())) {
+      int times = Objects.requireNonNull(again.remove(one));
+      if (!fits(again)) {
+        again.put(one, times);
+      }
+    }
+    return Optional.of(of(again.keySet().iterator().next(), returned));
+  }
+
+  /** True if all results so far are right, provided that some operations took effect again. */
+  private boolean fits(Map<ClientOperation, Integer> again) {
+    List<Operation> history = new ArrayList<>(checks.until(misfit));
+    int nobody = checks.header.nodes().size();
+    for (Map.Entry<ClientOperation, Integer> one : again.entrySet()) {
+      Operation first = checks.operation(one.getKey(), misfit.result().id());
+      for (int i = 0; i < Math.min(one.getValue(), MOST_REPEATS); i++) {
+        history.add(first.again(nobody++));
+      }
+    }
+    return checks.fits(history);
+  }
+
+  /**
+   * The finding about one such operation.
+   *
+   * @param shows how the result shows it
+   */
+  Finding of(ClientOperation again, String shows) {
+    List<Send> sends = again.repeated();
+    List<TraceEvent> evidence = new ArrayList<>(sends);
+    evidence.add(again.call());
+    String renumbered = renumbered(sends);
+    String sent = sent(again, renumbered) + checks.handling(again, evidence);
+
+    // With several numbers it is the client that makes many operations of one.
+    Send line = renumbered.isEmpty() ? null : sends.get(sends.size() - 1);
+    TraceEvent applied = line == null ? checks.appliedAgain(again, misfit) : null;
+    if (applied != null) {
+      evidence.add(applied);
+    }
+
+    String or = orLost();
+    String repeat = "as if %s took effect more than once%s".formatted(checks.words(again), or);
+    String retried = checks.name(again.call().peer()) + " retried an operation with a new id";
+    String head = line == null ? "Results are " + repeat : retried + ", and results are " + repeat;
+    String text =
+        "%s: %s %s. %s."
+            .formatted(head, misfit == again ? "it" : checks.words(misfit), shows, sent);
+    List<Step> steps =
+        List.of(
+            new Step((line == null ? again.call() : line).id(), sent),
+            new Step(misfit.result().id(), checks.words(misfit) + " " + shows));
+    Finding told = checks.finding(once, misfit, line, text, evidence).saying(text, steps);
+    String brief =
+        "Results are as if an operation " + (or.isEmpty() ? "" : "was lost or ") + "ran twice";
+    Finding finding = line == null ? told.headed(head, brief) : told.headed(retried);
+    return (applied == null ? finding : finding.shownBy(finding.evidence(), applied.at()))
+        .because(line == null ? null : Cause.RENUMBERED.id())
+        .marking(
+            Stream.concat(
+                    checks.marked(again, evidence, misfit).stream(),
+                    Stream.of(line, misfit.result()))
+                .filter(Objects::nonNull)
+                .map(TraceEvent::id)
+                .distinct()
+                .sorted()
+                .toList());
+  }
+
+  private String sent(ClientOperation again, String renumbered) {
+    List<Send> sends = again.repeated();
+    int arrivals = again.arrivals(sends);
+    return "%s sent %s %s%s%s"
+        .formatted(
+            checks.name(again.call().peer()),
+            checks.call(again),
+            sends.size() == 1 ? "once" : sends.size() + " times",
+            renumbered,
+            arrivals > sends.size()
+                ? ", and the network delivered it %d times".formatted(arrivals)
+                : "");
+  }
+
+  /**
+   * Tells that a client gave its operation a new number from one request to the next: then no
+   * server can know that it is the same one.
+   */
+  private static String renumbered(List<Send> sends) {
+    for (String number : ClientOperation.NUMBERS) {
+      long different =
+          sends.stream().flatMap(send -> ClientOperation.numbers(send, number)).distinct().count();
+      if (different > 1) {
+        return " with %d different %ss".formatted(different, number);
+      }
+    }
+    return "";
+  }
+
+  private String orLost() {
+    History history = new History(checks.model, checks.until(misfit));
+    return LostWrite.before(checks.operation(misfit), history, checks::fits)
+        .map(lost -> ", or c%d's %s was lost".formatted(lost.client(), OperationText.brief(lost)))
+        .orElse("");
+  }
+
+  /** Adds the operation that the repeat contradicts: without it, the result would be right. */
+  Finding withContradicted(Finding repeated, List<ClientOperation> proof) {
+    List<ClientOperation> others = proof.stream().filter(one -> one != misfit).toList();
+    ClientOperation other =
+        others.isEmpty() || others.size() > 2
+            ? null
+            : others.stream()
+                .filter(one -> one.isCompleteBy(misfit.call().id()))
+                .max(Comparator.comparingInt(one -> one.result().id()))
+                .orElse(null);
+    if (other == null
+        || repeated.steps().stream().anyMatch(step -> step.event() == other.call().id())
+        || repeated.marks().contains(other.call().id())) {
+      return repeated;
+    }
+    Value result = other.result().value();
+    String did =
+        checks.words(other)
+            + (result == null ? " had completed" : " had returned " + Brief.of(result));
+    List<Integer> evidence =
+        Stream.concat(
+                repeated.evidence().stream(),
+                Stream.of(other.call().id(), other.result().id(), misfit.call().id()))
+            .distinct()
+            .sorted()
+            .toList();
+    return repeated
+        .extended(
+            "%s Before that %s, %s.".formatted(repeated.text(), misfit.call().op(), did),
+            new Step(other.result().id(), did))
+        .shownBy(evidence, repeated.where());
+  }
+}
