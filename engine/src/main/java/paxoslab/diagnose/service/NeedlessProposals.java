@@ -57,8 +57,8 @@ public final class NeedlessProposals {
       return Optional.of(diagnosis(run.idle, header, text));
     } else if (run.doubled.size() > 1 && 2 * run.doubled.size() >= run.starts) {
       String text =
-          "%s proposed operations in a new instance, %d time%s in all, while the previous instance"
-              + " was still undecided";
+          "%s proposed a value again in a new instance %d time%s, before any server knew the"
+              + " decision of the previous attempt";
       return Optional.of(diagnosis(run.doubled, header, text));
     }
     return Optional.empty();

@@ -87,7 +87,7 @@ final class ProposedOperation {
         .filter(operation::isOld)
         .map(
             other -> {
-              String text = "%s has not proposed the operation again since instance %d chose %s%s";
+              String text = "%s last proposed the operation in instance %d, which chose %s%s";
               return because(
                   Cause.OPERATION_LOST,
                   text.formatted(operation.name(server), seq, winner(other), forgotten(seq)),

@@ -79,7 +79,7 @@ public final class RefusedOperation {
             .distinct()
             .flatMap(any -> StalledOperation.callOf(events, any).stream())
             .map(open -> new RefusedOperation(open, events, header))
-            .filter(operation -> operation.count > 1)
+            .filter(operation -> operation.isStillRefused(events.get(events.size() - 1).t()))
             .toList();
     List<String> tied =
         stuck.stream()
@@ -91,6 +91,12 @@ public final class RefusedOperation {
         .filter(one -> !tied.isEmpty() || !one.isIgnored())
         .findFirst()
         .map(one -> one.diagnosis(tied));
+  }
+
+  /** Rejections that ended in the first half of the wait don't explain it. */
+  private boolean isStillRefused(long now) {
+    return count > 1
+        && refusals.values().stream().anyMatch(it -> it.t() - call.t() >= now - it.t());
   }
 
   /** True if a server keeps the client waiting. The others may then be right to reject it. */

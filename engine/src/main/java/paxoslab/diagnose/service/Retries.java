@@ -44,10 +44,11 @@ record Retries(int times, boolean atOnce, Reply last) {
   /**
    * Such as {@code has answered RETRY 7 times, without waiting}.
    *
-   * @param when from when on, such as {@code " since then"}; or empty
+   * @param which which ones, such as {@code " to later requests"}; or empty
    */
-  String words(String when) {
+  String words(String which) {
     return "has replied RETRY %s%s%s"
-        .formatted(times == 1 ? "once" : times + " times", when, atOnce ? ", without waiting" : "");
+        .formatted(
+            times == 1 ? "once" : times + " times", which, atOnce ? ", without waiting" : "");
   }
 }

@@ -2,16 +2,12 @@ package paxoslab.diagnose.service;
 
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.api.ChooseArgs;
 import paxoslab.api.Fate;
 import paxoslab.check.store.OperationMatcher;
 import paxoslab.diagnose.Diagnosis;
@@ -26,7 +22,6 @@ import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.VirtualTime;
-import paxoslab.wire.Messages;
 
 /**
  * Why an operation of a store's client is not complete, as far as the run proves it: the servers
@@ -43,11 +38,13 @@ public final class StalledOperation {
   final int servers;
   final Reachability network;
   private final Header header;
+  private final Decisions decisions;
 
   private StalledOperation(
       List<TraceEvent> events, Call call, Header header, Reachability network) {
     this.events = events;
     this.run = new RunIndex(events);
+    this.decisions = new Decisions(events, run);
     this.call = call;
     this.client = call.peer();
     this.servers = header.peers();
@@ -145,11 +142,11 @@ public final class StalledOperation {
     if (again.isPresent()) {
       return again;
     }
-    return Optional.ofNullable(minAbove(server, start.seq()))
+    return Optional.ofNullable(decisions.minAbove(server, start.seq()))
         .filter(this::isOld)
         .map(
             passed -> {
-              Call done = doneTooEarly(start);
+              Call done = decisions.doneTooEarly(start);
               return done == null
                   ? waits(name(server), start, passed)
                   : gaveUp(name(server), start, done);
@@ -181,12 +178,15 @@ public final class StalledOperation {
     return TraceIndex.all(events, type).filter(event -> event.id() > call.id());
   }
 
+  /** The arrivals of this operation's requests, without late copies of earlier ones. */
+  Stream<Deliver> arrivals(int server) {
+    return sinceTheCall(Deliver.class)
+        .filter(it -> it.from() == client && it.to() == server && it.send() > call.id());
+  }
+
   /** The reason that one server shows, if it does. */
   Optional<Diagnosis> diagnosis(int server, String only) {
-    Optional<Deliver> request =
-        sinceTheCall(Deliver.class)
-            .filter(deliver -> deliver.from() == client && deliver.to() == server)
-            .findFirst();
+    Optional<Deliver> request = arrivals(server).findFirst();
     if (request.isEmpty() || !isOld(request.get())) {
       return Optional.empty();
     }
@@ -200,11 +200,11 @@ public final class StalledOperation {
           .or(() -> new RetryWithoutProposal(this, request.get()).diagnosis(who))
           .or(() -> diagnosis(Cause.SERVER_IDLE, idle, server, request.get()));
     }
-    Call done = doneTooEarly(start);
+    Call done = decisions.doneTooEarly(start);
     if (done != null) {
       return Optional.of(gaveUp(who, start, done));
     }
-    int missed = missedBefore(start);
+    int missed = decisions.missedBefore(start);
     if (missed >= 0) {
       String text =
           "%s has started instance %d, but has neither started instance %d nor heard its decision";
@@ -225,44 +225,43 @@ public final class StalledOperation {
     if (proposed.isPresent()) {
       return proposed;
     }
-    Result gone = first(Fate.FORGOTTEN, start.seq(), result -> result.peer() == server);
-    Result passed = own == null || gone != null ? null : minAbove(server, start.seq());
+    return byFate(who, request.get(), start, own != null);
+  }
+
+  /**
+   * What became of an instance that the server started.
+   *
+   * @param isOwn true if it proposed the operation there; else it is the server's last instance
+   */
+  private Optional<Diagnosis> byFate(String who, Deliver request, Call start, boolean isOwn) {
+    int server = request.to();
+    Result gone = decisions.first(Fate.FORGOTTEN, start.seq(), result -> result.peer() == server);
+    Result passed = !isOwn || gone != null ? null : decisions.minAbove(server, start.seq());
     if (passed != null && isOld(passed)) {
       return Optional.of(waits(who, start, passed));
     }
-    Result known = first(Fate.CHOSEN, start.seq(), result -> result.peer() == server);
-    Result elsewhere = first(Fate.CHOSEN, start.seq(), result -> true);
-    if (start.id() < request.get().id() && (gone != null || known != null)) {
+    Result known = decisions.first(Fate.CHOSEN, start.seq(), result -> result.peer() == server);
+    Result elsewhere = decisions.first(Fate.CHOSEN, start.seq(), result -> true);
+    boolean wentOn = start(server, started -> started.id() > start.id()) != null;
+    if (!wentOn && start.id() < request.id() && (gone != null || known != null)) {
       String text = "%s received the request at %s and has started no instance since";
       return diagnosis(
-          Cause.SERVER_IDLE,
-          text.formatted(who, VirtualTime.of(request.get().t())),
-          server,
-          request.get());
+          Cause.SERVER_IDLE, text.formatted(who, VirtualTime.of(request.t())), server, request);
     }
-    String last = "instance %d, the last one that it started,".formatted(start.seq());
-    boolean wentOn = start(server, started -> started.id() > start.id()) != null;
+    String which = wentOn ? "in which it proposed the operation" : "the last one that it started";
+    String last = "instance %d, %s,".formatted(start.seq(), which);
     if (gone != null && wentOn) {
       return Optional.of(waits(who, start, gone));
     } else if (gone != null) {
-      String text = "%s has reported %s as FORGOTTEN since %s and has started no other instance";
-      return diagnosis(
-          Cause.SERVER_FORGOT,
-          text.formatted(who, last, VirtualTime.of(gone.t())),
-          server,
-          start,
-          gone);
+      String text = "%s has reported %s as FORGOTTEN since %s";
+      text = text.formatted(who, last, VirtualTime.of(gone.t()));
+      return diagnosis(Cause.SERVER_FORGOT, text, server, start, gone);
     } else if (known != null) {
-      if (wentOn) {
-        return Optional.empty();
-      }
-      String text = "%s learned the decision of %s at %s and has started no other instance since";
-      return diagnosis(
-          Cause.SERVER_STOPPED,
-          text.formatted(who, last, VirtualTime.of(known.t())),
-          server,
-          start,
-          known);
+      String text = "%s has known the decision of %s since %s";
+      text = text.formatted(who, last, VirtualTime.of(known.t()));
+      return wentOn
+          ? Optional.empty()
+          : diagnosis(Cause.SERVER_STOPPED, text, server, start, known);
     } else if (elsewhere != null) {
       String text = "%s hasn't learned the decision of %s although another server knew it at %s";
       text = text.formatted(who, last, VirtualTime.of(elsewhere.t()));
@@ -303,79 +302,6 @@ public final class StalledOperation {
   /** The parts of the client's request that a server's own record of it will hold as well. */
   private List<Object> operation(Deliver request) {
     return run.request(request).map(send -> OperationMatcher.parts(send.msg())).orElse(List.of());
-  }
-
-  /** The server's first call of done for an instance whose decision its peer didn't know yet. */
-  private @Nullable Call doneTooEarly(Call start) {
-    long learned =
-        events.stream()
-            .filter(event -> learnedAt(event, start.peer()) == start.seq())
-            .mapToLong(TraceEvent::t)
-            .min()
-            .orElse(Long.MAX_VALUE);
-    return TraceIndex.all(events, Call.class)
-        .filter(done -> done.peer() == start.peer() && done.op().equals("done"))
-        .filter(done -> done.seq() >= start.seq() && done.t() < learned)
-        .findFirst()
-        .orElse(null);
-  }
-
-  /** The instance whose decision a server's peer hears, or reports, at this event; or NONE. */
-  private int learnedAt(TraceEvent event, int server) {
-    if (event.peer() != server) {
-      return TraceEvent.NONE;
-    } else if (event instanceof Result result && result.isChosen()) {
-      return result.seq();
-    }
-    return event instanceof Deliver told
-        ? run.request(told)
-            .filter(send -> send.msg() instanceof ChooseArgs)
-            .map(send -> Messages.seq(send.msg()))
-            .orElse(TraceEvent.NONE)
-        : TraceEvent.NONE;
-  }
-
-  /**
-   * The first instance that a server can't know although it has started a later one, or -1. It
-   * learns one if it starts it, or is told.
-   */
-  private int missedBefore(Call start) {
-    int server = start.peer();
-    Set<Integer> known = new HashSet<>();
-    int first = start.seq();
-    int min = 0;
-    for (TraceEvent event : events) {
-      known.add(learnedAt(event, server));
-      if (event instanceof Call any && any.op().equals("start") && !any.isStores()) {
-        first = Math.min(first, any.seq());
-        if (any.peer() == server) {
-          known.add(any.seq());
-        }
-      } else if (event instanceof Result r && r.peer() == server && r.op().equals("min")) {
-        min = r.number();
-      }
-    }
-    return IntStream.range(Math.max(min, first), start.seq())
-        .filter(seq -> !known.contains(seq))
-        .findFirst()
-        .orElse(-1);
-  }
-
-  /** The answer by which a server's peer had forgotten an instance. */
-  private @Nullable Result minAbove(int server, int seq) {
-    return TraceIndex.all(events, Result.class)
-        .filter(result -> result.peer() == server && result.op().equals("min"))
-        .filter(result -> result.number() > seq)
-        .findFirst()
-        .orElse(null);
-  }
-
-  private @Nullable Result first(Fate fate, int seq, Predicate<Result> which) {
-    return TraceIndex.all(events, Result.class)
-        .filter(result -> result.fate() == fate && result.seq() == seq)
-        .filter(which)
-        .findFirst()
-        .orElse(null);
   }
 
   /** A diagnosis that these events and the client's call prove; empty if one of them is recent. */

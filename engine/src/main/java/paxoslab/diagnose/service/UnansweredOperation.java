@@ -84,7 +84,7 @@ final class UnansweredOperation {
             retries ->
                 Diagnosis.of(
                     Cause.ANSWERED_RETRY,
-                    text + retries.words(" since then"),
+                    text + retries.words(" to later requests"),
                     server,
                     retries.last().at(),
                     Stream.of(operation.call, since, retries.last())))
@@ -92,9 +92,8 @@ final class UnansweredOperation {
   }
 
   private Optional<Diagnosis> silent(TraceEvent since, String text) {
-    return RunIndex.all(operation.events, Deliver.class)
-        .filter(request -> request.to() == server && request.from() == operation.client)
-        .filter(request -> request.id() > operation.call.id())
+    return operation
+        .arrivals(server)
         .filter(request -> operation.run.answer(request.id()).isEmpty())
         .filter(operation::isOld)
         .findFirst()

@@ -167,6 +167,15 @@ class LabDiagnosisTest {
   }
 
   @Test
+  void rejectionsThatEndedLongAgoDoNotExplainTheWait() {
+    calls(CLIENT, "get", 0);
+    asks(0, false);
+    asks(0, false);
+    sends(0, 30_000_000);
+    assertThat(RefusedOperation.in(events, CLIENT, HEADER)).isEmpty();
+  }
+
+  @Test
   void refusalsOfAnEarlierOperationDoNotCount() {
     calls(CLIENT, "get", 0);
     asks(0, false);

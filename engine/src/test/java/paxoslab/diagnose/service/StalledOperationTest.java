@@ -92,8 +92,7 @@ class StalledOperationTest {
 
     expect(
         Cause.SERVER_FORGOT,
-        "s1 has reported instance 4, the last one that it started, as FORGOTTEN since 1.5 s and has"
-            + " started no other instance");
+        "s1 has reported instance 4, the last one that it started, as FORGOTTEN since 1.5 s");
   }
 
   @Test
@@ -116,8 +115,7 @@ class StalledOperationTest {
     asks(0);
     expect(
         Cause.SERVER_STOPPED,
-        "s1 learned the decision of instance 4, the last one that it started, at 5.2 s and has"
-            + " started no other instance since");
+        "s1 has known the decision of instance 4, the last one that it started, since 5.2 s");
   }
 
   @Test
@@ -193,7 +191,7 @@ class StalledOperationTest {
 
     expect(
         Cause.OPERATION_LOST,
-        "s0 has not proposed the operation again since instance 12 chose c1's append(k, \"b\") #7");
+        "s0 last proposed the operation in instance 12, which chose c1's append(k, \"b\") #7");
 
     start(0, 13, "append k a c0 1");
     assertThat(diagnosis()).as("it is proposed again").isEmpty();
@@ -250,7 +248,7 @@ class StalledOperationTest {
     expect(
         Cause.ANSWERED_RETRY,
         "s0 has known since 20 ms that instance 0 chose the operation, but has replied RETRY 3"
-            + " times since then, without waiting");
+            + " times to later requests, without waiting");
     assertThat(diagnosis())
         .hasValueSatisfying(why -> assertThat(why.where()).isEqualTo("KvServer.java:80"));
   }
