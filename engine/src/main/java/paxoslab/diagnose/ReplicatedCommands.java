@@ -1,15 +1,18 @@
 package paxoslab.diagnose;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 import paxoslab.wire.ValueText;
 
@@ -51,12 +54,41 @@ final class ReplicatedCommands {
 
   /** The body of this request, for display. Clients' strings stay as they are. */
   Value.Struct request(Send request, Value.Struct body) {
-    return onBase && request.from() < servers ? (Value.Struct) decoded(body, false) : body;
+    if (!isEncoded(request)) {
+      return body;
+    }
+    return submitted(body)
+        .map(command -> saying("Submit", command))
+        .orElseGet(() -> (Value.Struct) decoded(body, false));
   }
 
-  /** The body of its reply, in which even a string of one command is the whole log. */
+  /** The body of its reply. If that has the whole log, it only confirms a submitted command. */
   Value.Struct reply(Send request, Value.Struct body) {
-    return onBase && request.from() < servers ? (Value.Struct) decoded(body, true) : body;
+    if (!isEncoded(request)) {
+      return body;
+    }
+    boolean confirms =
+        submitted(Messages.body(request.msg())).isPresent()
+            && texts(body).anyMatch(log -> lastOf(log).matches());
+    return confirms ? saying("Submitted", "committed") : (Value.Struct) decoded(body, true);
+  }
+
+  private boolean isEncoded(Send request) {
+    return onBase && request.from() < servers;
+  }
+
+  /** The command that a server submits: the protocol's own messages have theirs in entries. */
+  private Optional<String> submitted(Value.Struct request) {
+    return texts(request).flatMap(text -> shown(text, false).stream()).findFirst();
+  }
+
+  private static Stream<String> texts(Value.Struct body) {
+    return body.fields().stream()
+        .flatMap(it -> it.value() instanceof Value.Text t ? Stream.of(t.text()) : Stream.empty());
+  }
+
+  private static Value.Struct saying(String type, String words) {
+    return new Value.Struct(type, List.of(new Value.Field("what", new Value.Constant("", words))));
   }
 
   private Value decoded(Value value, boolean isReply) {
@@ -77,16 +109,19 @@ final class ReplicatedCommands {
   }
 
   private Optional<String> shown(String text, boolean isReply) {
-    int lastStart = text.lastIndexOf(';', text.length() - 2) + 1;
-    Matcher last = APPENDED.matcher(text).region(lastStart, text.length());
+    Matcher last = lastOf(text);
     if (last.matches()) {
-      return Optional.of(
-          (lastStart == 0 && !isReply ? "" : "log ending in ") + name(last.group(1)));
+      boolean alone = last.regionStart() == 0 && !isReply;
+      return Optional.of((alone ? "" : "log ending in ") + name(last.group(1)));
     }
     Matcher encoded = ENCODED.matcher(text);
     return encoded.matches()
         ? Optional.of(encoded.group(1) == null ? "ok" : name(encoded.group(1)))
         : Optional.empty();
+  }
+
+  private static Matcher lastOf(String log) {
+    return APPENDED.matcher(log).region(log.lastIndexOf(';', log.length() - 2) + 1, log.length());
   }
 
   private String name(String record) {

@@ -115,8 +115,12 @@ class OnAnyLogTest {
       String story = Explanation.story(new LessonRunner(store, pool).run(first, 1).trace());
 
       assertThat(story)
-          .contains("write c0's get(a)")
-          .doesNotContain("reply: c0's get(a)", "Operation(", " Answer(true, \"\")\"");
+          .contains("submit(c0's get(a))")
+          .doesNotContain(
+              "reply: c0's get(a)",
+              "log ending in c0's get(a)",
+              "Operation(",
+              " Answer(true, \"\")\"");
     }
   }
 
