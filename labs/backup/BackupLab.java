@@ -51,7 +51,7 @@ public final class BackupLab implements Lab {
   public Map<Class<? extends Record>, String> reportWords() {
     return Map.of(
         CopyArgs.class,
-        "state: balance {accounts.balance}, applied opId {done.opId} | state: no accounts",
+        "state (balance {accounts.balance}, applied opId {done.opId}) | state (no accounts)",
         DepositArgs.class,
         "deposit({account}, {amount})",
         CopyReply.class,

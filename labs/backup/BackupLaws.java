@@ -46,16 +46,16 @@ final class BackupLaws {
         .receivesAnswer(
             PingArgs.class,
             (now, ping, answer) ->
-                now.step("{p} learns of view %d", answer.view().number())
-                    .label("knows view %d", answer.view().number())
+                now.step("{p} is told of view %d", answer.view().number())
+                    .label("told of view %d", answer.view().number())
                     .learns(now.node(), answer.view().number()))
         .answers(
             CopyArgs.class,
             (now, copy, answer) -> {
               if (answer.ok()) {
                 String sentence =
-                    "{p} accepted state from %s, the primary of view {new}, but had been told of view {old}.";
-                now.cause("{p} accepts {other}'s state of view %d", copy.view())
+                    "{p} acknowledged %s's state transfer of view {new}, but had been told of view {old}.";
+                now.cause("{p} acknowledges {other}'s state of view %d", copy.view())
                     .label("accepts view %d", copy.view())
                     .at(".view()")
                     .mustNotFall(now.node(), copy.view(), sentence.formatted(now.other()));
@@ -98,7 +98,7 @@ final class BackupLaws {
         (now, view, last) -> {
           String backup = last.view().backup();
           if (!List.of("", last.view().primary(), backup).contains(view.primary())) {
-            List<Moment> proof = new ArrayList<>(List.of(last.step()));
+            List<Moment> proof = new ArrayList<>(List.of(last.announced()));
             Moment ping = heard.get(last.view().primary());
             if (ping != null && ping.follows(last.since())) {
               proof.add(
@@ -111,12 +111,13 @@ final class BackupLaws {
                 .label("promotes the idle %s", view.primary())
                 .at("new View")
                 .breaks(
-                    "%s made %s the primary of view %d, although %s was the backup of the previous view."
+                    "%s made %s the primary of view %d, although %s was the backup of view %d."
                         .formatted(
                             now.node(),
                             view.primary(),
                             view.number(),
-                            backup.isEmpty() ? "nobody" : backup),
+                            backup.isEmpty() ? "nobody" : backup,
+                            last.view().number()),
                     proof);
           }
         });
@@ -139,14 +140,14 @@ final class BackupLaws {
           String primary = last.view().primary();
           if (!ready.contains(List.of(primary, last.view().number()))) {
             now.cause(
-                    "{p} begins view %d before %s has said that it is ready",
+                    "{p} begins view %d before any ping has told it that %s is ready",
                     view.number(), primary)
                 .label("begins view %d too early", view.number())
                 .at("new View")
                 .breaks(
-                    "%s began view %d, although %s had not reported that it was ready for view %d."
+                    "%s began view %d, although no ping had told it that %s was ready for view %d."
                         .formatted(now.node(), view.number(), primary, last.view().number()),
-                    last.step());
+                    last.announced());
           }
         });
   }

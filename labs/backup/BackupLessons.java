@@ -190,7 +190,7 @@ class BackupLessons {
     bank.run(seconds(20));
     bank.expect(
         !bank.client(1).isFree(),
-        "c1 got a result, although the only server with ada's account was unreachable");
+        "c1 got a result, although b0 was unreachable, and none of its state transfers had arrived");
     bank.heal();
     bank.await();
     // Now that copies arrive, it gets the accounts after all.
@@ -202,7 +202,12 @@ class BackupLessons {
 
   @Lesson(id = "V11", points = 7, seeds = 12, title = "Views change quickly, and replies are late")
   void viewsChange(@Servers(value = 4, clients = 3) Service<Teller> bank) {
-    HonestViews views = new HonestViews();
+    bank.partition("v0 b0 c0 c1 c2 | b1 b2");
+    bank.client(0).ask(c -> c.deposit("ada", 5));
+    bank.run(millis(900));
+    bank.await();
+    // The student's view service has made the first view, and a scripted one continues from it.
+    HonestViews views = new HonestViews(view(bank).number(), "b0");
     Storm storm = bank.storm(List.of(1, 2, 3), (same, server) -> views);
     firstViewComesLate(bank);
     oldBackupAnswersLate(bank, views);
@@ -213,9 +218,6 @@ class BackupLessons {
 
   /** b0 learns that it has a backup, and then an older answer says that it has none. */
   private static void firstViewComesLate(Service<Teller> bank) {
-    bank.partition("v0 b0 c0 c1 c2 | b1 b2");
-    bank.client(0).ask(c -> c.deposit("ada", 5));
-    bank.run(millis(900));
     bank.heal();
     bank.rule(repliesTo(PingArgs.class).to(bank.node("b0")).late(millis(300)));
     bank.run(millis(250));
@@ -318,7 +320,7 @@ class BackupLessons {
         "When does a primary put the number of its view into its pings?");
     bank.expect(
         !view.backup().isEmpty(),
-        "%s, the primary of view %d, has no backup, though another server has been idle for 3 s"
+        "%s, the primary of view %d, has no backup, although another server has been up and connected for 3 s"
             .formatted(view.primary(), view.number()));
   }
 
@@ -327,7 +329,7 @@ class BackupLessons {
     View view = bank.latest(PingReply.class).map(PingReply::view).orElse(new View(0, "", ""));
     bank.expect(
         !view.primary().isEmpty(),
-        "the view service has not sent any server a view with a primary");
+        "the view service has answered no ping, or its latest reply names no primary");
     return view;
   }
 

@@ -6,6 +6,7 @@ import backup.api.CopyArgs;
 import backup.api.DepositArgs;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +59,9 @@ final class CopyLaws {
     Map<List<Object>, Moment> arrivals = new HashMap<>();
     Map<String, Copy> newest = new HashMap<>();
     Map<String, Copy> late = new HashMap<>();
-    return Law.of("newest-copy", "A backup ignores an older state that arrives late.")
+    return Law.of(
+            "newest-copy",
+            "A backup continues from the newest state that it has acknowledged, even if an older one arrives later.")
         .from("handout, \"Suggested order\"")
         .asks(
             "What does {p} compare when a state transfer arrives, before it replaces its accounts?")
@@ -88,7 +91,11 @@ final class CopyLaws {
               Copy older = late.get(now.node());
               Copy had = newest.get(now.node());
               if (older != null && had != null && older.isLike(args) && !had.isLike(args)) {
-                replaced(had, older, now);
+                wentBack(
+                    had,
+                    older,
+                    "passed on an older state than it had acknowledged",
+                    now.step("{p} sends {other} the older state"));
               }
             })
         .receives(
@@ -108,31 +115,35 @@ final class CopyLaws {
                   && had != null
                   && answer.balance() >= older.least(deposit)
                   && answer.balance() < had.least(deposit)) {
-                replaced(had, older, now);
+                wentBack(
+                    had,
+                    older,
+                    "returned %d, less than its newest state allows".formatted(answer.balance()),
+                    now.step("{p} returns %d", answer.balance()));
               }
             });
   }
 
-  private static void replaced(Copy had, Copy older, Moment shows) {
+  private static void wentBack(Copy had, Copy older, String did, Moment shows) {
     older
         .since
-        .cause("An older state with %s arrives late, and {p} installs it", balance(older))
-        .label("takes the older state")
+        .cause("An older state with %s arrives late at {p}", balance(older))
+        .label("gets the older state")
         .at(".version()", ".accounts()")
         .breaks(
-            "%s replaced its accounts with an older state: %s had arrived, and then %s, which %s had sent earlier."
-                .formatted(shows.node(), balance(had), balance(older), older.since.other()),
-            had.since.step("{p} gets a state with %s", balance(had)).label("has %s", balance(had)),
-            shows.step("{p} continues from the older state"));
+            "%s %s: %s had arrived, and then %s, which %s had sent earlier."
+                .formatted(shows.node(), did, balance(had), balance(older), older.since.other()),
+            had.since.step("{p} gets a state with %s", balance(had)).label("gets %s", balance(had)),
+            shows);
   }
 
   /**
-   * Whoever has more money than all deposits together has counted one twice. Servers may have other
-   * ways to tell each other what is done, so a copy alone proves nothing.
+   * Servers may have other ways to tell each other what is done, so a copy alone proves nothing. It
+   * counts once its receiver returns more money than all deposits together.
    */
   static Law wholeCopy() {
     Map<List<Object>, Moment> asked = new HashMap<>();
-    Map<String, Map<List<Integer>, Integer>> paid = new HashMap<>();
+    Set<DepositArgs> paid = new HashSet<>();
     Map<String, List<Copy>> copies = new HashMap<>();
     Map<List<Integer>, Moment> answered = new HashMap<>();
     return Law.of(
@@ -143,8 +154,7 @@ final class CopyLaws {
             DepositArgs.class,
             (now, deposit) -> {
               asked.putIfAbsent(List.of(now.node(), deposit.clientId(), deposit.opId()), now);
-              paid.computeIfAbsent(deposit.account(), any -> new HashMap<>())
-                  .put(List.of(deposit.clientId(), deposit.opId()), Math.max(0, deposit.amount()));
+              paid.add(deposit);
             })
         .answers(
             CopyArgs.class,
@@ -164,12 +174,14 @@ final class CopyLaws {
               Moment first =
                   answered.computeIfAbsent(List.of(deposit.clientId(), deposit.opId()), any -> now);
               int all =
-                  requireNonNull(paid.get(deposit.account())).values().stream()
-                      .mapToInt(i -> i)
+                  paid.stream()
+                      .filter(one -> one.account().equals(deposit.account()))
+                      .mapToInt(one -> Math.max(0, one.amount()))
                       .sum();
               List<Copy> taken = copies.getOrDefault(now.node(), List.of());
               if (answer.balance() > all && taken.stream().noneMatch(copy -> copy.knows(deposit))) {
                 taken.stream()
+                    .filter(copy -> copy.least(deposit) > all)
                     .map(copy -> copy.since.sent())
                     .filter(
                         sent ->
@@ -182,10 +194,10 @@ final class CopyLaws {
                         sent ->
                             sent.cause(
                                     "{p} sends {other} a state whose duplicate table lacks the deposit")
-                                .label("omits what is done")
+                                .label("omits the deposit")
                                 .at("new CopyArgs")
                                 .breaks(
-                                    "%s's state transfer to %s didn't record %s's deposit of %d as executed: it sent %s. So %2$s executed the deposit again, and returned %6$d."
+                                    "%s's state transfer to %s didn't record %s's deposit of %d as executed: it sent %s. Then %2$s returned %6$d for that deposit, more than all deposits to the account together."
                                         .formatted(
                                             sent.node(),
                                             now.node(),
@@ -194,9 +206,7 @@ final class CopyLaws {
                                             sent.words(),
                                             answer.balance()),
                                     first,
-                                    now.step(
-                                        "{p} executes the deposit again, and returns %d",
-                                        answer.balance())));
+                                    now.step("{p} returns %d for the deposit", answer.balance())));
               }
             });
   }

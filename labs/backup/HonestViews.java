@@ -25,7 +25,7 @@ final class HonestViews implements HonestServer {
   private static final int MOST_AHEAD = 4;
 
   private final List<String> servers = new ArrayList<>();
-  private View view = new View(0, "", "");
+  private View view;
   private boolean ready;
 
   /**
@@ -38,6 +38,12 @@ final class HonestViews implements HonestServer {
 
   /** One for each view that it will end as soon as it may. */
   private final Deque<Silence> silences = new ArrayDeque<>();
+
+  /** Continues from a view with a primary and no backup. */
+  HonestViews(int number, String primary) {
+    view = new View(number, primary, "");
+    servers.add(primary);
+  }
 
   @Override
   public @Nullable Record answer(Record request) {
@@ -84,9 +90,7 @@ final class HonestViews implements HonestServer {
   private void change() {
     List<String> idle = new ArrayList<>(servers);
     idle.removeAll(List.of(view.primary(), view.backup()));
-    if (view.number() == 0) {
-      begin(idle.get(0), "");
-    } else if (ready && view.backup().isEmpty() && !idle.isEmpty()) {
+    if (ready && view.backup().isEmpty() && !idle.isEmpty()) {
       begin(view.primary(), idle.get(view.number() % idle.size()));
     } else if (ready && !view.backup().isEmpty() && !silences.isEmpty()) {
       Silence silence = silences.remove();

@@ -25,7 +25,9 @@ final class LaterCopy {
 
   static Law law() {
     LaterCopy all = new LaterCopy();
-    return Law.of("later-copy", "A backup replaces its own state with its primary's.")
+    return Law.of(
+            "later-copy",
+            "A backup that takes over continues from the state that it acknowledged in the latest view.")
         .from("handout, \"Views\"")
         .asks(
             "What does a state transfer of a later view tell {p} about its own accounts, and its own role?")
@@ -63,7 +65,9 @@ final class LaterCopy {
   private static void explain(Moment now, Ignored its, DepositArgs deposit, int balance) {
     Copy had = its.had();
     Copy copy = its.copy();
-    if (balance != had.least(deposit) || balance == copy.least(deposit)) {
+    if (balance != had.least(deposit)
+        || balance == copy.least(deposit)
+        || copy.least(deposit) == Integer.MIN_VALUE) {
       return;
     }
 
@@ -72,15 +76,16 @@ final class LaterCopy {
         .label("gets the state")
         .at(".version()")
         .explains(
-            now.step("{p} returns %d instead of %d", balance, copy.least(deposit)),
-            "%s returned %d instead of %d: that result matches its own state from view %d, but it had since acknowledged %s's state of view %d, whose version was no higher."
+            now.step("{p} returns %d", balance),
+            "%s returned %d, which matches its state from view %d: it had since acknowledged %s's state of view %d, which gives %d and whose version was no higher."
                 .formatted(
                     now.node(),
                     balance,
-                    copy.least(deposit),
                     had.args().view(),
                     copy.since().other(),
-                    copy.args().view()),
-            had.since().step("{p} has the state from view %d", had.args().view()));
+                    copy.args().view(),
+                    copy.least(deposit)),
+            had.since()
+                .step("A state of view %d passes between {p} and {other}", had.args().view()));
   }
 }

@@ -28,7 +28,8 @@ final class PingLaws {
                 "steady-pings",
                 "A server pings four times a second, even if its pings get no reply.")
             .from("handout, \"What you write\"")
-            .asks("How long does {p} wait for the reply to a ping before it sends the next one?")
+            .asks(
+                "What determines the time between two pings of {p}, even if the first gets no reply?")
             .sends(
                 PingArgs.class,
                 (now, ping) ->
@@ -48,11 +49,14 @@ final class PingLaws {
                 dropped.forEach(
                     (server, begun) -> {
                       List<Moment> sent = since(pings, server, begun);
-                      if (!sent.isEmpty() && sent.size() < ENOUGH) {
+                      if (!sent.isEmpty()
+                          && sent.size() < ENOUGH
+                          && !sent.get(0).isDown()
+                          && begun.time().compareTo(SILENCE) >= 0) {
                         sent.get(sent.size() - 1)
                             .explains(
                                 now,
-                                "%s sent only %d pings in 2 s, and %s began view %d without a backup. Then the primary %s stopped pinging."
+                                "%s sent only %d of its 8 pings in 2 s, and %s began view %d without a backup. Then the primary %s stopped pinging."
                                     .formatted(
                                         server,
                                         sent.size(),

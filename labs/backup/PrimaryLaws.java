@@ -67,7 +67,7 @@ final class PrimaryLaws {
     Law law =
         Law.of(
                 "late-view",
-                "A server never replaces its view with an older one, even if the older one arrives later.")
+                "A server acts on the latest view that it has been told of, even if an older one arrives later.")
             .from("handout, \"Views\"")
             .asks("What does {p} compare when the reply to a ping arrives?");
     Views views = Views.learnedIn(law);
@@ -89,19 +89,20 @@ final class PrimaryLaws {
                 .sent()
                 .step("{p} sends a ping")
                 .breaks(
-                    "%s answered %s's %s without its backup's acknowledgement, although it had been told of view %d. A late reply to its ping had just brought the older view %d."
+                    "%s answered %s's %s without another server's acknowledgement, although it had been told of view %d. The last reply from the view service had the older view %d."
                         .formatted(
                             now.node(),
                             now.other(),
                             kind(deposit),
                             known.view().number(),
                             late.view().number()),
-                    known.since().step("{p} learns of view %d", known.view().number()),
+                    known.since().step("{p} is told of view %d", known.view().number()),
                     late.since()
-                        .cause("The late reply to that ping brings view %d", late.view().number())
+                        .cause(
+                            "The reply to that ping brings the older view %d", late.view().number())
                         .label("gets an old view")
                         .at(".view()"),
-                    now.step("{p} replies to {other} without its backup's acknowledgement"));
+                    now.step("{p} replies to {other} without another server's acknowledgement"));
           }
         });
   }
@@ -126,11 +127,15 @@ final class PrimaryLaws {
                     .filter(its -> !now.other().equals(now.node()))
                     .ifPresent(
                         its ->
-                            now.step("{p} still sends {other} its accounts")
+                            now.step("{p} sends {other} a state transfer")
                                 .breaks(
-                                    "%s sent %s a copy of its accounts, but %s."
-                                        .formatted(now.node(), now.other(), primary(its.view())),
-                                    its.step())))
+                                    "%s sent %s a state transfer of view %d, but had been told that %s."
+                                        .formatted(
+                                            now.node(),
+                                            now.other(),
+                                            copy.view(),
+                                            primary(its.view())),
+                                    its.told())))
         .answers(
             DepositArgs.class,
             (now, deposit, answer) -> {
@@ -140,7 +145,7 @@ final class PrimaryLaws {
                     .filter(its -> !its.view().primary().equals(now.node()))
                     .ifPresent(
                         its ->
-                            now.cause("{p} still replies to {other}")
+                            now.cause("{p} answers {other}'s %s", kind(deposit))
                                 .decidedAt(".primary()")
                                 .breaks(
                                     "%s answered %s's %s, but had been told that %s."
@@ -149,7 +154,7 @@ final class PrimaryLaws {
                                             now.other(),
                                             kind(deposit),
                                             primary(its.view())),
-                                    its.step()));
+                                    its.told()));
               }
             });
   }
@@ -194,10 +199,7 @@ final class PrimaryLaws {
                         ? "repeated "
                         : "")
                     + kind(deposit);
-            String when =
-                refusal != null && !now.follows(refusal)
-                    ? "although its backup %s had rejected the state transfer"
-                    : "before its backup %s acknowledged the operation";
+            String rejecter = refusal == null || now.follows(refusal) ? "" : refusal.other();
             views
                 .latest(now.node(), any -> true)
                 .filter(its -> now.follows(its.since()))
@@ -211,16 +213,18 @@ final class PrimaryLaws {
                             .label("replies without %s", its.view().backup())
                             .at("new DepositReply")
                             .breaks(
-                                "%s answered %s's %s %s: %s is the backup of view %d, so %1$s needs that server's acknowledgement, or must wait for view %d."
+                                "%s answered %s's %s %s %s: %5$s is the backup of view %d, so %1$s needs that server's acknowledgement, or must wait for view %d."
                                     .formatted(
                                         now.node(),
                                         now.other(),
                                         request,
-                                        when.formatted(its.view().backup()),
+                                        rejecter.equals(its.view().backup())
+                                            ? "despite a rejection by its backup"
+                                            : "without an acknowledgement from its backup",
                                         its.view().backup(),
                                         its.view().number(),
                                         its.view().number() + 1),
-                                its.step()));
+                                its.told()));
           }
         });
   }
@@ -287,10 +291,12 @@ final class PrimaryLaws {
                 .findFirst()
                 .ifPresent(
                     deposit ->
-                        ping.step("{p} says that it is ready, although %s lacks that deposit", next)
+                        ping.step(
+                                "{p} says that it is ready, although %s has not acknowledged that deposit",
+                                next)
                             .label("is ready too early")
                             .breaks(
-                                "%s said that it was ready for view %d, but its backup %s had not acknowledged %s's deposit. Then %3$s became the primary of view %5$d without that deposit."
+                                "%s said that it was ready for view %d, but its backup %s had not acknowledged %s's deposit. Then %3$s was made the primary of view %5$d."
                                     .formatted(
                                         old,
                                         last.view().number(),

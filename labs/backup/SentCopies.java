@@ -22,9 +22,7 @@ final class SentCopies {
   static Law newVersion() {
     Map<String, Copy> latest = new HashMap<>();
     List<Copy> alike = new ArrayList<>();
-    return Law.of(
-            "new-version",
-            "A primary increases the version of its state with each change to its accounts.")
+    return Law.of("new-version", "A primary increases the version of its state with each change.")
         .from("handout, \"Suggested order\"")
         .asks("How can the backup of {p} tell which of two states is newer?")
         .sends(
@@ -50,7 +48,7 @@ final class SentCopies {
                 copy.since()
                     .explains(
                         now,
-                        "%s sent changed accounts with version %d, which is no higher than the previous version. Later its backup %s returned %d."
+                        "%s sent a changed state with version %d, which is no higher than the previous version. Later its receiver %s returned %d."
                             .formatted(
                                 copy.since().node(),
                                 copy.args().version(),
@@ -65,8 +63,7 @@ final class SentCopies {
     Map<List<Object>, Noted> first = new HashMap<>();
     Map<List<Object>, Noted> again = new HashMap<>();
     return Law.of(
-            "one-answer",
-            "A primary executes a deposit once, and returns the balance right after it.")
+            "one-answer", "A primary records one result for each deposit, and returns that result.")
         .from("handout, \"Suggested order\"")
         .asks("What does {p} remember of a deposit while it waits for its backup, and afterwards?")
         .sends(
@@ -96,13 +93,13 @@ final class SentCopies {
                     .since()
                     .explains(
                         now,
-                        "%s executed %s's deposit again on a retry: the balance was %d after the first time, and %d after the second."
+                        "%s recorded two results for %s's deposit: the duplicate table in its state transfers had %d, and later %d."
                             .formatted(now.node(), now.other(), noted.balance(), twice.balance()),
                         noted.since());
               } else if (first.keySet().stream().noneMatch(its -> isLater(its, operation))) {
                 now.explains(
                     now,
-                    "%s didn't answer %s with the balance right after the deposit: it returned %d, but its own state has %d."
+                    "%s didn't give %s the result that it had recorded: it returned %d, but the duplicate table in its state transfer had %d."
                         .formatted(now.node(), now.other(), answer.balance(), noted.balance()),
                     noted.since());
               }

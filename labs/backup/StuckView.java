@@ -41,13 +41,14 @@ final class StuckView {
             "view-ends",
             "A primary becomes ready for its view. The view service then starts a new view if the primary or the backup stops pinging, or if there is no backup and a server is idle.")
         .from("handout, \"Views\"")
-        .asks("Which message is {p} waiting for, and which server must send it?")
+        .asks(
+            "What must happen before {p} puts the view's number into its pings, and which server must do that?")
         .answers(PingArgs.class, (now, ping, answer) -> all.pinged(now, ping, answer.view()))
         .stalls(end -> all.stalled());
   }
 
   private void pinged(Moment now, PingArgs ping, View answer) {
-    if (answer.number() > view.number()) {
+    if (!answer.equals(view)) {
       view = answer;
       begun = now;
       ready = false;
@@ -72,9 +73,11 @@ final class StuckView {
           && unready.millisSince(begun) > OVERDUE
           && !isSilent(view.backup(), unready)) {
         unready
-            .step("%d ms later, {p} still is not ready", unready.millisSince(begun))
+            .step(
+                "%d ms later, {p} still does not report that it is ready",
+                unready.millisSince(begun))
             .breaks(
-                "%s has gone %d ms without reporting that it is ready for view %d, so the view can't change."
+                "%s has gone %d ms without reporting that it is ready for view %d, so the view must not change."
                     .formatted(view.primary(), unready.millisSince(begun), view.number()),
                 begun.step("{p} begins view %d", view.number()));
       }

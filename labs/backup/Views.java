@@ -16,11 +16,21 @@ import paxoslab.lab.Moment;
 final class Views {
   /** A view, and when a server learned or told of it. */
   record Known(View view, Moment since) {
-    Moment step() {
+    /** The step at which a bank server is told of the view. */
+    Moment told() {
+      return step("is told of");
+    }
+
+    /** The step at which the view service tells of it. */
+    Moment announced() {
+      return step("announces");
+    }
+
+    private Moment step(String verb) {
       return since
           .step(
-              "{p} knows view %d: %s is the primary, and %s is the backup",
-              view.number(), orNobody(view.primary()), orNobody(view.backup()))
+              "{p} %s view %d: %s is the primary, and %s is the backup",
+              verb, view.number(), orNobody(view.primary()), orNobody(view.backup()))
           .label("backup: %s", orNobody(view.backup()));
     }
 

@@ -53,18 +53,18 @@ final class KvLaws {
                     .label("same number")
                     .at("new Operation")
                     .breaks(
-                        "%s gave %s the opId %d of an earlier operation: servers can't distinguish it from a duplicate."
+                        "%s gave %s the opId %d of an earlier operation, so it looks like a duplicate."
                             .formatted(now.node(), now.operation(), number),
                         its.sent()
                             .step("{p} sends %s with opId %d", its.sent().operation(), number));
               } else if (number < asked.opId() && !answered.contains(its.operation())) {
                 now.cause(
-                        "{p} has no reply yet, and sends %s with opId %d",
+                        "{p} has no ok reply yet, and sends %s with opId %d",
                         now.operation(), asked.opId())
                     .label("takes a new number")
                     .at("new Operation")
                     .breaks(
-                        "%s had no reply to its request with opId %d, and sent %s with opId %d."
+                        "%s had no ok reply to its request with opId %d, and sent %s with opId %d."
                             .formatted(now.node(), number, now.operation(), asked.opId()),
                         its.sent()
                             .step("{p} sends %s with opId %d", its.sent().operation(), number));
@@ -86,7 +86,7 @@ final class KvLaws {
     return Law.of("same-answer", "A retried append returns the same result.")
         .from("kv handout §3")
         .asks(
-            "What does the state machine remember in order to repeat a result, and does the snapshot from save include that?")
+            "Where does {p} get the result for an append that arrives again, before and after save and restore?")
         .receives(
             Operation.class,
             (now, asked) -> latest.merge(asked.clientId(), asked.opId(), Math::max))
@@ -119,42 +119,43 @@ final class KvLaws {
 
   /** Values may look alike, so this only explains an answer that has proved wrong. */
   private static Law countsOnce() {
-    Map<Operation, List<Moment>> appends = new LinkedHashMap<>();
+    Map<Operation, List<Moment>> writes = new LinkedHashMap<>();
     return Law.of(
             "counts-once",
-            "The state machine executes an operation once, however often it arrives.")
+            "An append appears once in its key's value, however often its request arrives.")
         .from("kv handout §3")
         .asks(
-            "How does the state machine detect a duplicate, even after the client's next"
-                + " operation, or after save and restore?")
+            "What does the state machine do with an append the first time, and what if it arrives"
+                + " again, even after the client's next operation or after save and restore?")
         .receives(
             Operation.class,
             (now, asked) -> {
-              if (asked.kind() == Kind.APPEND && !asked.value().isEmpty()) {
-                appends.computeIfAbsent(asked, any -> new ArrayList<>()).add(now);
+              if (asked.kind() != Kind.GET && !asked.value().isEmpty()) {
+                writes.computeIfAbsent(asked, any -> new ArrayList<>()).add(now);
               }
             })
         .answers(
             Operation.class,
             (now, asked, answer) ->
-                appends.forEach(
+                writes.forEach(
                     (append, arrivals) -> {
                       if (arrivals.size() > 1
+                          && append.kind() == Kind.APPEND
                           && append.key().equals(asked.key())
-                          && isTwiceIn(String.valueOf(answer.value()), append, appends.keySet())) {
+                          && isTwiceIn(String.valueOf(answer.value()), append, writes.keySet())) {
                         Moment first = arrivals.get(0);
                         Moment again = arrivals.get(arrivals.size() - 1);
                         now.cause("{p} returns a value that has \"%s\" twice", append.value())
                             .at(".opId()")
                             .explains(
                                 now,
-                                "{p}'s state machine executed %s's %s twice: %s received the request, %s received it again, and {p} returned a value that contains \"%s\" twice."
+                                "{p} returned a value that contains %s's %s twice: %s received that request, %s received it again, and {p} returned \"%s\"."
                                     .formatted(
                                         first.other(),
                                         first.operation(),
                                         first.node(),
                                         again.node(),
-                                        append.value()),
+                                        answer.value()),
                                 first.step("{p} gets {other}'s %s", first.operation()),
                                 again.step("{p} gets the same operation again"));
                       }
@@ -163,7 +164,11 @@ final class KvLaws {
 
   private static boolean isTwiceIn(String value, Operation append, Set<Operation> all) {
     return value.indexOf(append.value()) != value.lastIndexOf(append.value())
-        && all.stream().filter(other -> other.value().contains(append.value())).count() == 1;
+        && all.stream()
+                .filter(other -> other.key().equals(append.key()))
+                .filter(other -> other.value().contains(append.value()))
+                .count()
+            == 1;
   }
 
   /** A message takes time, so an answer at the moment of the question comes from memory. */
@@ -185,13 +190,13 @@ final class KvLaws {
               if (!answer.ok() || so.size() > 1 || so.get(0).time().compareTo(now.time()) < 0) {
                 return;
               } else if (asked.kind() == Kind.GET) {
-                now.cause("{p} answers {other}'s %s from its local state", now.operation())
+                now.cause("{p} answers {other}'s %s immediately", now.operation())
                     .label("replies locally")
                     .at(".kind()")
                     .explains(
                         now,
-                        "{p} answered %s's %s from its local state, without going through the replicated log."
-                            .formatted(now.other(), now.operation()));
+                        "{p} answered %s's %s without waiting for the replicated log: it immediately returned \"%s\"."
+                            .formatted(now.other(), now.operation(), answer.value()));
               } else {
                 now.cause("{p} replies to {other} before the operation is replicated")
                     .label("replies locally")

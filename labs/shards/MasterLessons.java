@@ -98,7 +98,7 @@ class MasterLessons {
     store.expect(
         sizes.stream().mapToInt(Integer::intValue).sum() == Config.SHARDS
             && sizes.get(0) - sizes.get(sizes.size() - 1) <= 1,
-        "the groups are %s, and the shards' owners are %s: the groups' shard counts may differ by at most one"
+        "the groups are %s, and the shards' owners are %s: each shard must belong to one of these groups, and their shard counts may differ by at most one"
             .formatted(after.groups(), after.owners()));
     int moved = moved(before, after);
     int enough = enough(before, after.groups());

@@ -2,10 +2,13 @@ package shards;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.regex.Pattern;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
@@ -23,15 +26,24 @@ import shards.api.PutArgs;
 import shards.api.QueryArgs;
 import shards.api.Shard;
 import shards.api.StoreReply;
+import shards.api.SwapArgs;
 
 /** The rules that a hand-over must obey, whichever way it goes; they watch one run. */
 final class ShardLaws {
   /** An operation that a group has answered, and the configuration that gave it the shard. */
   private record Answered(
-      int shard, int since, Operation asked, String value, String text, Moment moment) {}
+      int shard, int since, Operation asked, String value, String text, Moment moment) {
+    Moment step() {
+      return moment.step("{p} answers %s", text);
+    }
+  }
 
   /** A configuration, and when the first server of a group heard of it. */
-  private record Told(Config config, Moment moment) {}
+  private record Told(Config config, Moment moment) {
+    boolean gives(int shard, int group) {
+      return shard < config.owners().size() && config.owners().get(shard) == group;
+    }
+  }
 
   /** The latest hand-over of a shard, and the server that gave it away. */
   private record HandOver(int config, int to, String giver, Moment moment) {}
@@ -50,6 +62,9 @@ final class ShardLaws {
   /** By group and the configuration's number. */
   private final Map<List<Integer>, Told> told = new HashMap<>();
 
+  /** By key: the clients that have asked to replace its value. */
+  private final Map<String, Set<Integer>> replacers = new HashMap<>();
+
   List<Law> all() {
     return List.of(configuration(), table(), latestCopy(), formerOwner());
   }
@@ -59,7 +74,7 @@ final class ShardLaws {
             "same-configuration", "A configuration never changes, whichever server reports it.")
         .from("handout, \"Suggested order\", step 2")
         .asks(
-            "Does {p}'s assignment of shards depend on anything that may differ between the master's replicas?")
+            "How can two configurations get the same number, at one server of the master or at two?")
         .answers(QueryArgs.class, (now, query, answer) -> told(now, answer.config()))
         .answers(JoinArgs.class, this::changed)
         .answers(LeaveArgs.class, this::changed)
@@ -89,6 +104,8 @@ final class ShardLaws {
         .receives(GetArgs.class, this::received)
         .receives(PutArgs.class, this::received)
         .receives(AppendArgs.class, this::received)
+        .receives(PutArgs.class, (now, put) -> replaces(put, put.key()))
+        .receives(SwapArgs.class, (now, swap) -> replaces(swap, swap.key(), swap.other()))
         .answers(PutArgs.class, (now, put, answer) -> wrote(now, put, "put", put.value(), answer))
         .answers(
             AppendArgs.class,
@@ -102,15 +119,16 @@ final class ShardLaws {
                 "A shard is handed over with its latest values, whichever server sends it.")
             .from("handout, \"Suggested order\", step 4")
             .asks(
-                "At which point in the log must {p}'s group stop writing to the shard, so that every"
-                    + " server hands over the same data?"),
+                "Which of its group's writes has {p} applied when it hands over a shard, and can the"
+                    + " group still acknowledge others?"),
         false);
   }
 
   /**
    * Watches the shards that leave their group.
    *
-   * @param kept whether the law is about copies that have the values, or about those that lack some
+   * @param kept whether the law is about copies that may have the values, or about those that lack
+   *     some
    */
   private Law leaving(Law law, boolean kept) {
     return law.receivesAnswer(
@@ -137,11 +155,16 @@ final class ShardLaws {
     first.putIfAbsent(List.of(operation.clientId(), operation.opId()), now);
   }
 
+  private void replaces(Operation operation, String... keys) {
+    for (String key : keys) {
+      replacers.computeIfAbsent(key, any -> new HashSet<>()).add(operation.clientId());
+    }
+  }
+
   private void wrote(
       Moment now, Operation operation, String kind, String value, StoreReply answer) {
     if (answer.ok()) {
-      String text =
-          "c%d's %s(%s, \"%s\")".formatted(operation.clientId(), kind, operation.key(), value);
+      String text = "%s's %s(%s, \"%s\")".formatted(now.other(), kind, operation.key(), value);
       int shard = Config.shardOf(operation.key());
       int since = arrivals.getOrDefault(List.of(shard, groupOf(now)), 0);
       writes.put(operation.clientId(), new Answered(shard, since, operation, value, text, now));
@@ -161,61 +184,57 @@ final class ShardLaws {
               && write.asked().opId() == requireNonNull(latest.get(client))
               && shard.finished().stream()
                   .noneMatch(f -> f.clientId() == client && f.opId() >= write.asked().opId())
-              && kept
-                  == shard.entries().stream()
-                      .anyMatch(
-                          e ->
-                              e.key().equals(write.asked().key())
-                                  && e.value().contains(write.value()))) {
-            Told news = told.get(List.of(groupOf(now), config));
-            // The news of the move, if the write was answered after it.
-            Moment move =
-                !kept && news != null && write.moment().follows(news.moment())
-                    ? news.moment()
-                    : null;
-            boolean knew =
-                news != null
-                    && move != null
-                    && move.node().equals(write.moment().node())
-                    && isAfter(write, news);
-            String text =
-                kept
-                    ? "g%d handed over shard %d with an incomplete duplicate table: g%d isn't told that %s was executed, so it can't detect a retry by c%d."
-                        .formatted(groupOf(now), shard.number(), to, write.text(), client)
-                    : knew
-                        ? "%s handed over a stale copy of shard %d: it lacks %s. %s still answered %s, though it knew that configuration %d gives the shard to g%d."
-                            .formatted(
-                                now.node(),
-                                shard.number(),
-                                write.text(),
-                                write.moment().node(),
-                                write.moment().other(),
-                                config,
-                                to)
-                        : "%s handed over a stale copy of shard %d: it lacks %s, which %s had acknowledged%s.%s"
-                            .formatted(
-                                now.node(),
-                                shard.number(),
-                                write.text(),
-                                write.moment().node(),
-                                move != null ? after(config, to) : "",
-                                latest(config, shard.number()));
-            Moment done = write.moment().step("{p} answers %s", write.text());
-            now.step(
-                    "{p} hands over shard %d without %s",
-                    shard.number(),
-                    kept ? "recording that this operation was executed" : "that write")
-                .breaks(
-                    text,
-                    move != null
-                        ? List.of(
-                            move.step(
-                                "{p} hears that configuration %d gives the shard to g%d",
-                                config, to),
-                            done)
-                        : List.of(done));
+              && kept == mayHave(shard, write)) {
+            if (kept) {
+              lacksRecord(now, to, write);
+            } else {
+              lacksWrite(now, config, to, write);
+            }
           }
         });
+  }
+
+  /** True if the shard has what was written, or another operation may have replaced that. */
+  private boolean mayHave(Shard shard, Answered write) {
+    String key = write.asked().key();
+    return shard.entries().stream()
+            .anyMatch(e -> e.key().equals(key) && e.value().contains(write.value()))
+        || replacers.getOrDefault(key, Set.of()).stream()
+            .anyMatch(client -> client != write.asked().clientId());
+  }
+
+  private static void lacksRecord(Moment now, int to, Answered write) {
+    now.step("{p} hands over shard %d with no record of that operation", write.shard())
+        .breaks(
+            "g%d handed over shard %d with an incomplete duplicate table: the copy for g%d has no record of %s, which %s had acknowledged."
+                .formatted(groupOf(now), write.shard(), to, write.text(), write.moment().node()),
+            write.step());
+  }
+
+  private void lacksWrite(Moment now, int config, int to, Answered write) {
+    Told news = told.get(List.of(groupOf(now), config));
+    List<Moment> proof = new ArrayList<>(List.of(write.step()));
+    String when = "";
+    if (news != null && news.gives(write.shard(), to) && write.moment().follows(news.moment())) {
+      proof.add(
+          news.moment().step("{p} hears that configuration %d gives the shard to g%d", config, to));
+      when =
+          isAfter(write, news)
+              ? " although it follows configuration %d in the group's log, and that gives the shard to g%d"
+                  .formatted(config, to)
+              : " after configuration %d had assigned the shard to g%d".formatted(config, to);
+    }
+    now.step("{p} hands over shard %d without that write", write.shard())
+        .breaks(
+            "%s handed over shard %d without an acknowledged write: it lacks %s, which %s had acknowledged%s.%s"
+                .formatted(
+                    now.node(),
+                    write.shard(),
+                    write.text(),
+                    write.moment().node(),
+                    when,
+                    latest(config, write.shard())),
+            proof);
   }
 
   /** A server may finish what its group's log has before the new configuration. */
@@ -226,22 +245,21 @@ final class ShardLaws {
     return moved.isPresent() && written.isPresent() && moved.getAsInt() < written.getAsInt();
   }
 
-  private static String after(int config, int to) {
-    return " after configuration %d had assigned the shard to g%d".formatted(config, to);
-  }
-
   /** Another server of the group may have handed over the same shard already. */
   private String latest(int config, int shard) {
     HandOver before = owners.get(shard);
     return before == null || before.config() != config
         ? ""
-        : " g%d had already received that shard from %s.".formatted(before.to(), before.giver());
+        : " %s had handed over that shard before.".formatted(before.giver());
   }
 
   private Law formerOwner() {
-    return Law.of("former-owner", "A group no longer serves a shard that it has handed over.")
+    return Law.of(
+            "former-owner",
+            "Once a shard has been handed over, only the receiving group serves it.")
         .from("handout, \"Suggested order\", step 4")
-        .asks("How can {p} find out that its group has handed over the shard?")
+        .asks(
+            "When may {p} hand over a shard, and how does it know whether it may still serve one?")
         .answers(
             GiveArgs.class,
             (now, give, answer) -> {
@@ -264,7 +282,11 @@ final class ShardLaws {
   private void owns(Moment now, int config, int group, String giver, int shard) {
     HandOver before = owners.get(shard);
     if (before == null || config > before.config()) {
-      owners.put(shard, new HandOver(config, group, giver, now));
+      Moment step =
+          giver.equals(now.node())
+              ? now.step("{p} hands shard %d over to g%d", shard, group)
+              : now.step("{p} acknowledges shard %d from {other}", shard);
+      owners.put(shard, new HandOver(config, group, giver, step));
     }
   }
 
@@ -282,11 +304,11 @@ final class ShardLaws {
         && arrivals.getOrDefault(List.of(shard, groupOf(now)), 0) <= handOver.config()
         && asked != null
         && asked.follows(handOver.moment())) {
-      now.step("{p} still serves that shard to {other}")
+      now.step("{p} serves that shard to {other}")
           .breaks(
-              "%s served shard %d, which belonged to g%d by then."
-                  .formatted(now.node(), shard, handOver.to()),
-              handOver.moment().step("{p} hands shard %d over to g%d", shard, handOver.to()));
+              "%s served shard %d, although %s had handed it over to g%d."
+                  .formatted(now.node(), shard, handOver.giver(), handOver.to()),
+              handOver.moment());
     }
   }
 

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
-import shards.api.AppendArgs;
 import shards.api.Config;
 import shards.api.FetchArgs;
 import shards.api.GetArgs;
@@ -32,12 +31,8 @@ final class SwapLaws {
   /** A server answers a client that has read a key, or written to it. */
   private record Access(Operation asked, String operation, String value, Moment moment) {}
 
-  /**
-   * A swap that has changed one of its keys, at a moment when the other one hadn't changed.
-   *
-   * @param old the value that the key had, if the server told it; else ""
-   */
-  private record HalfDone(SwapArgs swap, String changed, String old, Moment moment) {
+  /** A swap whose participant has acknowledged the commit for one of its keys. */
+  private record HalfDone(SwapArgs swap, String changed, Moment moment) {
     String unchanged() {
       return swap.key().equals(changed) ? swap.other() : swap.key();
     }
@@ -74,8 +69,8 @@ final class SwapLaws {
   /** By key, the last write. */
   private final Map<String, Access> writes = new HashMap<>();
 
-  /** By key, the last answer to a client that writes to it. */
-  private final Map<String, Moment> touched = new HashMap<>();
+  /** By shard, the latest configuration with which it was handed over. */
+  private final Map<Integer, Integer> handedOver = new HashMap<>();
 
   private final Map<List<Integer>, SwapArgs> swaps = new HashMap<>();
   private final List<HalfDone> halfDone = new ArrayList<>();
@@ -170,28 +165,33 @@ final class SwapLaws {
 
   private Law heldKeys() {
     return Law.of(
-            "swap-goes-along", "A shard is handed over with the swaps that have locked its keys.")
+            "swap-goes-along", "A shard is handed over with a record of the swaps on its keys.")
         .from(SOURCE)
         .asks("How does the next owner learn which swaps are still in progress?")
         .receives(SwapArgs.class, (now, swap) -> swaps.putIfAbsent(id(swap), swap))
         .answers(PartArgs.class, this::changed)
-        .sends(GiveArgs.class, (now, give) -> give.shards().forEach(s -> leaves(now, s)))
+        .sends(
+            GiveArgs.class,
+            (now, give) -> give.shards().forEach(s -> leaves(now, give.config(), s)))
         .answers(
-            FetchArgs.class, (now, fetch, answer) -> answer.shards().forEach(s -> leaves(now, s)))
-        .answers(PutArgs.class, (now, put, answer) -> touched.put(put.key(), now))
-        .answers(AppendArgs.class, (now, append, answer) -> touched.put(append.key(), now))
+            FetchArgs.class,
+            (now, fetch, answer) -> answer.shards().forEach(s -> leaves(now, fetch.config(), s)))
         .answers(GetArgs.class, this::seen);
   }
 
   private void changed(Moment now, PartArgs part, StoreReply answer) {
     SwapArgs swap = swaps.get(id(part));
     if (swap != null && answer.ok() && part.step() == PartArgs.Step.COMMIT) {
-      String old = answer.value().equals(part.value()) ? "" : answer.value();
-      halfDone.add(new HalfDone(swap, part.key(), old, now));
+      halfDone.add(new HalfDone(swap, part.key(), now));
     }
   }
 
-  private void leaves(Moment now, Shard shard) {
+  /** A server that lags may repeat a hand-over from before the swap. */
+  private void leaves(Moment now, int config, Shard shard) {
+    if (config <= handedOver.getOrDefault(shard.number(), Integer.MIN_VALUE)) {
+      return;
+    }
+    handedOver.put(shard.number(), config);
     for (HalfDone half : halfDone) {
       if (Config.shardOf(half.unchanged()) == shard.number() && !half.isKnownTo(shard)) {
         forgotten.add(new Forgotten(half, shard, now));
@@ -206,16 +206,10 @@ final class SwapLaws {
     for (Forgotten one : forgotten) {
       SwapArgs swap = one.half().swap();
       if (answer.ok() && List.of(swap.key(), swap.other()).contains(get.key())) {
-        String old = one.half().old();
-        Moment later = touched.get(get.key());
-        boolean isKnown =
-            !old.isEmpty()
-                && get.key().equals(one.half().unchanged())
-                && (later == null || one.half().moment().follows(later));
         one.moment()
             .explains(
                 now,
-                "g%d handed over shard %d without c%d's unfinished swap(%s, %s): g%d had already written %s%s, but the shard was sent with %s = \"%s\" and no record of the swap. Then %s's get(%s) returned \"%s\"%s."
+                "g%d handed over shard %d with no record of c%d's swap(%s, %s): g%d had acknowledged the commit for %s, but the shard was sent with %s = \"%s\" and with that swap neither open nor finished. Then %s's get(%s) returned \"%s\"."
                     .formatted(
                         ShardLaws.groupOf(one.moment()),
                         one.shard().number(),
@@ -224,13 +218,11 @@ final class SwapLaws {
                         swap.other(),
                         ShardLaws.groupOf(one.half().moment()),
                         one.half().changed(),
-                        old.isEmpty() ? "" : " (old value \"%s\")".formatted(old),
                         one.half().unchanged(),
                         one.value(),
                         now.other(),
                         get.key(),
-                        answer.value(),
-                        isKnown ? " instead of \"%s\"".formatted(old) : ""),
+                        answer.value()),
                 one.half().moment());
         return;
       }

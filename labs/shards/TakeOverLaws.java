@@ -64,9 +64,10 @@ final class TakeOverLaws {
   private Law group() {
     return Law.of(
             "group-takes-over",
-            "Every server of the receiving group installs a shard, not only the one that got the message.")
+            "Once a group has acknowledged a shard, each of its servers serves that shard until it moves again.")
         .from(SOURCE)
-        .asks("How do the other servers of {p}'s group learn that they have the shard?")
+        .asks(
+            "What does {p} do with a shard before it acknowledges it, and how do the other servers of its group get it?")
         .answers(GiveArgs.class, (now, give, answer) -> takes(now, give, answer.ok()))
         .answers(GetArgs.class, this::refused)
         .answers(PutArgs.class, this::refused)
@@ -111,9 +112,11 @@ final class TakeOverLaws {
 
   private Law keys() {
     return Law.of(
-            "keys-arrive", "A group serves a shard only after it has received the shard's keys.")
+            "keys-arrive",
+            "A shard's new owner continues from the previous owner's values, in its replies and in later hand-overs.")
         .from(SOURCE)
-        .asks("How does {p} know whether its group has the keys of a shard?")
+        .asks(
+            "When does {p}'s group install a shard's values, and where do its replies and hand-overs get them from?")
         .receives(
             SwapArgs.class, (now, swap) -> uncertain.addAll(List.of(swap.key(), swap.other())))
         .receives(
@@ -139,8 +142,8 @@ final class TakeOverLaws {
   }
 
   /**
-   * Only a swap or a put of "" can empty a key, so a group that hands over fewer keys with values
-   * than it got never had them. A server that lags behind may repeat an earlier hand-over.
+   * Only a swap or a put of "" can empty a key, so a group must hand over each key that it got with
+   * a value. A server that lags behind may repeat an earlier hand-over.
    */
   private void leaves(Moment now, int config, Shard shard) {
     List<Taken> all = taken.getOrDefault(shard.number(), List.of());
@@ -157,11 +160,11 @@ final class TakeOverLaws {
         .ifPresent(
             got ->
                 now.breaks(
-                    "g%d acknowledged shard %d, but lacks one of its values: g%d sent %s = \"%s\", and %s handed the shard over without that value."
+                    "g%d handed over shard %d without a key that it had received: %s sent %s = \"%s\", and %s sent the shard on without %4$s."
                         .formatted(
                             its.give().to(),
                             shard.number(),
-                            its.give().from(),
+                            its.moment().other(),
                             got.key(),
                             got.value(),
                             now.node()),
@@ -192,11 +195,11 @@ final class TakeOverLaws {
       its.moment()
           .explains(
               now,
-              "g%d acknowledged shard %d, but lacks one of its values: g%d sent %s = \"%s\", and %s's get(%4$s) returned \"%s\"."
+              "g%d acknowledged shard %d, but didn't return its value: %s sent %s = \"%s\", and %s's get(%4$s) returned \"%s\"."
                   .formatted(
                       its.give().to(),
                       its.shard().number(),
-                      its.give().from(),
+                      its.moment().other(),
                       get.key(),
                       its.value(get.key()),
                       now.other(),
@@ -215,7 +218,7 @@ final class TakeOverLaws {
         && !uncertain.contains(get.key())) {
       now.explains(
           now,
-          "g%d served shard %d before it had the keys: g%d had %s's %s, %s hadn't acknowledged the shard yet, and %s's get(%s) returned \"%s\"."
+          "g%d served shard %d before acknowledging its hand-over: g%d had answered %s's %s, %s hadn't acknowledged the shard, and %s's get(%s) returned \"%s\"."
               .formatted(
                   ShardLaws.groupOf(now),
                   shard,
@@ -231,24 +234,27 @@ final class TakeOverLaws {
   }
 
   private Law again() {
-    return Law.of("old-copy-is-ignored", "A group ignores a duplicate transfer of a shard.")
+    return Law.of(
+            "old-copy-is-ignored",
+            "A write stays in effect if an earlier hand-over of its shard arrives again.")
         .from(SOURCE)
-        .asks("How does {p} distinguish a stale shard transfer from a new one?")
+        .asks(
+            "Where does {p} apply a write, and what does it do with a hand-over that its group has had before?")
         .answers(GetArgs.class, this::readOldCopy);
   }
 
   private void readOldCopy(Moment now, GetArgs get, StoreReply answer) {
     List<Taken> all = takenBy(now, get, answer);
     Moment written = writes.get(get.key());
-    if (all.size() > 1 && written != null) {
+    if (all.size() > 1 && written != null && written.follows(all.get(0).moment())) {
       Taken last = all.get(all.size() - 1);
       if (last.moment().follows(written) && last.value(get.key()).equals(answer.value())) {
         last.moment()
             .explains(
                 now,
-                "%s got shard %d again, and a write was lost: %s wrote to %s, %1$s got the shard again, and %s's get(%4$s) returned \"%s\"."
+                "g%d returned the value in a repeated hand-over of shard %d: %s wrote to %s, g%1$d got the shard again, and %s's get(%4$s) returned \"%s\"."
                     .formatted(
-                        last.moment().node(),
+                        last.give().to(),
                         last.shard().number(),
                         written.other(),
                         get.key(),

@@ -33,9 +33,8 @@ class CauseFirstTest {
         "raft | log-of-now-is-acknowledged | T10 | 1 | The last reply of s0 acknowledged only",
         "raft | entries-are-answered-before-sync | T21 | 1 | s2 replied before its disk had synced",
         "raft | entries-wait-for-the-heartbeat | T11 | 3 | s0 is too slow with new entries: it held",
-        "backup | server-takes-a-late-view | V11 | 1 | had just brought the older view 1",
-        "backup | backup-compares-versions-only | V12 | 1 | that result matches its own state from"
-            + " view",
+        "backup | server-takes-a-late-view | V11 | 1 | had the older view 1",
+        "backup | backup-compares-versions-only | V12 | 1 | which matches its state from view",
       })
   void reportStatesTheFactsThatPointToTheBug(
       String lab, String fault, String lesson, long seed, String words) {

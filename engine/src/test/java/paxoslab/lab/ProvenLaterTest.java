@@ -13,8 +13,7 @@ class ProvenLaterTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "backup | backup-takes-a-late-copy | V11 | 1 | b1 replaced its accounts with an older"
-            + " state",
+        "backup | backup-takes-a-late-copy | V11 | 1 | b1 passed on an older state",
         "backup | copy-lacks-what-was-done | V06 | 1 | b0's state transfer to b1 didn't record",
         "raft | old-message-cuts-the-log | T13 | 5 | s0 acts as if it lacked \"b4\" after an old message arrived:"
             + " s2",

@@ -64,6 +64,9 @@ class ReportFactsTest {
 
     TraceEvent crash = RunIndex.all(rows, TraceEvent.Kill.class).findFirst().orElseThrow();
     assertThat(rows).anyMatch(row -> row instanceof TraceEvent.Reply && row.peer() == crash.peer());
+    assertThat(rows)
+        .as("the first reply never arrived")
+        .anyMatch(TraceEvent.Drop.class::isInstance);
   }
 
   @Test
@@ -89,6 +92,13 @@ class ReportFactsTest {
 
     assertThat(Verdict.of(failure, run.trace())).as(failure.text()).contains("lost");
     assertThat(Verdict.inFull(failure, run.trace())).contains("lost");
+  }
+
+  @Test
+  void viewServiceThatNamesNoPrimaryFailsTheTestThatReplacesIt() throws IOException {
+    String begin = "view = new View(view.number() + 1, primary, backup);";
+
+    assertThat(mutated("backup", "ViewServer.java", begin, "{}", "V11").failure()).isPresent();
   }
 
   @Test

@@ -36,7 +36,7 @@ class ShardLawsTest {
               + ","
               + LIST.formatted("groups", "")
               + ","
-              + LIST.formatted("owners", ""));
+              + LIST.formatted("owners", "{\"type\":\"int\",\"value\":2}"));
 
   private static final String TAKEN = RECORD.formatted("GiveReply", "\"ok\":true");
   private static final String DONE = RECORD.formatted("StoreReply", "\"ok\":true,\"value\":\"\"");
@@ -111,17 +111,13 @@ class ShardLawsTest {
 
   @Test
   void aServerThatWritesToAShardAfterItsLogGaveItAwayIsBlamed() throws IOException {
-    assertThat(report(CONFIG, APPEND))
-        .endsWith(
-            "g1a still answered c0, though it knew that configuration 1 gives the shard to g2.");
+    assertThat(report(CONFIG, APPEND)).contains("it follows configuration 1 in the group's log");
   }
 
   @Test
   void aServerMayFinishWhatItsLogHasBeforeTheConfiguration() throws IOException {
-    assertThat(report(APPEND, CONFIG))
-        .doesNotContain("still answered")
-        .contains("g1a had acknowledged");
-    assertThat(report(APPEND)).doesNotContain("still answered");
+    assertThat(report(APPEND, CONFIG)).doesNotContain("follows").contains("g1a had acknowledged");
+    assertThat(report(APPEND)).doesNotContain("follows");
   }
 
   @Test
@@ -135,6 +131,20 @@ class ShardLawsTest {
 
     assertThat(findings(back)).isEmpty();
     assertThat(findings(gone)).extracting(Finding::rule).containsExactly("former-owner");
+  }
+
+  @Test
+  void aValueThatAnotherClientMayHaveReplacedIsNotCalledMissing() throws IOException {
+    List<String> kept = new ArrayList<>();
+    call(kept, 9, 3, APPEND, DONE);
+    List<String> replaced = new ArrayList<>(kept);
+    String put = APPEND.replace("AppendArgs", "PutArgs").replace("\"value\":0", "\"value\":1");
+    call(replaced, 10, 3, put, "");
+    call(kept, 4, 6, give(1, 1, ""), "");
+    call(replaced, 4, 6, give(1, 1, ""), "");
+
+    assertThat(findings(kept)).extracting(Finding::rule).containsExactly("latest-copy");
+    assertThat(findings(replaced)).extracting(Finding::rule).containsExactly("table-goes-along");
   }
 
   @Test

@@ -155,7 +155,7 @@ class LabsTest {
   @Test
   void operationThatAllServersRefusedTookNoEffectAgain() {
     assertThat(failure("shards", "held-keys-stay-behind", "W15", 1).text())
-        .startsWith("g1 handed over shard 0 without c0's unfinished swap(a, b): ");
+        .startsWith("g1 handed over shard 0 with no record of c0's swap(a, b): ");
   }
 
   /** The server that refuses is innocent, so a law names another one. */
@@ -171,20 +171,20 @@ class LabsTest {
   void serverThatGivesTwoAnswersToOneOperationIsNamed() {
     assertThat(failure("counter", "server-answers-with-the-present-sum", "Z09", 15).text())
         .isEqualTo(
-            "s0 answered c1's add(2) differently when it was retried: first 5, then"
-                + " 7, which was the result of c0's add(2).");
+            "s0 answered c1's add(2) differently when its request arrived again: first 5, then"
+                + " 7, which it had also answered to c0's add(2).");
     assertThat(failure("counter", "server-answers-with-the-present-sum", "Z06", 1).text())
         .as("the answer that fits nowhere is another one")
         .endsWith(
-            " c0's add(1) differently when it was retried: first 1, then 11, which"
-                + " was the result of c1's add(10).");
+            " c0's add(1) differently when its request arrived again: first 1, then 11, which"
+                + " it had also answered to c1's add(10).");
   }
 
   @Test
   void requestThatArrivesAgainAfterTheNextOneIsNamed() {
     assertThat(failure("counter", "server-knows-only-the-latest-number", "Z05", 1).text())
         .endsWith(
-            "and the network delivered it 2 times, the last time after c0 had moved on to add(3).");
+            "and the network delivered it 2 times; the last copy arrived after c0 had moved on to add(3).");
   }
 
   @Test
