@@ -94,6 +94,9 @@ record MisappliedOperation(
 
   /** The server knew the decision, and let it have the wrong effect in a turn. */
   private Optional<Finding> misread(Finding finding, int turn) {
+    if (get.chosen().valueAfter(wrong.seq()).equals(valueAfter(turn))) {
+      return Optional.empty(); // Its store was right then, and went wrong later.
+    }
     int error = error(server.upTo(turn));
     List<Effect> before = server.last(server.upTo(turn));
     Optional<String> line =

@@ -134,8 +134,8 @@ final class ValueAdopted extends Monitor {
     return highest.acceptor() == round.proposer
             && round.ownPromise.isUnknown()
             && highest.at() > round.began
-        ? (" The original bug may be that %s didn't reject accept %d: it had begun ballot %d, which"
-                + " its own acceptor must also promise.")
+        ? (" %s had accepted ballot %d after it had begun ballot %d, which its own acceptor must"
+                + " also promise.")
             .formatted(name(round.proposer), highest.na(), round.ballot)
         : "";
   }

@@ -104,7 +104,7 @@ public final class CrashExplainer {
             .flatMap(
                 id -> Stream.concat(index.answer(id).stream(), index.event(id).stream()).limit(1))
             .filter(event -> event instanceof Reply || event instanceof Send)
-            .filter(event -> backAfter(event).filter(back -> back.id() <= finding.at()).isPresent())
+            .filter(event -> backAfter(event).isPresent())
             .toList();
     // Of answers the latest one binds; of requests, the first one shows where a ballot came from.
     return said.stream()
@@ -150,8 +150,8 @@ public final class CrashExplainer {
     }
     if (own.stream().noneMatch(write -> write.id() < said.id())) {
       String text =
-          " In between, %s crashed. It had %s without a new write to its disk."
-              .formatted(who, spoke(said));
+          " %s, %s crashed. It had %s without a new write to its disk."
+              .formatted(when(finding, crash), who, spoke(said));
       Finding unwritten = finding.because(Cause.UNWRITTEN.id());
       List<Step> steps =
           List.of(
@@ -194,9 +194,10 @@ public final class CrashExplainer {
             causeFirst
                 ? "%s, and a crash undid the %s \"%s\". Then %s"
                     .formatted(early, what, write.name(), sentence)
-                : "%s In between, %s crashed, and its disk lost the %s \"%s\": %2$s had %s before %s."
+                : "%s %s, %s crashed, and its disk lost the %s \"%s\": %3$s had %s before %s."
                     .formatted(
                         sentence,
+                        when(finding, crash),
                         who,
                         what,
                         write.name(),
@@ -208,6 +209,11 @@ public final class CrashExplainer {
                 said instanceof Reply ? "replies before a sync" : ""),
             new Step(crash, who + " crashed, and its disk lost that change"));
     return causeFirst ? explained.headed(early) : explained;
+  }
+
+  /** A missed deadline shows at its last evidence, which may come before the crash. */
+  private static String when(Finding finding, int crash) {
+    return crash < finding.at() ? "In between" : "Later";
   }
 
   private static String spoke(TraceEvent said) {
@@ -309,8 +315,13 @@ public final class CrashExplainer {
                 + (reply.to() == reply.from() ? "itself" : header.nodes().get(reply.to()).name())
             : spoke(said);
     String text =
-        " In between, %s crashed. Before it %s, it had written to %s (%s)."
-            .formatted(who, spoke, alone ? "its disk" : last.name(), Brief.parts(last.value()));
+        " %s, %s crashed. Before it %s, it had written to %s (%s)."
+            .formatted(
+                when(finding, crash),
+                who,
+                spoke,
+                alone ? "its disk" : last.name(),
+                Brief.parts(last.value()));
     return with(
         finding.because(Cause.WRITTEN_WRONG.id()),
         text,

@@ -47,7 +47,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
                 store.server(answer),
                 store.numbered(one),
                 seq,
-                other.map(store::numbered).orElse("another operation"));
+                other.map(store::numbered).orElse("another value"));
     return told(
             finding, done == null ? answer : done, text, Cause.ANSWERS_ANOTHER, answer, decision)
         .map(

@@ -95,9 +95,13 @@ public final class DonePropagation {
       return Diagnosis.of(Cause.DONE_UNUSED, text, peer, null, Stream.of());
     }
     Deliver last = heard.stream().max(Comparator.comparingInt(Deliver::id)).orElseThrow();
+    boolean exactly =
+        heard.stream()
+            .flatMap(one -> run.request(one).stream())
+            .allMatch(send -> Messages.seq(send.msg()) == seq);
     String text =
-        "every other peer has told %s that it is done up to at least %d, the last one at event %d"
-            .formatted(name, seq, last.id());
+        "every other peer has told %s that it is done up to %d%s, the last one at event %d"
+            .formatted(name, seq, exactly ? "" : " or beyond", last.id());
     return Diagnosis.of(Cause.DONE_UNUSED, text, peer, answeredAt(last), heard.stream());
   }
 

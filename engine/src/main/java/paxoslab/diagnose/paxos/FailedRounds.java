@@ -64,10 +64,9 @@ public final class FailedRounds {
       return Optional.empty();
     }
     String text =
-        ("%s keeps starting new rounds, but sent prepare to %s in the last %d of them;"
-                + " a majority is %d of %d")
+        ("%s, but sent prepare to %s in the last %d of them;" + " a majority is %d of %d")
             .formatted(
-                log.name(last.proposer),
+                begun(),
                 asked.isEmpty() ? "no other peer" : "no other peer than " + log.names(asked),
                 rounds.size(),
                 log.majority(),
@@ -101,12 +100,10 @@ public final class FailedRounds {
     Phase phase = lost.latest();
     Send other = lost.accept.asked.isEmpty() ? acceptOfAnother(lost, next).orElse(null) : null;
     long asked = phase.asked.get(0).send().t();
-    String text =
-        "%s keeps starting new rounds: %s %d had a majority after %s (%s), but %1$s %s and began"
-            + " ballot %d after %s";
+    String text = "%s: %s %d had a majority after %s (%s), but it %s and began ballot %d after %s";
     text =
         text.formatted(
-            log.name(lost.proposer),
+            begun(),
             phase,
             lost.ballot,
             VirtualTime.of(phase.wonAt(log.majority()) - asked),
@@ -120,6 +117,13 @@ public final class FailedRounds {
         other == null
             ? lost.diagnosis(Cause.MAJORITY_UNUSED, text, next.first())
             : lost.diagnosis(Cause.ANOTHER_PREPARED, text, other));
+  }
+
+  /** Not "keeps starting": the last of them may be long ago. */
+  private String begun() {
+    int proposer = all.get(0).proposer;
+    return "%s has begun %d rounds%s"
+        .formatted(log.name(proposer), all.size(), log.sinceRestart(proposer));
   }
 
   /** The accept with another ballot that a proposer sent after these promises. */
@@ -164,7 +168,7 @@ public final class FailedRounds {
     BallotAttempt lost = rounds.get(rounds.size() - 2);
     BallotAttempt latest = rounds.get(rounds.size() - 1);
     String text =
-        "%1$s keeps using ballots that are too low: %2$s rejected ballot %3$d and reported"
+        "%1$s repeatedly chose a ballot that was too low: %2$s rejected ballot %3$d and reported"
             + " %4$d, but %1$s's next ballot was %5$d (handout §4.1)";
     return inEachRound(
             (round, refusal) -> {

@@ -427,7 +427,7 @@ class ProposerChecksTest {
     assertThat(run.broken()).containsExactly("value-adopted");
     assertThat(run.findings().get(0).text())
         .endsWith(
-            "The original bug may be that p2 didn't reject accept 4: it had begun ballot 5, which"
+            "p2 had accepted ballot 4 after it had begun ballot 5, which"
                 + " its own acceptor must also promise.");
   }
 }

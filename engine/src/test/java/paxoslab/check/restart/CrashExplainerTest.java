@@ -12,6 +12,7 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
 
@@ -137,6 +138,16 @@ class CrashExplainerTest {
     run.kill(1).disk(1, DiskOp.LOST, "done", write).restart(1).prepare(2, 1, 5);
 
     assertThat(forgotten(run).cause()).isEqualTo(Cause.UNWRITTEN.id());
+  }
+
+  @Test
+  void crashAfterTheLastEvidenceIsNotInBetween() {
+    TraceBuilder run = TraceBuilder.peers(3).updateDone(0, 1, 4);
+    Finding late = new Finding("min-progress", Severity.BOUND, 1, 1, "Late.", List.of(1), null);
+    Trace trace = run.kill(1).restart(1).trace();
+
+    assertThat(CrashExplainer.explain(late, trace.header(), trace.events()).text())
+        .startsWith("Late. Later, p1 crashed.");
   }
 
   /** It had written its promise, so "nothing" would be wrong. */

@@ -181,7 +181,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.REFUSAL_UNHEEDED,
-        "p0 keeps using ballots that are too low: p2 rejected ballot 9 and reported 3001, but"
+        "p0 repeatedly chose a ballot that was too low: p2 rejected ballot 9 and reported 3001, but"
             + " p0's next ballot was 12 (handout §4.1)");
 
     refuse(0, 2, 3003, 3001);
@@ -216,7 +216,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.TOO_FEW_ASKED,
-        "p0 keeps starting new rounds, but sent prepare to no other peer in the last 4 of them; a"
+        "p0 has begun 5 rounds, but sent prepare to no other peer in the last 4 of them; a"
             + " majority is 2 of 3");
   }
 
@@ -228,8 +228,8 @@ class InstanceLogTest {
     }
     expect(
         Cause.MAJORITY_UNUSED,
-        "p0 keeps starting new rounds: prepare 6 had a majority after 0 s (p0 and p1 promised), but"
-            + " p0 sent no accept and began ballot 9 after 0 s");
+        "p0 has begun 5 rounds: prepare 6 had a majority after 0 s (p0 and p1 promised), but"
+            + " it sent no accept and began ballot 9 after 0 s");
   }
 
   @Test
@@ -241,8 +241,8 @@ class InstanceLogTest {
     }
     expect(
         Cause.ANOTHER_PREPARED,
-        "p0 keeps starting new rounds: prepare 9 had a majority after 0 s (p0 and p1 promised), but"
-            + " p0 sent accept 1 instead and began ballot 12 after 0 s");
+        "p0 has begun 6 rounds: prepare 9 had a majority after 0 s (p0 and p1 promised), but"
+            + " it sent accept 1 instead and began ballot 12 after 0 s");
   }
 
   @Test
@@ -269,8 +269,8 @@ class InstanceLogTest {
     }
     expect(
         Cause.MAJORITY_UNUSED,
-        "p0 keeps starting new rounds: prepare 6 had a majority after 40 ms (p0 and p1 promised),"
-            + " but p0 sent no accept and began ballot 9 after 20 ms");
+        "p0 has begun 5 rounds: prepare 6 had a majority after 40 ms (p0 and p1 promised),"
+            + " but it sent no accept and began ballot 9 after 20 ms");
   }
 
   @Test
@@ -354,7 +354,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.REFUSAL_UNHEEDED,
-        "p0 keeps using ballots that are too low: p2 rejected ballot 9 and reported 3001, but"
+        "p0 repeatedly chose a ballot that was too low: p2 rejected ballot 9 and reported 3001, but"
             + " p0's next ballot was 12 (handout §4.1)");
   }
 
