@@ -3,6 +3,7 @@ package paxoslab.diagnose;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -77,15 +78,22 @@ public final class Explanation {
         new Finding("", Severity.ADVICE, TraceEvent.NONE, TraceEvent.NONE, "", List.of(), null);
     Explanation told = new Explanation(none, trace, new Heading("", "", "", 0));
     told.story = Story.of(none, trace, told.words);
-    return new Block(told).story();
+    return new StoryTable(told.story(), "").text();
   }
 
-  /** The number of requests and replies that arrive in a run. */
-  public static int messages(Trace trace) {
-    return (int)
-        trace.events().stream()
-            .filter(e -> e instanceof TraceEvent.Deliver || e instanceof TraceEvent.DeliverReply)
-            .count();
+  /**
+   * Such as {@code 80 events (shortened from 501; 2 of 3 seeds fail)}.
+   *
+   * @param original the number of events before the run was shortened
+   * @param remark how the run was found, or empty
+   */
+  public static String length(Trace shortened, int original, String remark) {
+    int events = shortened.length();
+    String from =
+        events < original ? String.format(Locale.ROOT, "shortened from %,d", original) : "";
+    String both = from + (from.isEmpty() || remark.isEmpty() ? "" : "; ") + remark;
+    return String.format(Locale.ROOT, "%,d event%s", events, events == 1 ? "" : "s")
+        + (both.isEmpty() ? "" : " (" + both + ")");
   }
 
   /** Adds how long the run is, and how it was found. */
@@ -132,7 +140,7 @@ public final class Explanation {
     return this;
   }
 
-  /** Adds the lines that say how to run it again under a debugger. */
+  /** Adds the command that runs it again under a debugger, and then remarks on that command. */
   public Explanation withDebug(String... lines) {
     debug = List.of(lines);
     return this;
@@ -158,6 +166,15 @@ public final class Explanation {
         .orElse(finding.rule());
   }
 
+  /** True if only a test's own assertion failed, so that there is no rule to cite. */
+  boolean isAssertion() {
+    return finding.kind() == Finding.Kind.EXPECTATION && finding.cause() == null;
+  }
+
+  LineLabel label() {
+    return LineLabel.of(finding, index);
+  }
+
   private static String cite(RuleEntry rule) {
     String source = rule.isOfApi() ? rule.section("") : rule.source() + rule.section("; ");
     return source.isEmpty() ? rule.sentence() : "%s (%s)".formatted(rule.sentence(), source);
@@ -171,7 +188,8 @@ public final class Explanation {
     if (finding.at() == TraceEvent.NONE || cutOff) {
       return Objects.requireNonNullElse(line, "");
     } else if (line == null) {
-      return (isEvidence() ? "event " : "the check after event ") + finding.at();
+      String check = isAssertion() ? "the test's assertion" : "the check";
+      return (isEvidence() ? "event " : check + " after event ") + finding.at();
     }
     int ran = eventOfLine(line);
     String where =
@@ -207,6 +225,9 @@ public final class Explanation {
                 .map(TraceEvent::at)
                 .filter(at -> !line.endsWith(at))
                 .isPresent();
+    if (otherLine && !ranEarlier && finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id())) {
+      return ", after event "; // An exception is no event.
+    }
     return ranEarlier || otherLine ? "; the violation shows at event " : ", at event ";
   }
 

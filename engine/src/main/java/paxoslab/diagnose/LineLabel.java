@@ -1,16 +1,20 @@
 package paxoslab.diagnose;
 
 import java.util.List;
+import java.util.stream.Stream;
+import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
 
 /** The words before a violation's line, which say how certain it is. */
 public enum LineLabel {
   /** A replay has proved it, and the line has not changed since. */
   CAUSE("Cause"),
+  /** The violating event happened at this line, or a task failed there. */
   DETECTED("Detected at"),
-  /** Found in the code, as one that uses a field which holds too much. It may never have run. */
+  /** Any other line: that of an earlier event, or one that a search suggests. */
   RELATED("Related code");
 
   final String words;
@@ -20,6 +24,24 @@ public enum LineLabel {
   }
 
   /** The label for a run of the present code. */
+  public static LineLabel of(Finding finding, RunIndex run) {
+    String line = finding.line();
+    if (line == null || of(finding) != DETECTED) {
+      return line == null ? DETECTED : of(finding);
+    }
+    boolean ofTask =
+        finding.law() == null
+            && HostRules.ALL.stream().anyMatch(rule -> rule.id().equals(finding.rule()));
+    boolean ofEvent =
+        finding.evidence().contains(finding.at())
+            && run.eventOfLine(finding) == finding.at()
+            && Stream.concat(run.event(finding.at()).stream(), run.answer(finding.at()).stream())
+                .flatMap(event -> Stream.ofNullable(event.at()))
+                .anyMatch(line::endsWith);
+    return ofTask || ofEvent ? DETECTED : RELATED;
+  }
+
+  /** The same as far as the violation alone shows it. */
   public static LineLabel of(Finding finding) {
     boolean held =
         finding.law() == null

@@ -74,7 +74,11 @@ public record Step(int id, String who, String what, String outcome, String line,
       // The student's line answered or, before there is an answer, asked.
       String line = index.reply(event).map(TraceEvent::at).orElse(send.at());
       return new Step(
-          event.id(), way, label(send, words), outcome(event, words), line == null ? "" : line);
+          event.id(),
+          way,
+          label(send, words),
+          outcome(event, words),
+          line == null || line.equals(TraceEvent.PLAYED) ? "" : line);
     } else if (event instanceof TraceEvent.Call c) {
       return new Step(c.id(), index.name(c.peer()), words.call(c), "", "");
     } else if (event instanceof TraceEvent.Result r) {
@@ -119,19 +123,19 @@ public record Step(int id, String who, String what, String outcome, String line,
     int ballot = msg instanceof PrepareReply p ? p.n() : msg instanceof AcceptReply a ? a.n() : -1;
     return ballot < 0 || Messages.isYes(msg)
         ? Optional.empty()
-        : Optional.of("rejected, reports " + ballot);
+        : Optional.of("rejected with n = " + ballot);
   }
 
   private static String outcome(TraceEvent event, EventText words) {
     if (event instanceof Send) {
       return "request sent";
     } else if (event instanceof TraceEvent.Deliver) {
-      return "received by " + words.index.name(event.peer());
+      return "request arrives";
     } else if (event instanceof Reply reply) {
       String label = label(reply, words);
       return isBareValue(label) ? REPLY + label : label;
     } else if (event instanceof TraceEvent.DeliverReply) {
-      return "got reply" + words.index.reply(event).map(r -> ": " + label(r, words)).orElse("");
+      return "reply arrives" + words.index.reply(event).map(r -> ": " + label(r, words)).orElse("");
     } else if (event instanceof TraceEvent.Drop drop) {
       return (words.index.reply(drop).isEmpty() ? "" : "reply ") + words.fate(drop);
     } else if (event instanceof TraceEvent.Timeout) {

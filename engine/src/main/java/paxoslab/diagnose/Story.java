@@ -123,13 +123,13 @@ final class Story {
 
   /**
    * A reply arrives: that goes without saying, unless its receiver did something meanwhile, or the
-   * story would end with another event than the violation's.
+   * report cites the arrival.
    */
   private void arrives(DeliverReply event, boolean proves) {
     Integer line = lineOf.get(event.send());
     if (line == null
         || lastAt.getOrDefault(event.to(), -1) > line
-        || (event.id() == finding.at() && line < steps.size() - 1)) {
+        || (isCited(event) && line < steps.size() - 1)) {
       add(Step.of(event, words), event);
     } else {
       lastAt.put(event.to(), line);
@@ -137,6 +137,11 @@ final class Story {
         steps.set(line, steps.get(line).proving());
       }
     }
+  }
+
+  private boolean isCited(TraceEvent event) {
+    return event.id() == finding.at()
+        || finding.blamed().filter(step -> step.event() == event.id()).isPresent();
   }
 
   private void add(Step step, TraceEvent event) {

@@ -63,7 +63,7 @@ public record StuckTasks(List<List<WaitingTask>> byPeer, boolean idle, long now)
     // While something is under way, a timer may be: then the future has a time to complete at.
     String text =
         idle
-            ? who + " waits" + where + " for something that will never complete"
+            ? who + " waits" + where + " for a future that will never complete"
             : who
                 + " has been waiting"
                 + where

@@ -39,12 +39,12 @@ public final class Verdict {
           Map.entry("refuses-fresh-ballot", "{p} rejected a ballot without a reason"),
           Map.entry("quorum-before-accept", "{p} sent accept without a majority of promises"),
           Map.entry("value-adopted", "{p} proposed the wrong value"),
-          Map.entry("value-proposed", "{p} used a value that nobody proposed"),
+          Map.entry("value-proposed", "{p} used a value that wasn't proposed for that instance"),
           Map.entry("one-choice", "Two values were chosen"),
           Map.entry("agreement", "Two values were reported as chosen"),
-          Map.entry("choose-earned", "{p} decided without knowing of a majority"),
+          Map.entry("choose-earned", "{p} reported a decision without a majority of accepts"),
           Map.entry("stable", "{p} changed a decision"),
-          Map.entry("choose-believed", "{p} ignored a decision"),
+          Map.entry("choose-believed", "{p} doesn't report a decision that it received"),
           Map.entry("no-telepathy", "{p} knows something that no message contained"),
           Map.entry("done-honest", "{p} sent a wrong updateDoneSeqs"),
           Map.entry("task-leak", "{p}'s tasks pile up"));
@@ -55,14 +55,14 @@ public final class Verdict {
    */
   private static final Map<String, String> CAUSES =
       Map.ofEntries(
-          Map.entry(Cause.GAVE_UP.id(), "{p} stopped trying"),
+          Map.entry(Cause.GAVE_UP.id(), "{p} has stopped sending requests"),
           Map.entry(Cause.NO_PREPARE.id(), "{p} has sent no prepare"),
           Map.entry(
               Cause.MAJORITY_WAITS.id(), "{p} has a majority of promises, but sent no accept"),
           Map.entry(Cause.UNFINISHED_ROUND.id(), "{p} doesn't finish its round"),
           Map.entry(Cause.DECISION_UNREPORTED.id(), "{p} doesn't report a decision"),
           Map.entry(Cause.CHOOSE_UNSENT.id(), "{p} didn't send the decision to every peer"),
-          Map.entry(Cause.CHOOSE_BLOCKED.id(), "{p} didn't send the decision to every peer"),
+          Map.entry(Cause.CHOOSE_BLOCKED.id(), "{p} resends the decision to only one peer"),
           Map.entry(Cause.CHOOSE_LOST.id(), "A peer still lacks the decision that {p} sent"),
           Map.entry(
               Cause.OPERATION_REPEATED.id(), "{p} proposed an already chosen operation again"),
@@ -91,7 +91,8 @@ public final class Verdict {
           Map.entry(Cause.MACHINE_UNFIT.id(), "{p}'s state machine can't restore what it saves"),
           Map.entry(Cause.DUEL.id(), "Proposers keep preempting each other (a livelock)"),
           Map.entry(Cause.TOO_FEW_ASKED.id(), "{p} asks fewer peers than a majority"),
-          Map.entry(Cause.MAJORITY_UNUSED.id(), "{p} gives up rounds that have a majority"),
+          Map.entry(
+              Cause.MAJORITY_UNUSED.id(), "{p} starts new rounds, though a majority replies ok"),
           Map.entry(Cause.SAME_BALLOT.id(), "{p} retries with the same ballot"),
           Map.entry(Cause.SHARED_BALLOT.id(), "Two proposers use the same ballots"),
           Map.entry(Cause.REFUSAL_UNCLEAR.id(), "{p}'s rejections don't report the ballot to beat"),
@@ -100,7 +101,7 @@ public final class Verdict {
           Map.entry(Cause.ROUNDS_ALIKE.id(), "{p}'s rounds keep failing"),
           Map.entry(Cause.VOTE_SWAYED.id(), "{p} rejected a ballot without a reason"),
           Map.entry(
-              Cause.DONE_OVERWRITTEN.id(), "{p}'s min() didn't rise after a stale done number"));
+              Cause.DONE_OVERWRITTEN.id(), "{p}'s min() didn't rise after a lower done number"));
 
   /**
    * Where the finding's own sentence is too long: what the rule's title would say the other way.
@@ -115,17 +116,17 @@ public final class Verdict {
           Map.entry("min-monotone", "{p}'s min() fell"),
           Map.entry("min-progress", "min() didn't rise"),
           Map.entry("max-law", "{p}'s max() was wrong"),
-          Map.entry("forgotten-stays", "{p} used a forgotten instance again"),
+          Map.entry("forgotten-stays", "{p}'s treatment of an instance contradicts its min()"),
           Map.entry("sends-forgotten", "{p} sent a message about a forgotten instance"),
           Map.entry("values-released", "{p} still holds a value that it should have released"),
-          Map.entry("unsendable-value", "{p} sent a value of an unsupported type"),
-          Map.entry("exception-escaped", "An exception escaped at {p}"),
+          Map.entry("unsendable-value", "{p} used a value that can't be sent"),
+          Map.entry("exception-escaped", "Uncaught exception at {p}"),
           Map.entry("start-returns", "{p}'s start waited"),
           Map.entry("status-local", "{p}'s status sent a message, or waited"),
           Map.entry("handler-deadlock", "A handler of {p} never returns"),
           Map.entry("lock-held-while-waiting", "{p} held a lock while it waited"),
           Map.entry("wait-refused", "{p} waited where code may not wait"),
-          Map.entry("stuck", "{p} waits for something that never comes"),
+          Map.entry("stuck", "A task of {p} waits forever"),
           Map.entry("busy-loop", "{p} keeps running while no time passes"),
           Map.entry("deep-recursion", "{p}'s calls nested too deeply"),
           Map.entry("run-limits", "The run became too large"),

@@ -8,15 +8,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
+import paxoslab.wire.LabReply;
 
 /** The operations of a run's clients, each with the breach of a law that may explain its answer. */
 final class CandidateCauses {
@@ -28,7 +32,10 @@ final class CandidateCauses {
   /** By the Send of a client's request, the operation that needs it. */
   private final Map<Integer, Call> operations = new HashMap<>();
 
-  private final Map<Call, Finding> breaches = new HashMap<>();
+  /** A breach, and the reply that it explains; null if its law gave another moment. */
+  private record Explained(@Nullable Reply reply, Finding breach) {}
+
+  private final Map<Call, List<Explained>> breaches = new HashMap<>();
 
   /** Why a node may use an index that doesn't exist, until it has sent to the other one again. */
   private record WrongIndex(int node, int other, Finding breach) {}
@@ -64,11 +71,16 @@ final class CandidateCauses {
         .orElse("");
   }
 
-  /** Keeps a breach that explains an answer; the latest of an operation counts. */
+  /** Keeps a breach that explains an answer. */
   void add(TraceEvent answer, int other, Finding breach) {
     operation(answer)
         .ifPresentOrElse(
-            call -> breaches.put(call, breach.at(answer.id(), breach.peer())),
+            call ->
+                breaches
+                    .computeIfAbsent(call, any -> new ArrayList<>())
+                    .add(
+                        new Explained(
+                            run.reply(answer).orElse(null), breach.at(answer.id(), breach.peer()))),
             () -> indexes.add(new WrongIndex(breach.peer(), other, breach)));
   }
 
@@ -97,10 +109,32 @@ final class CandidateCauses {
                 .reduce((earlier, later) -> later)
             : Optional.ofNullable(shows).flatMap(this::operation).or(() -> waiting(finding));
     int shown = shows instanceof Result ? finding.at() : -1;
-    return asked
-        .map(breaches::get)
+    return asked.stream()
+        .flatMap(call -> breaches.getOrDefault(call, List.of()).stream())
+        .filter(its -> its.reply() == null || leadsTo(its.reply(), shows))
+        .reduce((earlier, later) -> later)
+        .map(Explained::breach)
         .map(breach -> explained(breach, Math.max(shown, breach.at()), finding.severity()))
         .orElse(finding);
+  }
+
+  /** A result can come only from an ok reply, and a rejection explains only a stall. */
+  private boolean leadsTo(Reply explained, @Nullable TraceEvent shows) {
+
+    if (shows instanceof Result) {
+      return !isRefusal(explained)
+          && run.before(shows.id(), DeliverReply.class)
+              .filter(arrival -> arrival.to() == explained.to() && arrival.id() > explained.id())
+              .flatMap(arrival -> run.reply(arrival).stream())
+              .anyMatch(reply -> reply.msg().equals(explained.msg()));
+    }
+    return shows instanceof Reply reply && !isRefusal(reply)
+        ? reply.msg().equals(explained.msg())
+        : isRefusal(explained);
+  }
+
+  private static boolean isRefusal(Reply reply) {
+    return reply.msg() instanceof LabReply lab && lab.isRefusal();
   }
 
   /** The operation that is not complete when time is up. */

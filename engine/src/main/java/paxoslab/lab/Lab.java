@@ -57,8 +57,8 @@ public interface Lab {
 
   /**
    * Labels that replace {@link #words} in the rows of a report, where no diagram shows the servers'
-   * state beside them. The text after {@code " | "} is used if all lists of the label are empty.
-   * Rejections keep their usual label.
+   * state beside them. The text after {@code " | "} is used if all lists of the label are empty, or
+   * if it has no list and an empty string. Rejections keep their usual label.
    */
   default Map<Class<? extends Record>, String> reportWords() {
     return Map.of();

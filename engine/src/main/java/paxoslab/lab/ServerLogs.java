@@ -339,8 +339,8 @@ public final class ServerLogs<O> {
     return got(server).entrySet().stream()
         .filter(other -> other.getKey().index() == place.index())
         .filter(other -> other.getKey().term() > place.term())
-        .map(Map.Entry::getValue)
-        .findFirst();
+        .max(Comparator.comparingInt(other -> other.getKey().term()))
+        .map(Map.Entry::getValue);
   }
 
   /** The entry that a leader has at an index; empty if no message has shown it. */

@@ -49,22 +49,20 @@ record FailureBlock(RunAgain again, Hints hints) {
     return told;
   }
 
-  /** Such as {@code 12 delivered messages (original run: 1,204 events, 3 of 20 seeds fail)}. */
+  /** Empty for a run without events. */
   private static String length(Mistake mistake) {
     LessonResult result = mistake.first();
-    String events = PricedMistake.counted(mistake.run().events(), "event");
+    int events = mistake.run().events();
     String seeds =
         result.runs().size() == 1
             ? ""
             : PricedMistake.seeds(result.failedRuns(), result.runs().size());
-    if (result.shortest() == null) {
-      return "not searched for: this run has "
-          + events
-          + (seeds.isEmpty() ? "" : " (" + seeds + ")");
+    if (events == 0) {
+      return "";
     }
-    String messages =
-        PricedMistake.counted(Explanation.messages(mistake.told()), "delivered message");
-    String among = events + (seeds.isEmpty() ? "" : ", " + seeds);
-    return "%s (original run: %s)".formatted(messages, among);
+    return result.shortest() != null
+        ? Explanation.length(mistake.told(), events, seeds)
+        : "%s (not shortened%s)"
+            .formatted(PricedMistake.counted(events, "event"), seeds.isEmpty() ? "" : "; " + seeds);
   }
 }

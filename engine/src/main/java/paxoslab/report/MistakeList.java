@@ -1,18 +1,16 @@
 package paxoslab.report;
 
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import paxoslab.diagnose.Hints;
 import paxoslab.diagnose.LineLabel;
 import paxoslab.diagnose.Verdict;
+import paxoslab.trace.RunIndex;
 import paxoslab.wire.Brief;
 
 /** The first screen of a report: what to fix, and what each mistake costs. */
 record MistakeList(Palette palette, RunAgain again, Hints hints, CodeLines code) {
   private static final int MARGIN = 3;
-  private static final Pattern MESSAGE = Pattern.compile("new \\w+(Args|Reply)\\(");
 
   /**
    * The headline and the mistakes.
@@ -73,7 +71,7 @@ record MistakeList(Palette palette, RunAgain again, Hints hints, CodeLines code)
     String verdict = verdict(mistake);
     String place = mistake.line(hints);
     String both = "%s (%s)".formatted(verdict, place);
-    return Brief.fit(place.isEmpty() || both.length() > room ? verdict : both, room);
+    return Brief.fitWords(place.isEmpty() || both.length() > room ? verdict : both, room);
   }
 
   private static String headline(Grading grading) {
@@ -96,21 +94,18 @@ record MistakeList(Palette palette, RunAgain again, Hints hints, CodeLines code)
     return "%s, %s: %s\n".formatted(what, PricedMistake.counted(lost, "point"), again.why());
   }
 
-  private String line(Mistake mistake) {
+  /** The student's line with its code, which goes below if both don't fit. */
+  private List<String> lines(Mistake mistake) {
     String line = mistake.line(hints);
     if (line.isEmpty()) {
-      return "";
+      return List.of();
     }
-    String place = LineLabel.of(mistake.finding()).before(line) + "  ";
-    return (place + telling(code.at(line), Report.WIDTH - MARGIN - place.length())).stripTrailing();
-  }
-
-  /** The part of a long line that matters: the message that it makes, rather than its beginning. */
-  private static String telling(String line, int room) {
-    Matcher message = MESSAGE.matcher(line);
-    return line.length() > room && message.find()
-        ? "… " + Brief.fit(line.substring(message.start()), room - 2)
-        : Brief.fit(line, room);
+    String place =
+        LineLabel.of(mistake.finding(), new RunIndex(mistake.told().events())).before(line);
+    String both = (place + "  " + code.at(line)).stripTrailing();
+    return MARGIN + both.length() <= Report.WIDTH
+        ? List.of(both)
+        : List.of(place, Brief.fitWords("  " + code.at(line), Report.WIDTH - MARGIN));
   }
 
   /** The beginning of a sentence: up to the end of a clause where one is near, else with dots. */
@@ -139,16 +134,13 @@ record MistakeList(Palette palette, RunAgain again, Hints hints, CodeLines code)
     if (alone) {
       out.append(shown.stream().map(palette::strong).collect(Collectors.joining("\n" + indent)));
     } else {
-      out.append(palette.strong(Brief.fit(test(mistake) + verdict, Report.WIDTH - MARGIN)))
+      out.append(palette.strong(Brief.fitWords(test(mistake) + verdict, Report.WIDTH - MARGIN)))
           .append('\n')
           .append(indent);
       out.append(String.join("\n" + indent, shown));
     }
     out.append('\n');
-    String line = line(mistake);
-    if (!line.isEmpty()) {
-      out.append(indent).append(line).append('\n');
-    }
+    lines(mistake).forEach(line -> out.append(indent).append(line).append('\n'));
     String cost = indent + mistake.cost();
     out.append(cost);
     if (!mistake.isUnwritten()) {

@@ -92,7 +92,11 @@ public record Report(
       return palette.good(passed) + table(grading) + advice(grading);
     }
     int advice = AdviceList.count(grading);
-    String noticed = advice == 0 ? "" : "More warnings: %d. %s\n".formatted(advice, again.why());
+    String noticed =
+        advice == 0
+            ? ""
+            : "%s without loss of points: %s\n"
+                .formatted(PricedMistake.counted(advice, "warning"), again.why());
     String rest = table(grading) + remark + noticed;
     int all = mistakes.size();
     for (int full = Math.min(MOST_MISTAKES, all); full > 0; full--) {
@@ -201,9 +205,9 @@ public record Report(
     List<Mistake> mistakes = grading.mistakes();
     StringBuilder head = new StringBuilder("%-21s%10s %13s".formatted("Topic", "tests", "points"));
     for (int i = 1; i <= Math.min(MOST_MISTAKES, mistakes.size()); i++) {
-      head.append(i == 1 ? "%13s".formatted("lost to 1") : "%7d".formatted(i));
+      head.append(i == 1 ? "%20s".formatted("lost to problem 1") : "%5d".formatted(i));
     }
-    head.append(mistakes.size() > MOST_MISTAKES ? "%7s".formatted("more") : "");
+    head.append(mistakes.size() > MOST_MISTAKES ? "%5s".formatted("more") : "");
     StringBuilder out = new StringBuilder("\n");
     out.append(palette.faint(head.toString())).append('\n');
     grading
@@ -222,10 +226,10 @@ public record Report(
             .formatted(
                 Brief.fit(topic, 21), part.passed(), results.size(), part.earned(), part.points()));
     for (int i = 0; i < Math.min(MOST_MISTAKES, mistakes.size()); i++) {
-      line.append(lost(mistakes.subList(i, i + 1), results, i == 0 ? 13 : 7));
+      line.append(lost(mistakes.subList(i, i + 1), results, i == 0 ? 20 : 5));
     }
     return mistakes.size() > MOST_MISTAKES
-        ? line + lost(mistakes.subList(MOST_MISTAKES, mistakes.size()), results, 7)
+        ? line + lost(mistakes.subList(MOST_MISTAKES, mistakes.size()), results, 5)
         : line.toString();
   }
 

@@ -314,7 +314,8 @@ public record Finding(
    * #where} that tells whether two findings are one mistake.
    */
   public @Nullable String line() {
-    return blamed().map(Step::line).orElse(where);
+    String line = blamed().map(Step::line).orElse(where);
+    return TraceEvent.PLAYED.equals(line) ? null : line;
   }
 
   /** The same for readers who may not know which code ran. */

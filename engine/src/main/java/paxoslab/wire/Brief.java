@@ -83,6 +83,12 @@ public final class Brief {
     return text.length() <= length ? text : whole(text.substring(0, length - 1)) + "…";
   }
 
+  /** The same, cut between words unless the first one is too long. */
+  public static String fitWords(String text, int length) {
+    int end = text.lastIndexOf(' ', length - 2);
+    return text.length() <= length || end <= 0 ? fit(text, length) : text.substring(0, end) + " …";
+  }
+
   /** A part of a text without the halves of characters, such as emoji, that were cut in two. */
   public static String whole(String part) {
     return part.replaceAll("\\p{Cs}", "");

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -65,14 +66,21 @@ public final class Words {
     return find(IN_REPORTS, record)
         .map(label -> label.split(" \\| ", 2))
         .map(forms -> forms.length > 1 && hasNoItems(forms[0], record) ? forms[1] : forms[0])
-        .map(template -> fill(template, record));
+        .map(
+            template ->
+                fill(
+                    template,
+                    record,
+                    nested -> inReports(nested).orElseGet(() -> Brief.of(nested))));
   }
 
-  /** True if a label has lists, and all of them are empty. A report shows zeros as they are. */
+  /** True if a label's lists are all empty; without lists, if a string is. Zeros are shown. */
   private static boolean hasNoItems(String label, Value.Struct record) {
     List<MatchResult> lists =
         PART.matcher(label).results().filter(part -> isList(part, record)).toList();
-    return !lists.isEmpty() && lists.stream().allMatch(list -> isEmpty(list, record));
+    return lists.isEmpty()
+        ? values(label, record).contains(new Value.Text(""))
+        : lists.stream().allMatch(list -> isEmpty(list, record));
   }
 
   /** True if the words for a record name who does something, rather than a thing. */
@@ -143,13 +151,19 @@ public final class Words {
 
   /** A sentence with the parts of a record in its braces. */
   public static String fill(String sentence, Value.Struct record) {
-    return PART.matcher(sentence).replaceAll(part -> filled(part, record));
+    return fill(sentence, record, Brief::of);
   }
 
-  private static String filled(MatchResult part, Value.Struct record) {
+  private static String fill(
+      String sentence, Value.Struct record, Function<Value.Struct, String> nested) {
+    return PART.matcher(sentence).replaceAll(part -> filled(part, record, nested));
+  }
+
+  private static String filled(
+      MatchResult part, Value.Struct record, Function<Value.Struct, String> nested) {
     List<String> values =
         values(part, record).stream()
-            .map(value -> value instanceof Value.Struct ? Brief.of(value) : value.toString())
+            .map(value -> value instanceof Value.Struct s ? nested.apply(s) : value.toString())
             .toList();
     String word = part.group(1) == null ? "" : part.group(1);
     if (values.size() > 1 && !word.isEmpty()) {

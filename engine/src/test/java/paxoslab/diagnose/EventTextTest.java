@@ -81,7 +81,7 @@ class EventTextTest {
     run.deliver(accept).reply(accept, new AcceptReply(false, -1));
     assertThat(sentences())
         .contains("p1 rejects prepare 3 from p0, and reports ballot 5")
-        .contains("p0 gets p1's reply to prepare 3: rejected, reports 5")
+        .contains("p0 gets p1's reply to prepare 3: rejected with n = 5")
         .contains("p1 rejects accept 3 \"x\" from p0");
   }
 
@@ -199,7 +199,7 @@ class EventTextTest {
     assertThat(alone(new TraceEvent.Deaf(0, 0, 1, true)))
         .isEqualTo("p1 hears no requests from now on");
     assertThat(alone(new TraceEvent.Deaf(0, 0, 1, false))).isEqualTo("p1 hears requests again");
-    assertThat(alone(new TraceEvent.Kill(0, 0, 1))).isEqualTo("p1 is killed");
+    assertThat(alone(new TraceEvent.Kill(0, 0, 1))).isEqualTo("p1 crashes");
     assertThat(alone(new TraceEvent.Log(0, 0, 1, "hello\nthere", -1, null)))
         .isEqualTo("p1 logs: hello there");
     assertThat(alone(new TraceEvent.Note(0, 0, "and now"))).isEqualTo("and now");
@@ -221,7 +221,7 @@ class EventTextTest {
     assertThat(events)
         .map(text::sentence)
         .containsExactly(
-            "p1 crashes", "p2 is killed", "p1 restarts (volatile state lost)", "p1 is killed");
+            "p1 crashes", "p2 crashes", "p1 restarts (volatile state lost)", "p1 crashes");
   }
 
   @Test

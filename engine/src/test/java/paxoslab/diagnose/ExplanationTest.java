@@ -98,6 +98,47 @@ class ExplanationTest {
   }
 
   @Test
+  void longRowsKeepTheirOutcomeAndAreCutBetweenWords() {
+    Step proof =
+        new Step(
+            1,
+            "s0 → s1",
+            "entry ".repeat(20) + "after 7",
+            "rejected (term 3) (reply in flight)",
+            "",
+            true);
+    Step other =
+        new Step(
+            2,
+            "s0 → s2",
+            "entry ".repeat(99) + "after 8",
+            "rejected (term 4) (reply in flight)",
+            "",
+            false);
+
+    String text = new StoryTable(List.of(proof, other), "").text();
+
+    assertThat(text)
+        .contains("after 7", "after 8", proof.outcome(), other.outcome())
+        .doesNotContainPattern("\\w…");
+    assertThat(text.lines()).allMatch(line -> line.length() <= 80);
+  }
+
+  @Test
+  void violationIsDetectedOnlyAtTheLineOfItsOwnEvent() {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").start(2, "b");
+    Trace trace =
+        run.prepare(0, 0, 3).prepare(0, 1, 3).prepare(2, 1, 5).accept(0, 1, 3, "a").trace();
+    Finding broken = first(trace);
+    RunIndex index = new RunIndex(trace.events());
+
+    assertThat(LineLabel.of(broken, index)).isEqualTo(LineLabel.DETECTED);
+    assertThat(LineLabel.of(broken.shownBy(broken.evidence(), "Log.java:5"), index))
+        .isEqualTo(LineLabel.RELATED);
+    assertThat(broken.shownBy(broken.evidence(), TraceEvent.PLAYED).line()).isNull();
+  }
+
+  @Test
   void handledChooseThatWasNotBelievedIsNotCalledLearned() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").round(0, 3, "a", 0, 1);
     run.pending(2).choose(0, 2, "a").tick(2);
@@ -139,7 +180,7 @@ class ExplanationTest {
     run.sendAccept(0, 1, 3, "a");
     Trace trace = run.trace();
     assertThat(Explanation.of(first(trace), trace, A07).text())
-        .contains("Key events\n    4  p0 ← p0  prepare 3     got reply: promised 3\n")
+        .contains("Key events\n    4  p0 ← p0  prepare 3     reply arrives: promised 3\n")
         .contains("    5  p0 → p1  accept 3 \"a\"  request sent\n");
   }
 

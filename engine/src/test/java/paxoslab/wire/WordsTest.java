@@ -48,6 +48,19 @@ class WordsTest {
     assertThat(Words.of(state(one, none))).as("the label in diagrams").isEmpty();
   }
 
+  @Test
+  void labelForReportsAlsoAppliesToNestedRecordsWithAnEmptyString() {
+    Words.addForReports("WordsTestItem", "{word} | no-op");
+    Words.addForReports("WordsTestBatch", "entry {item}");
+    Value.Struct item =
+        new Value.Struct("WordsTestItem", List.of(new Value.Field("word", new Value.Text(""))));
+
+    assertThat(
+            Words.inReports(
+                new Value.Struct("WordsTestBatch", List.of(new Value.Field("item", item)))))
+        .hasValue("entry no-op");
+  }
+
   private static Value.Struct state(Value keys, Value ids) {
     return new Value.Struct(
         "WordsTestState",

@@ -87,9 +87,8 @@ class ReportTest {
         .contains("1 of 2 seeds")
         .contains("  What broke      p0 says 1, p1 says 2.\n")
         .contains("  The rule        No two peers report different values as chosen")
-        .contains("  Detected at     PaxosPeer.java:88, after event 1\n")
-        .contains(
-            "  Shortest run    not searched for: this run has 90 events (1 of 2 seeds fails)\n")
+        .contains("  Related code    PaxosPeer.java:88, after event 1\n")
+        .contains("  Shortest run    90 events (not shortened; 1 of 2 seeds fails)\n")
         .contains("  Watch it        ./lab view target/lab/A01-2.jsonl --at 1\n")
         .contains("  Debug it        ./lab replay target/lab/A01-2.jsonl --debug\n")
         .endsWith("0 of 1 tests passed  0 / 5\n");
@@ -167,12 +166,12 @@ class ReportTest {
 
             1  A02: p0 changed a decision
                in 2
-               Detected at P.java:3  return promised;
+               Related code: P.java:3  return promised;
                10 points, 2 tests                                         more: ./lab why 1
 
             2  A01: Two values were reported as chosen
                It is so.
-               Detected at P.java:1  first
+               Related code: P.java:1  first
                5 points, 1 test                                           more: ./lab why 2
 
             T                                                                        0 / 15
@@ -260,10 +259,10 @@ class ReportTest {
             4  E01: bug 4                                                         10 points
             5  F01: bug 5                                                          5 points
 
-            Topic                     tests        points    lost to 1      2      3   more
-            One                    0 of   9       0 /  45           25     20      .      .
-            Two                    0 of   6       0 /  30            .      .     15     15
-            Total                  0 of  15       0 /  75           25     20     15     15
+            Topic                     tests        points   lost to problem 1    2    3 more
+            One                    0 of   9       0 /  45                  25   20    .    .
+            Two                    0 of   6       0 /  30                   .    .   15   15
+            Total                  0 of  15       0 /  75                  25   20   15   15
             """);
   }
 

@@ -138,12 +138,8 @@ record ExploreText(
             : String.format(Locale.ROOT, "schedule %,d", number);
     Heading heading = new Heading(Scope.SCENARIO, "A schedule of " + inWords(scope), "", which);
     String length =
-        String.format(
-            Locale.ROOT,
-            "%s (original run: %s, in run %,d)",
-            counted(Explanation.messages(made), "delivered message"),
-            counted(whole.events().size(), "event"),
-            number);
+        Explanation.length(
+            made, whole.length(), String.format(Locale.ROOT, "found in run %,d", number));
     return Explanation.of(finding, made, heading)
         .withRun(length)
         .withWholeStory()
