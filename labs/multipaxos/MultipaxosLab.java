@@ -14,6 +14,7 @@ import multipaxos.api.PrepareReply;
 import multipaxos.api.Proposal;
 import multipaxos.api.Snapshot;
 import multipaxos.api.SnapshotArgs;
+import multipaxos.api.SnapshotReply;
 import multipaxos.api.SubmitArgs;
 import multipaxos.invariants.MultipaxosLaws;
 import paxoslab.lab.Lab;
@@ -73,9 +74,14 @@ public final class MultipaxosLab implements Lab {
   @Override
   public Map<Class<? extends Record>, String> reportWords() {
     return Map.of(
+        SnapshotReply.class,
+        "executed {executed}",
+        SubmitArgs.class,
+        "append {text} | append \"\" (a read)",
         PrepareReply.class,
-            "promised {ballot}: {accepted}, {snapshot} | promised {ballot}: {snapshot}, no proposals",
-        HeartbeatArgs.class, "heartbeat, chosen slot {chosen.slot} | heartbeat of ballot {ballot}");
+        "promised {ballot}: {accepted}, {snapshot} | promised {ballot}: {snapshot}, no proposals",
+        HeartbeatArgs.class,
+        "heartbeat, chosen slot {chosen.slot} | heartbeat of ballot {ballot}");
   }
 
   @Override

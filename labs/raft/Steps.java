@@ -32,22 +32,22 @@ public final class Steps {
   /** Waits for a leader in a term above this one, and returns its index. */
   public static int leaderAfter(int term, Service<Writer> raft) {
     runUntil(raft, TO_ELECT_MILLIS, () -> term(raft) > term);
-    int stood = raft.latest(VoteArgs.class).map(VoteArgs::term).orElse(0);
+    int stood =
+        raft.latest(VoteArgs.class, vote -> vote.term() > term).map(VoteArgs::term).orElse(0);
     raft.expect(
         raft.requests() > 0,
-        "no server starts an election; RaftServer needs a task that watches its election timeout");
+        "no server has started an election; which task of RaftServer watches the election timeout?");
     String votes =
         raft.latest(VoteReply.class, reply -> reply.ok() && reply.term() > term)
-            .map(
-                reply -> "none sent a heartbeat; the last vote was granted in term " + reply.term())
-            .orElse("no server granted any of them a vote");
+            .map(reply -> "the last vote was granted in term " + reply.term())
+            .orElse("no vote was granted in a term above " + term);
     raft.expect(
         term(raft) > term,
-        "no leader was elected within 10 s%s: %s"
+        "no server sent a heartbeat%s within 10 s: %s"
             .formatted(
                 term == 0 && newest(raft).isEmpty() ? "" : " in a term above " + term,
                 stood > term
-                    ? "there were candidates up to term %d, and %s".formatted(stood, votes)
+                    ? "the last vote request was for term %d, and %s".formatted(stood, votes)
                     : "no server has started an election in a term above " + term));
     return leader(raft);
   }

@@ -47,13 +47,13 @@ final class Logs {
             .orElse(0);
     raft.expect(
         committed - last <= Snapshot.MOST_ENTRIES,
-        "%s's disk has %s, although %d entries are committed; a snapshot may lag by at most %d entries"
+        "%s's disk has %s, although the latest commit index is %d; a snapshot may lag by at most %d entries"
             .formatted(
                 name,
                 last == 0 ? "no Snapshot" : "a snapshot up to entry " + last,
                 committed,
                 Snapshot.MOST_ENTRIES),
-        "When does a server create a snapshot, as a leader and as a follower, and where does it store it?");
+        "When does a server create or install a snapshot, as a leader and as a follower, and where does it store it?");
     int entries = raft.onDisk(server, Entry.class).size();
     raft.expect(
         entries <= Snapshot.MOST_ENTRIES,

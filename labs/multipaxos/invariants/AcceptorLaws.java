@@ -16,7 +16,7 @@ import paxoslab.lab.Moment;
 
 /** An acceptor keeps its promise, and remembers its votes. */
 final class AcceptorLaws {
-  private record Promised(int ballot, Moment moment) {}
+  private record Promised(int ballot, String deed, Moment moment) {}
 
   private final Votes votes;
   private final Promises promises;
@@ -33,7 +33,8 @@ final class AcceptorLaws {
     return List.of(
         Law.of("promise-kept", "An acceptor accepts no ballot below its promise, in any slot.")
             .from("Paxos Made Simple, 2.2, P1a")
-            .asks("Which ballot had {p} promised, and was that promise on its disk?")
+            .asks(
+                "Where does {p} record a promise, in memory and on its disk, and what does it compare before it accepts?")
             .answers(PrepareArgs.class, this::recordPromise)
             .sends(AcceptArgs.class, this::recordOwnPromise)
             .answers(AcceptArgs.class, this::checkAccept),
@@ -52,21 +53,24 @@ final class AcceptorLaws {
 
   private void recordPromise(Moment now, PrepareArgs args, PrepareReply reply) {
     if (reply.ok()) {
-      raise(args.ballot(), now.step("{p} promises ballot %d", args.ballot()));
+      raise(args.ballot(), "promised", now.step("{p} promises ballot %d", args.ballot()));
     }
   }
 
   /** A leader that is one promise short of a majority has counted its own. */
   private void recordOwnPromise(Moment now, AcceptArgs args) {
     if (promises.count(now, args.ballot()) == now.majority()) {
-      raise(args.ballot(), now.step("{p} counts its own promise of ballot %d", args.ballot()));
+      raise(
+          args.ballot(),
+          "needed its own promise to lead",
+          now.step("{p} leads ballot %d, which needs its own promise", args.ballot()));
     }
   }
 
-  private void raise(int ballot, Moment now) {
+  private void raise(int ballot, String deed, Moment now) {
     List<Promised> all = promised.computeIfAbsent(now.node(), any -> new ArrayList<>());
     if (all.isEmpty() || ballot > all.get(all.size() - 1).ballot()) {
-      all.add(new Promised(ballot, now));
+      all.add(new Promised(ballot, deed, now));
     }
   }
 
@@ -80,8 +84,8 @@ final class AcceptorLaws {
       if (promise.ballot() > args.ballot() && now.follows(promise.moment())) {
         now.step("{p} accepts ballot %d", args.ballot())
             .breaks(
-                "{p} accepted ballot %d after it had promised ballot %d."
-                    .formatted(args.ballot(), promise.ballot()),
+                "{p} accepted ballot %d after it had %s ballot %d."
+                    .formatted(args.ballot(), promise.deed(), promise.ballot()),
                 promise.moment());
         return;
       }
@@ -105,8 +109,7 @@ final class AcceptorLaws {
                 + accepted.slot();
         now.step("{p} promises ballot %d, and reports %s", args.ballot(), instead)
             .breaks(
-                "{p} had accepted %s, but its promise reports %s."
-                    .formatted(Votes.describe(accepted), instead),
+                "{p}'s promise reports %s, although it had %s.".formatted(instead, vote.deed()),
                 vote.moment());
         return;
       }

@@ -68,7 +68,7 @@ final class LearnerLaws {
   private void checkResult(Moment now, SubmitArgs args, SubmitReply reply) {
     if (reply.ok() && !args.text().isEmpty() && !votes.learnedAnywhere(now, args.text())) {
       now.breaksByItself(
-          "{p} told %s that %s was executed, but no majority had acknowledged it."
+          "{p} replied ok to %s for %s, but no majority had acknowledged that command in any slot."
               .formatted(now.other(), Votes.name(args.command())));
     }
   }
@@ -96,7 +96,8 @@ final class LearnerLaws {
     for (int slot = 1; slot <= snapshot.lastSlot(); slot++) {
       Optional<Command> chosen = votes.learned(now, slot, any -> true);
       if (chosen.isEmpty()) {
-        now.breaksByItself(its + ", but no command had been chosen in slot " + slot + ".");
+        now.breaksByItself(
+            its + ", but no majority had acknowledged a command in slot " + slot + ".");
         return;
       } else if (isMissing(chosen.get(), snapshot)) {
         now.breaksByItself(

@@ -48,7 +48,8 @@ final class ProposerLaws {
             .sends(AcceptArgs.class, this::checkUnique),
         Law.of("holes-filled", "A new leader fills each hole in the log.")
             .from("Paxos Made Simple, section 3")
-            .asks("What does {p} propose in a slot that no promise mentions?")
+            .asks(
+                "In which slots does {p} propose, and what does it propose in a slot that no promise mentions?")
             .sends(AcceptArgs.class, this::recordProposals) // last, so the others see what is new
             .stalls(this::explainHole));
   }
@@ -69,8 +70,8 @@ final class ProposerLaws {
     if (count < now.majority()) {
       proposes(now, proposal)
           .breaks(
-              "{p} proposed at ballot %d when at most %d of %d servers had promised it, itself included."
-                  .formatted(proposal.ballot(), count, now.servers()),
+              "{p} proposed at ballot %d without a majority of promises: it had received %d from other servers, and a majority is %d, itself included."
+                  .formatted(proposal.ballot(), count - 1, now.majority()),
               promises.of(now.node(), proposal.ballot()).stream()
                   .map(promise -> promise.moment().step("{p} gets the promise of {other}"))
                   .toList());
@@ -109,7 +110,7 @@ final class ProposerLaws {
     if (own != null
         && own.proposal().ballot() < proposal.ballot()
         && outranks.test(own.proposal())) {
-      reason = "it had itself accepted " + Votes.describe(own.proposal());
+      reason = "it had itself " + own.deed();
       objections.add(own.moment());
       consent--;
     }
@@ -166,8 +167,8 @@ final class ProposerLaws {
         next.getValue()
             .moment()
             .breaksByItself(
-                "{p} proposed in slot %d but not in slot %d, which is undecided. No later slot can be executed."
-                    .formatted(next.getKey(), slot));
+                "{p} left a hole in slot %d: at ballot %d it sent accepts for slot %d, but none for slot %1$d, in which no majority has acknowledged a command."
+                    .formatted(slot, proposed.lastKey(), next.getKey()));
         return;
       }
     }

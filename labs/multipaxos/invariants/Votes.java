@@ -29,8 +29,18 @@ import paxoslab.lab.Moment;
  * proposed. "Chosen" here therefore means "possibly chosen", and never fails a correct server.
  */
 final class Votes {
-  /** A proposal that an acceptor has to remember, and the moment that proves it. */
-  record Vote(Proposal proposal, Moment moment) {}
+  /**
+   * A proposal that an acceptor has to remember, and the moment that proves it.
+   *
+   * @param replied false for a leader's own vote, which no message shows
+   */
+  record Vote(Proposal proposal, boolean replied, Moment moment) {
+    String deed() {
+      return replied
+          ? "accepted " + describe(proposal)
+          : "needed its own vote to choose " + describe(proposal);
+    }
+  }
 
   /** The servers that have to do with one proposal. */
   private static final class Tally {
@@ -75,6 +85,10 @@ final class Votes {
   static String name(Command command) {
     if (command.isNoOp()) {
       return "a no-op";
+    } else if (command.text().contains("(")) {
+      // No student wrote the encoded command of another lab.
+      return "the command with clientId %d and opId %d"
+          .formatted(command.clientId(), command.opId());
     }
     return command.text().isEmpty() ? "a read" : '"' + command.text() + '"';
   }
@@ -93,7 +107,7 @@ final class Votes {
   void answered(Moment now, AcceptArgs args, AcceptReply reply) {
     for (Proposal proposal : reply.ok() ? proposals(args) : List.<Proposal>of()) {
       if (!isChosen(proposal, now)) { // safety doesn't depend on the votes after a majority
-        remember(proposal, now.step("{p} accepts %s", describe(proposal)));
+        remember(new Vote(proposal, true, now.step("{p} accepts %s", describe(proposal))));
       }
       tally(proposal).voters.add(now.node());
     }
@@ -120,7 +134,12 @@ final class Votes {
     // If a lower ballot was really chosen, the highest one has the same command.
     Tally last = won.stream().max(Comparator.comparingInt(t -> t.proposal.ballot())).orElseThrow();
     if (won.size() == 1 && last.isFrom(now.node()) && last.voters.size() < now.majority()) {
-      remember(last.proposal, now.step("{p} counts its own vote for %s", describe(last.proposal)));
+      remember(
+          new Vote(
+              last.proposal,
+              false,
+              now.step(
+                  "{p} treats %s as chosen, which needs its own vote", describe(last.proposal))));
     }
     decided.putIfAbsent(slot, last.proposal.command());
     return Optional.of(last.proposal.command());
@@ -191,11 +210,12 @@ final class Votes {
         .formatted(name(proposal.command()), proposal.slot(), proposal.ballot());
   }
 
-  private void remember(Proposal proposal, Moment now) {
-    of(now.node())
+  private void remember(Vote latest) {
+    Proposal proposal = latest.proposal();
+    of(latest.moment().node())
         .merge(
             proposal.slot(),
-            new Vote(proposal, now),
+            latest,
             (old, vote) -> proposal.ballot() > old.proposal().ballot() ? vote : old);
   }
 

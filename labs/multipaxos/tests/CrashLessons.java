@@ -37,9 +37,9 @@ class CrashLessons {
     int executed = paxos.latest(HeartbeatReply.class).map(HeartbeatReply::executed).orElse(0);
     paxos.expect(
         executed >= 10,
-        "3 s after a follower restarted, it has executed %d of at least 10 chosen slots"
+        "3 s after a follower restarted, the latest reply to a heartbeat reports %d executed slots; at least 10 are chosen"
             .formatted(executed),
-        "What does the leader send to a follower whose last executed slot is lower after a restart?");
+        "What does a follower know after a restart, and what does the leader send to one whose last executed slot has fallen?");
   }
 
   @Lesson(id = "H13", points = 5, seeds = 6, title = "An acceptor crashes after each reply")

@@ -35,9 +35,9 @@ class ElectionLessons {
       paxos.kill(leader);
       paxos.expect(
           runUntil(paxos, Steps.ELECTION, () -> ballot(paxos) > ballot),
-          "%s failed, and within 10 s no server became the leader with a ballot above %d"
+          "%s failed, and within 10 s no server sent a heartbeat with a ballot above %d"
               .formatted(paxos.name(leader), ballot),
-          "Does a candidate wait for servers that are down?");
+          "What starts a new election, and which replies does the candidate wait for?");
     }
   }
 }

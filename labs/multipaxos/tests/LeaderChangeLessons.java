@@ -80,8 +80,8 @@ class LeaderChangeLessons {
     leader(paxos);
     paxos.expect(
         runUntil(paxos, seconds(5), () -> Math.min(one.executed(), other.executed()) >= 6),
-        "s0 has led for 5 s, but has not announced all of slots 1 to 6 to its followers",
-        "What must a new leader propose before it receives any client request?");
+        "5 s after its first heartbeat, s0 has not announced all of slots 1 to 6 as chosen to both s1 and s2",
+        "What must a new leader propose before it receives any client request, and when does it announce a slot as chosen?");
   }
 
   private static Proposal proposal(int slot, int ballot, String text) {

@@ -61,7 +61,7 @@ class LogLessons {
     paxos.expect(
         took <= 1_500,
         "%d commands took %d ms; the limit is 1,500 ms".formatted(commands, took),
-        "Does a command wait for the next heartbeat?");
+        "What does a command wait for, at the client and at the leader?");
     long heartbeats = took / 50 + 1;
     paxos.expectRemoteCalls(calls, 4 * (2L * commands + heartbeats));
   }

@@ -30,6 +30,7 @@ import paxoslab.junit.Service;
  */
 final class ScriptedLeaders {
   private static final Duration CALL_TIMEOUT = millis(500);
+  private static final int NO_REPLY = Integer.MIN_VALUE;
 
   private final Service<Appender> paxos;
   private final Set<Record> scripted = new HashSet<>();
@@ -116,11 +117,12 @@ final class ScriptedLeaders {
 
   /** Announces chosen entries, and expects s0 to get exactly this far within a second. */
   void announce(int ballot, List<Entry> chosen, int expected) {
-    int executed = heartbeat(ballot, chosen).map(HeartbeatReply::executed).orElse(0);
+    int executed = heartbeat(ballot, chosen).map(HeartbeatReply::executed).orElse(NO_REPLY);
     for (int beat = 0; beat < 10 && executed < expected; beat++) {
       paxos.run(millis(100));
-      executed = heartbeat(ballot, List.of()).map(HeartbeatReply::executed).orElse(0);
+      executed = heartbeat(ballot, List.of()).map(HeartbeatReply::executed).orElse(NO_REPLY);
     }
+    paxos.expect(executed != NO_REPLY, "s0 did not reply to a heartbeat within 500 ms");
     paxos.expect(
         executed == expected,
         "s0 reports %d as its last executed slot, but it was told that slots 1 to %d are chosen, and not that slot %d is"

@@ -47,7 +47,7 @@ class SnapshotLessons {
     int covered = snapshotOf(paxos, server).lastSlot();
     paxos.expect(
         slots - covered <= Snapshot.MOST_SLOTS,
-        "%d slots are chosen, but the disk of %s has %s; a snapshot may lag by at most %d slots"
+        "at least %d slots are chosen, but the disk of %s has %s; a snapshot may lag by at most %d slots"
             .formatted(
                 slots,
                 paxos.name(server),
@@ -57,9 +57,9 @@ class SnapshotLessons {
     long kept = paxos.onDisk(server, Command.class).stream().distinct().count();
     paxos.expect(
         kept <= Snapshot.MOST_SLOTS,
-        "%s is idle, and still has %d commands on its disk; the limit is %d"
+        "%s still has %d commands on its disk, although no more commands arrive; the limit is %d"
             .formatted(paxos.name(server), kept, Snapshot.MOST_SLOTS),
-        "Which commands can a server delete from its disk once it has a snapshot?");
+        "When does a server delete commands from its disk, and which ones?");
   }
 
   @Attested

@@ -129,6 +129,8 @@ final class AppliedEntries {
                 leftOut(now, its.place());
               } else if (found instanceof Longer its) {
                 now.step("{p}'s reply to {other} includes later entries")
+                    .asks(
+                        "At which moment does {p} take the result of an operation, and what does it return to a retry?")
                     .explains(
                         now,
                         "%s's reply to %s reflects entries after that client's own entry %d."
@@ -166,9 +168,9 @@ final class AppliedEntries {
       }
       Place earlier = done.putIfAbsent(operation(entry), place);
       Place own = done.get(RaftLaws.operation(write));
-      if (earlier != null && !entry.word().isEmpty() && text.startsWith(entry.word(), at)) {
+      if (earlier != null && !entry.word().isEmpty() && hasAt(text, entry.word(), at)) {
         return new Twice(earlier, place);
-      } else if (earlier == null && !text.startsWith(entry.word(), at)) {
+      } else if (earlier == null && !hasAt(text, entry.word(), at)) {
         return other(node, place, text.substring(at), done.keySet())
             .<Difference>map(its -> new Other(place, its))
             .orElse(text.contains(entry.word()) ? null : new LeftOut(place));
@@ -178,6 +180,13 @@ final class AppliedEntries {
       at += earlier == null ? entry.word().length() : 0;
     }
     return longer;
+  }
+
+  /** The words of lessons end with a number: a1 is not the beginning of a12. */
+  private static boolean hasAt(String text, String word, int at) {
+    int end = at + word.length();
+    return text.startsWith(word, at)
+        && (word.isEmpty() || end == text.length() || !Character.isDigit(text.charAt(end)));
   }
 
   /** Another entry that the server had at this index, and with which the text goes on. */
@@ -207,8 +216,7 @@ final class AppliedEntries {
   }
 
   private Moment added(Place place) {
-    return sent(place)
-        .step("{p} adds %s as entry %d", CommitLaws.word(place, entries), place.index());
+    return sent(place).step("{p} adds %s as entry %d", Commands.at(place, entries), place.index());
   }
 
   private void countedTwice(Moment now, Twice its) {
@@ -224,13 +232,13 @@ final class AppliedEntries {
             .step("{p} adds \"%s\" again, as entry %d", entry.word(), its.again().index())
             .label("adds \"%s\" again", entry.word());
     String between =
-        next.isPresent() ? "; a later operation of the same client lies between them" : "";
-    now.cause("{p} applies both entries, so its reply has \"%s\" twice", entry.word())
+        next.isPresent() ? "; another operation of the same client lies between them" : "";
+    now.cause("{p}'s reply has \"%s\" twice", entry.word())
         .label("has \"%s\" twice", entry.word())
         .at(".opId()", ".word()")
         .explains(
             now,
-            "%s executed \"%s\" twice, as entries %d and %d%s."
+            "%s's reply has \"%s\" twice: entries %d and %d hold that one operation%s."
                 .formatted(
                     now.node(), entry.word(), its.first().index(), its.again().index(), between),
             first,
@@ -240,12 +248,13 @@ final class AppliedEntries {
 
   private void leftOut(Moment now, Place place) {
     now.step("{p}'s reply to {other} lacks that entry")
+        .asks("Which entries does {p} apply to its state, and when does it skip one?")
         .explains(
             now,
-            "%s's reply lacks %s, which is entry %d of its log.%s"
+            "%s's reply lacks %s, which is entry %d of the leader's log.%s"
                 .formatted(
                     now.node(),
-                    CommitLaws.word(place, entries),
+                    Commands.at(place, entries),
                     place.index(),
                     now.crashedSince(sent(place))
                         ? " It had crashed since that entry was sent."
@@ -284,7 +293,7 @@ final class AppliedEntries {
   private Optional<Deed> tooEarly(Moment now, Place own) {
     int index = own.index();
     String server = now.node();
-    String word = entry(own).word().isEmpty() ? "read" : CommitLaws.word(own, entries);
+    String word = Commands.inFull(own, entry(own));
     List<Told> news = new ArrayList<>();
     for (Told message : told(now)) {
       EntriesArgs args = message.args();
@@ -306,11 +315,10 @@ final class AppliedEntries {
       return unasked(now, own, word);
     }
     String text =
-        "%s applied an uncommitted entry: its own %s, as entry %d. %s had sent it commit index %d, in a message that ended with entry %d."
+        "%s replied as if an uncommitted entry were committed: %s. %s had sent it commit index %d, in a message that ended with entry %d."
             .formatted(
                 server,
                 word,
-                index,
                 message.since().other(),
                 message.args().leaderCommit(),
                 message.end());
@@ -319,9 +327,9 @@ final class AppliedEntries {
             message
                 .since()
                 .cause(
-                    "{p} learns that {other} has committed entry %d, while {p} has its own %s at that index",
-                    index, word)
-                .label("had its own %s", word)
+                    "{p} gets commit index %d from {other}, whose term is later than that of %s",
+                    message.args().leaderCommit(), word)
+                .label("gets commit index %d", message.args().leaderCommit())
                 .at(".leaderCommit()"),
             text));
   }
@@ -336,7 +344,7 @@ final class AppliedEntries {
         : Optional.of(
             new Deed(
                 now,
-                "%s applied %s, entry %d, although no leader had committed it: another entry later took that index.%s"
-                    .formatted(now.node(), word, own.index(), crash)));
+                "%s replied as if an uncommitted entry were committed: %s. A later leader had sent it another entry for that index.%s"
+                    .formatted(now.node(), word, crash)));
   }
 }

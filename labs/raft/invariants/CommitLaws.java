@@ -32,27 +32,16 @@ final class CommitLaws {
     }
   }
 
-  /** The latest entry that some server has in the place of another one. */
-  private static Optional<Place> rival(Place place, Map<Place, Entry> entries) {
-    return entries.keySet().stream()
+  /** The latest of these entries that has the index of another one. */
+  private static Optional<Place> rival(Place place, Stream<Place> entries) {
+    return entries
         .filter(other -> other.index() == place.index() && other.term() > place.term())
         .max(Comparator.comparing(Place::term));
   }
 
-  private static String word(Entry entry) {
-    return '"' + entry.word() + '"';
-  }
-
-  static String word(WriteArgs write) {
-    return write.word().isEmpty() ? "read" : '"' + write.word() + '"';
-  }
-
-  /** The word that a client wrote, or else the entry's number. */
-  static String word(Place place, Map<Place, Entry> entries) {
-    return Optional.ofNullable(entries.get(place))
-        .filter(entry -> !entry.word().isEmpty())
-        .map(CommitLaws::word)
-        .orElse("entry " + place.index());
+  private static Stream<Place> seen(
+      ServerLogs<List<Integer>> logs, Moment now, Map<Place, Entry> entries) {
+    return entries.keySet().stream().filter(place -> logs.gotAsEntry(now.node(), place));
   }
 
   /** Only its disk shows that a server has kept its entry: else it may have answered too soon. */
@@ -70,7 +59,8 @@ final class CommitLaws {
               Set<Place> its = logs.entriesOf(RaftLaws.operation(write)).keySet();
               for (Place place : its) {
                 Entry own = entries.get(place);
-                Entry leaders = rival(place, entries).map(entries::get).orElse(null);
+                Place other = rival(place, seen(logs, now, entries)).orElse(place);
+                Entry leaders = other.equals(place) ? null : entries.get(other);
                 Moment since = logs.replaced(now.node(), place).orElse(null);
                 if (reply.ok()
                     && own != null
@@ -81,23 +71,24 @@ final class CommitLaws {
                     && !now.hasOnDisk(leaders)
                     && place.index() > SnapshotLaws.onDisk(now).lastIncludedIndex()) {
                   now.step("{p} replies to {other} as if its own entry were committed")
-                      .label("answers without %s", word(leaders))
+                      .label("replies ok")
                       .breaks(
-                          "%s kept an entry that conflicts with its leader's: %s instead of %s's %s. Then %1$s answered %5$s as if %2$s were committed."
+                          "%s kept an entry that conflicts with its leader's: its disk has %s instead of %s. Then %1$s replied ok to %s's %s."
                               .formatted(
                                   now.node(),
-                                  own.word().isEmpty() ? "its read" : word(own),
-                                  since.other(),
-                                  word(leaders),
-                                  now.other()),
+                                  Commands.inFull(place, own),
+                                  Commands.inFull(other, leaders),
+                                  now.other(),
+                                  Commands.of(write)),
                           since
                               .cause(
-                                  "{p} gets {other}'s %s as entry %d, but keeps its own entry",
-                                  word(leaders), place.index())
-                              .label("keeps its own entry")
+                                  "{p} gets %s from {other}, but its disk keeps the earlier entry",
+                                  Commands.inFull(other, leaders))
+                              .label("keeps the earlier entry")
                               .decidedAt(),
                           requireNonNull(logs.entriesOf(RaftLaws.operation(write)).get(place))
-                              .step("{p} adds %s's %s as %s", now.other(), word(write), place)
+                              .step(
+                                  "{p} adds %s's %s as %s", now.other(), Commands.of(write), place)
                               .label("adds entry %d", place.index()));
                 }
               }
@@ -109,7 +100,7 @@ final class CommitLaws {
     return Law.of(
             "clients-entry",
             "A client gets the result of its own entry, never of another entry at the same index.")
-        .from("Raft, section 5.3 and figure 2, Leaders bullet 2")
+        .from("Raft, section 5.3 and figure 2, Leaders rule 2")
         .asks(
             "When that index is committed, how does {p} know that the entry there is still its client's?")
         .receives(EntriesArgs.class, (now, args) -> read(args, entries))
@@ -134,27 +125,29 @@ final class CommitLaws {
               its.forEach(
                   (place, sent) -> {
                     String other =
-                        rival(place, entries)
-                            .map(latest -> word(requireNonNull(entries.get(latest))))
-                            .orElse("another entry");
+                        rival(place, seen(logs, now, entries))
+                            .map(
+                                latest ->
+                                    Commands.inFull(latest, requireNonNull(entries.get(latest))))
+                            .orElse("another entry at that index");
                     String text =
-                        "%s replied ok to %s's %s, although that entry had been replaced: entry %d of a later leader is %s."
-                            .formatted(now.node(), now.other(), word(write), place.index(), other);
+                        "%s replied ok to %s's %s, although its entry conflicts with a later leader's: the command is %s, and %1$s had received %s."
+                            .formatted(now.node(), now.other(), Commands.of(write), place, other);
                     logs.replaced(now.node(), place)
                         .ifPresent(
                             since ->
                                 now.cause(
-                                        "Entry %d was replaced, but {p} replies ok to {other}'s %s",
-                                        place.index(), word(write))
-                                    .label("says that %s is done", word(write))
+                                        "The leader has another entry %d, but {p} replies ok to {other}'s %s",
+                                        place.index(), Commands.of(write))
+                                    .label("says that it is done")
                                     .at("new WriteReply")
                                     .breaks(
                                         text,
                                         sent.step(
                                             "{p} adds %s's %s as entry %d",
-                                            now.other(), word(write), place.index()),
+                                            now.other(), Commands.of(write), place.index()),
                                         since.step(
-                                            "The new leader {other} replaces it with %s", other)));
+                                            "{p} gets %s from the later leader {other}", other)));
                   });
             });
   }
@@ -166,7 +159,7 @@ final class CommitLaws {
     return Law.of(
             "own-term",
             "A leader commits by counting replicas only for entries of its current term.")
-        .from("Raft, figure 2, Leaders bullet 4, and figure 8")
+        .from("Raft, figure 2, Leaders rule 4, and figure 8")
         .asks(
             "What could a later leader still do to an entry from an earlier term that is stored on a majority?")
         .receives(
@@ -183,53 +176,53 @@ final class CommitLaws {
                   && index > logs.committed(now)
                   && index <= logs.onMajority(now)) {
                 Place place = logs.at(args.term(), index).orElse(new Place(index, 0));
+                Optional<Place> rival = rival(place, entries.keySet().stream());
                 String other =
-                    rival(place, entries)
+                    rival
                         .map(
                             its ->
-                                "%s has %s from term %d at the same index, so %1$s could still be elected and"
+                                " %s had sent a conflicting %s."
                                     .formatted(
                                         requireNonNull(first.get(its)).node(),
-                                        word(requireNonNull(entries.get(its))),
-                                        its.term()))
-                        .orElse("an entry of a later term could still");
+                                        Commands.inFull(its, requireNonNull(entries.get(its)))))
+                        .orElse("");
                 List<Moment> proof =
                     counted(
                         now,
                         matches.confirming(now, args.term(), index),
-                        word(place, entries),
+                        Commands.at(place, entries),
                         args.term());
-                Stream.concat(Stream.of(place), rival(place, entries).stream())
+                Stream.concat(Stream.of(place), rival.stream())
                     .filter(first::containsKey)
                     .map(
                         its ->
                             requireNonNull(first.get(its))
-                                .step("{p} adds %s in term %d", word(its, entries), its.term()))
+                                .step(
+                                    "{p} adds %s in term %d",
+                                    Commands.at(its, entries), its.term()))
                     .forEach(proof::add);
                 now.step(
-                        "{p} announces the commit, but %s may still replace that entry",
-                        rival(place, entries)
-                            .map(its -> word(its, entries))
-                            .orElse("a later entry"))
+                        "{p} announces the commit, although it has no majority for an entry of term %d",
+                        args.term())
                     .label("announces the commit")
                     .breaks(
-                        "%s committed %s, an entry from an earlier term: no entry of its own term %d was on a majority, and %s replace it."
-                            .formatted(now.node(), word(place, entries), args.term(), other),
+                        "%s announced %s as committed, which is from an earlier term: it had no majority of acknowledgements for an entry of its own term %d.%s"
+                            .formatted(now.node(), Commands.at(place, entries), args.term(), other),
                         proof.stream().filter(at -> !now.crashedSince(at)).toList());
               }
               told.merge(now.node(), index, Math::max);
             });
   }
 
-  /** The answers that make a majority for an old entry: the leader commits it at the last one. */
+  /** The answers that make a majority for an old entry. */
   private static List<Moment> counted(Moment now, List<Moment> answers, String word, int term) {
     List<Moment> proof = new ArrayList<>(answers.stream().limit(now.majority() - 1).toList());
     Moment last = proof.isEmpty() ? now : proof.get(proof.size() - 1);
     proof.add(
         last.cause(
-                "In term %d, {p} counts %d of %d replicas of %s, and commits it",
+                "In term %d, {p} knows of %d of %d replicas of %s, its own included",
                 term, proof.size() + 1, now.servers(), word)
-            .label("commits %s", word));
+            .label("has a majority for %s", word));
     return proof;
   }
 
@@ -250,10 +243,12 @@ final class CommitLaws {
                     && its.leaderTerm() < args.term()) {
                   now.step("{p} leads term %d with %s instead", args.term(), place)
                       .breaks(
-                          "%s leads term %d without a committed entry: it has %s, but the entry committed at that index is of term %d."
+                          "%s leads term %d without a committed entry: its request shows %s, but an entry of term %d had been announced as committed at that index."
                               .formatted(now.node(), args.term(), place, its.term()),
                           its.since()
-                              .step("{p} commits entry %d of term %d", place.index(), its.term()));
+                              .step(
+                                  "{p} announces entry %d of term %d as committed",
+                                  place.index(), its.term()));
                 }
               }
             });

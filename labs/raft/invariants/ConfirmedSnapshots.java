@@ -36,7 +36,7 @@ final class ConfirmedSnapshots {
     return Law.of(
             "after-snapshot",
             "A leader resumes replication right after the snapshot that the follower acknowledged.")
-        .from("Raft, section 7, and figure 2, Leaders bullet 3")
+        .from("Raft, section 7, and figure 2, Leaders rule 3")
         .asks("Which entry must {p} send next to a follower that has installed a snapshot?")
         .receivesAnswer(
             SnapshotArgs.class,
@@ -70,10 +70,10 @@ final class ConfirmedSnapshots {
                   && reply.term() == args.term()
                   && args.prevLogIndex() == its.own()
                   && isLongAfter(now, its.since())) {
-                now.step("{other} keeps rejecting the entries after entry %d", its.own())
+                now.step("{other} still rejects prevLogIndex %d", its.own())
                     .label("is rejected again")
                     .breaks(
-                        "%s keeps sending %s prevLogIndex %d, although %2$s acknowledged a snapshot only up to entry %d."
+                        "%s still sends %s prevLogIndex %d, although %2$s acknowledged a snapshot only up to entry %d."
                             .formatted(now.node(), now.other(), its.own(), its.sent()),
                         its.since()
                             .cause(
@@ -111,8 +111,12 @@ final class ConfirmedSnapshots {
       now.step("%d ms later, {p} sends the same snapshot again", now.millisSince(since))
           .label("sends it again")
           .breaks(
-              "%s keeps sending %s the snapshot up to entry %d, which %2$s has acknowledged."
-                  .formatted(now.node(), now.other(), args.snapshot().lastIncludedIndex()),
+              "%s sent %s the snapshot up to entry %d again, although it had received %2$s's acknowledgement %d ms earlier."
+                  .formatted(
+                      now.node(),
+                      now.other(),
+                      args.snapshot().lastIncludedIndex(),
+                      now.millisSince(since)),
               since
                   .cause(
                       "{other} acknowledges the snapshot, but {p} doesn't send the entries after it")

@@ -41,7 +41,7 @@ final class CountedVotes {
     return Law.of("elected", "A server leads only with the votes of a majority.")
         .from("Raft, figure 2, Candidates")
         .asks(
-            "Which replies does {p} count, and is it still in the term in which it requested those votes?")
+            "Which replies does {p} count, from which term, and what else can make it act as the leader?")
         .sends(
             VoteArgs.class,
             (now, vote) -> all.stood.putIfAbsent(List.of(now.node(), vote.term()), now))
@@ -84,7 +84,7 @@ final class CountedVotes {
     } else if (!stood.containsKey(election) && heard != null) {
       now.step("{p} leads term %d without an election", term)
           .breaks(
-              "%s sent entries as the leader of term %d, although it had only learned that term from %s."
+              "%s sent as the leader of term %d without asking for votes in it: it had learned of that term from %s."
                   .formatted(now.node(), term, heard.other()),
               heard.step("{p} hears of term %d from {other}", term));
     } else {
@@ -93,15 +93,15 @@ final class CountedVotes {
   }
 
   private void miscounts(Moment now, int term, List<Answer> votes, int voters) {
-    String only = voters == 1 ? "its own vote" : voters + " votes";
-    String leads = "leads term %d with only %s".formatted(term, only);
+    String got =
+        voters == 1
+            ? "no other server's vote"
+            : "votes from only %d of the other servers".formatted(voters - 1);
+    String leads = "leads term %d without a majority: it had received %s".formatted(term, got);
     List<Moment> proof = new ArrayList<>();
     Moment began = stood.get(List.of(now.node(), term));
     if (began != null && !now.crashedSince(began)) {
-      proof.add(
-          began
-              .step("{p} is a candidate in term %d, and votes for itself", term)
-              .label("runs in term %d", term));
+      proof.add(began.step("{p} is a candidate in term %d", term).label("runs in term %d", term));
     }
     for (Answer vote : votes) {
       boolean own = vote.voter().equals(now.node());
@@ -110,7 +110,7 @@ final class CountedVotes {
     }
     Moment deed =
         now.step(
-                "{p} leads term %d with %d of %d votes, but needs %d",
+                "{p} leads term %d with at most %d of %d votes, but needs %d",
                 term, voters, now.servers(), now.majority())
             .label("leads with %d of %d votes", voters, now.servers());
     List<Answer> recent = where(now, its -> now.millisSince(its.since()) <= AT_ONCE);
@@ -124,7 +124,7 @@ final class CountedVotes {
       proof.add(
           last.since().cause("{p} gets {other}'s late vote of term %d", last.term()).at(".ok()"));
       deed.breaks(
-          "%s %s: a majority is %d. It had just received a late vote for term %d."
+          "%s %s, and a majority is %d, itself included. It had just received a late vote for term %d."
               .formatted(now.node(), leads, now.majority(), last.term()),
           proof);
       return;
@@ -133,8 +133,11 @@ final class CountedVotes {
       proof.add(last.since().cause("{p} gets a rejection from {other}"));
     }
     deed.asks(
-            "How many of %d votes make a majority, and which replies does {p} count?"
+            "Which replies does {p} count, and how many of %d votes does it wait for?"
                 .formatted(now.servers()))
-        .breaks("%s %s: a majority is %d.".formatted(now.node(), leads, now.majority()), proof);
+        .breaks(
+            "%s %s, and a majority is %d, itself included."
+                .formatted(now.node(), leads, now.majority()),
+            proof);
   }
 }

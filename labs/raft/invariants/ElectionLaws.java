@@ -83,13 +83,18 @@ final class ElectionLaws {
                     .label("still leads term %d", args.term())
                     .asks("What does {p} do with the term in a reply?")
                     .breaks(
-                        "%s still leads in term %d, although %s has replied in term %d."
-                            .formatted(now.node(), args.term(), since.other(), newer),
+                        "%s still sends as the leader of term %d, although it got a reply of term %d from %s %d ms earlier."
+                            .formatted(
+                                now.node(),
+                                args.term(),
+                                newer,
+                                since.other(),
+                                now.millisSince(since)),
                         since
                             .cause(
-                                "{other}'s reply tells {p} of term %d, but {p} doesn't step down",
+                                "{other}'s reply tells {p} of term %d, so {p} must step down",
                                 newer)
-                            .label("ignores term %d", newer)
+                            .label("hears of term %d", newer)
                             .at(".term()", ".ok()"));
               }
             })
@@ -109,7 +114,7 @@ final class ElectionLaws {
             before != null && now.crashedSince(before)
                 ? "{p} replied in term {old} before a crash, and in term {new} after it."
                 : own == asked
-                    ? "{p} replied with the request's term {new}, although its own was {old}."
+                    ? "{p} replied with the request's term {new}, although it had replied in term {old}."
                     : "The term in {p}'s replies fell from {old} to {new}.");
     if (own < asked) {
       now.cause("{p} must be in term %d now, but replies in term %d", asked, own)
@@ -139,8 +144,8 @@ final class ElectionLaws {
   /** A term that began while the server waited for its disk may already be in the answer. */
   private static void answers(Moment now, int asked, int own, boolean ok) {
     int known = ok ? Math.max(asked, own) : own;
-    now.step("{p} has reached term %d", known)
-        .label("is in term %d", known)
+    now.step("{p} replies in term %d", known)
+        .label("replies in term %d", known)
         .learns(now.node(), known);
     if (ok) {
       now.cause("{p} accepts {other}'s request from the stale term %d", asked)
@@ -151,14 +156,16 @@ final class ElectionLaws {
               asked,
               "{p} accepted a request from "
                   + now.other()
-                  + " in term {new}, although it was in term {old} already.");
+                  + " in term {new}, although it had already replied in term {old}.");
     }
   }
 
   static Law oneVote() {
     Map<List<Object>, Ballot> votes = new HashMap<>();
     Set<List<Object>> stood = new HashSet<>();
-    return Law.of("one-vote", "A server votes for at most one candidate in a term.")
+    return Law.of(
+            "one-vote",
+            "A server votes for at most one candidate in a term, and a candidate votes for itself.")
         .from("Raft, figure 2, RequestVote step 2")
         .asks("Where does {p} record its vote, including one for itself, and what clears it?")
         .sends(
@@ -196,25 +203,28 @@ final class ElectionLaws {
     Ballot before = votes.get(List.of(now.node(), term));
     if (before != null && !before.candidate().equals(candidate)) {
       String node = now.node();
-      String first = node.equals(before.candidate()) ? "itself" : before.candidate();
-      String second = node.equals(candidate) ? "itself" : candidate;
-      String how =
-          now.crashedSince(before.since())
-              ? "first for %s, and after a crash for %s"
-              : "first for %s, then for %s";
-      now.cause("{p} voted again in term %d, for %s", term, second)
+      String crash = now.crashedSince(before.since()) ? "after a crash" : "then";
+      // A candidate's vote for itself needs no message, so only its candidacy is known.
+      boolean stood = node.equals(before.candidate());
+      boolean stands = node.equals(candidate);
+      String first = stood ? "was a candidate" : "voted for " + before.candidate();
+      String second = stands ? "was a candidate itself" : "voted for " + candidate;
+      now.cause("{p} %s in the same term", second)
           .decidedAt(".candidateId()")
-          .label("also votes for %s", second)
+          .label(
+              stands
+                  ? "is a candidate, too"
+                  : (stood ? "votes for " : "also votes for ") + candidate)
           .breaks(
-              !node.equals(candidate)
-                  ? "%s voted twice in term %d: %s."
-                      .formatted(node, term, how.formatted(first, candidate))
-                  : "%s voted for %s in term %d, and then started an election in that term itself."
-                      .formatted(node, first, term),
+              stood || stands
+                  ? "%s %s in term %d, and %s %s in the same term."
+                      .formatted(node, first, term, crash, second)
+                  : "%s voted twice in term %d: first for %s, and %s for %s."
+                      .formatted(node, term, before.candidate(), crash, candidate),
               before
                   .since()
-                  .step("{p} voted for %s in term %d", first, term)
-                  .label("votes for %s", first)
+                  .step("{p} %s in term %d", first, term)
+                  .label(stood ? "is a candidate" : "votes for " + before.candidate())
                   .at(".candidateId()"));
     } else if (before == null || (counts && !before.counts())) {
       votes.put(List.of(now.node(), term), latest);
@@ -229,7 +239,7 @@ final class ElectionLaws {
     Set<List<Object>> asked = new HashSet<>();
     return Law.of("asks-at-once", "A candidate requests all votes in parallel.")
         .from("Raft, section 5.2")
-        .asks("What does {p} do if the first server that it asks for a vote never replies?")
+        .asks("What does {p} wait for between the vote requests of one election?")
         .sends(
             VoteArgs.class,
             (now, vote) -> {
@@ -257,7 +267,7 @@ final class ElectionLaws {
     return Law.of(
             "follows-leader",
             "A server follows the leader of its term, even if it was a candidate.")
-        .from("Raft, figure 2, Candidates bullet 3")
+        .from("Raft, figure 2, Candidates rule 3")
         .asks("What does {p} do if another server wins the election in which it is a candidate?")
         .sends(
             VoteArgs.class, (now, own) -> stood.putIfAbsent(List.of(now.node(), own.term()), now))
@@ -269,7 +279,7 @@ final class ElectionLaws {
                   && reply.term() == args.term()
                   && args.prevLogIndex() == 0
                   && own != null) {
-                now.cause("{p} rejects {other}, which has won that term")
+                now.cause("{p} rejects {other}, which leads that term")
                     .label("rejects its leader")
                     .decidedAt()
                     .breaks(
@@ -285,7 +295,7 @@ final class ElectionLaws {
     return Law.of("up-to-date", "A candidate whose log is less up-to-date gets no vote.")
         .from("Raft, figure 2, RequestVote step 2, and section 5.4.1")
         .asks(
-            "Does the vote depend on how the two logs compare: first their last terms, then their lengths?")
+            "Does {p} still have that entry, and does its vote depend on how the two logs compare: first their last terms, then their lengths?")
         .answers(
             VoteArgs.class,
             (now, vote, reply) -> {
@@ -297,16 +307,14 @@ final class ElectionLaws {
                   && its != null
                   && now.follows(its.since())
                   && end.isBehind(its.last())) {
-                String log = end.index() == 0 ? "is empty" : "ends with " + end;
-                now.cause("{p} votes for {other}, although its own log is more up-to-date")
+                String log = Commands.end(end);
+                now.cause("{p} votes for {other}, whose log is less up-to-date")
                     .label("votes for the older log")
                     .decidedAt(".lastLogIndex()", ".lastLogTerm()")
                     .breaks(
-                        "%s voted for %s, whose log is less up-to-date than its own: the candidate's log %s, but %1$s has %s."
-                            .formatted(now.node(), vote.candidateId(), log, its.last()),
-                        its.since()
-                            .step("{p}'s log ends with %s", its.last())
-                            .label("has %s", its.last()),
+                        "%s voted for %s, whose log is less up-to-date: the request says that %2$s's log %s, but %1$s had %s."
+                            .formatted(now.node(), vote.candidateId(), log, Commands.shown(its)),
+                        its.since().step("{p} %s", Commands.shown(its)).label("has %s", its.last()),
                         now.sent()
                             .step("{p} asks for votes, and its log %s", log)
                             .label(end.index() == 0 ? "has no entry" : "has " + end));

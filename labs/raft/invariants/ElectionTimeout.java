@@ -29,14 +29,14 @@ final class ElectionTimeout {
     return Law.of(
             "election-timeout",
             "A server starts an election at least 300 ms after it last heard from its leader, granted a vote or started an election.")
-        .from("Raft, figure 2, Followers bullet 2 and Candidates bullet 1")
-        .asks("Which messages reset {p}'s election timer?")
+        .from("Raft, figure 2, Followers rule 2 and Candidates rule 1")
+        .asks("What resets {p}'s election timer, and how long does the timer then run?")
         .answers(
             EntriesArgs.class,
             (now, args, reply) -> {
               if (reply.term() == args.term()) {
                 String deed =
-                    reply.ok() ? "heard from its leader " : "rejected entries of its leader ";
+                    reply.ok() ? "heard from its leader " : "rejected a request of its leader ";
                 timeout.calms(now, deed + args.leaderId());
               }
             })

@@ -131,31 +131,30 @@ final class FreshReads {
     boolean lacks =
         !RaftLaws.isOfMachine(reply) && !String.valueOf(reply.text()).contains(word.word());
     String owes =
-        "its reply %s \"%s\", a write for which %s had replied ok to %s"
+        "its reply %s the %s, for which %s had replied ok to %s"
             .formatted(
                 lacks ? "lacks" : "must reflect",
-                word.word(),
+                Commands.write(word.word()),
                 word.since().other(),
                 word.since().node());
     Led other = led.get(word.since().other());
     boolean replaced = other != null && other.term() > own.term();
     String text =
         (replaced
-                ? "%s served a read locally, although its term %d was over: %s."
+                ? "%s served a read without an entry, although its term %d was over: %s."
                 : "%s served a read that arrived before it had committed an entry of its own term %d: %s.")
             .formatted(now.node(), own.term(), owes);
-    Moment done = word.since().step("{p} gets {other}'s ok for the write of \"%s\"", word.word());
+    Moment done =
+        word.since().step("{p} gets {other}'s ok for the %s", Commands.write(word.word()));
     Moment leads =
         replaced
             ? requireNonNull(other)
                 .since()
-                .step("{p} leads term %d, and %s doesn't know that", other.term(), now.node())
+                .step("{p} leads term %d", other.term())
                 .label("takes over")
             : own.since()
-                .step(
-                    "{p} leads term %d, and doesn't know yet which entries are committed",
-                    own.term())
-                .label("has committed nothing yet");
+                .step("{p} begins to lead term %d", own.term())
+                .label("begins term %d", own.term());
     String how = lacks ? "without \"%s\"".formatted(word.word()) : "locally";
     Moment stale =
         now.cause("{p} answers {other}'s later read %s", how)

@@ -56,8 +56,9 @@ final class Heartbeats {
     return Law.of(
             "heartbeats",
             "A leader sends each other server a message ten times a second, even if some don't reply.")
-        .from("Raft, figure 2, Leaders bullet 1")
-        .asks("What does {p} wait for between two messages to the same server?")
+        .from("Raft, figure 2, Leaders rule 1")
+        .asks(
+            "What makes {p} send its next heartbeat to a server, and what can delay or prevent that?")
         .sends(EntriesArgs.class, (now, args) -> all.sends(now, args.term()))
         .receives(EntriesArgs.class, (now, args) -> all.learns(now, args.term()))
         .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term()))
@@ -91,7 +92,12 @@ final class Heartbeats {
 
   /** A follower stands for election: has its leader left it alone for no good reason? */
   private void misses(Moment now, Leader its) {
-    Optional<String> awaited = its.sent.keySet().stream().filter(its::waitsFor).findFirst();
+    Optional<String> awaited =
+        its.sent.entrySet().stream()
+            .filter(
+                call -> its.waitsFor(call.getKey()) && now.millisSince(call.getValue()) >= TIMEOUT)
+            .map(Map.Entry::getKey)
+            .findFirst();
     Moment last = its.sent.get(now.node());
     long followers =
         its.answered.values().stream().filter(at -> now.millisSince(at) < AT_WORK).count();
@@ -101,7 +107,7 @@ final class Heartbeats {
       return;
     }
     if (last != null && !last.isDown() && now.millisSince(last) >= TIMEOUT) {
-      String waits = awaited.map(", while a call to %s was unanswered"::formatted).orElse("");
+      String waits = awaited.map(", and its last call to %s got no reply"::formatted).orElse("");
       String text =
           "%s sent %s no heartbeat for %d ms%s. Then %2$s started an election, although %1$s led term %d."
               .formatted(last.node(), now.node(), now.millisSince(last), waits, its.term);
@@ -111,11 +117,13 @@ final class Heartbeats {
       latest =
           new Pause(
               text,
-              last.cause("{p} leads term %d, and pauses after this message to {other}", its.term)
-                  .label("is silent for %d ms", now.millisSince(last))
+              last.cause(
+                      "{p} leads term %d, and then sends %s no heartbeat for %d ms",
+                      its.term, now.node(), now.millisSince(last))
+                  .label("no heartbeat to %s for %d ms", now.node(), now.millisSince(last))
                   .at(".sleep()", ".await()"),
               now.step(
-                      "{p} times out after %d ms without a heartbeat; a heartbeat is due every 100 ms",
+                      "{p} starts an election after %d ms without a heartbeat; one is due every 100 ms",
                       now.millisSince(last))
                   .label("times out"));
     }
@@ -129,14 +137,13 @@ final class Heartbeats {
             .forEach(
                 last ->
                     last.breaksByItself(
-                        "%s has sent %s nothing since %s, although it still leads term %d."
+                        "%s has sent %s no heartbeat for %d ms, although it still leads term %d.%s"
                             .formatted(
                                 last.node(),
                                 last.other(),
-                                its.waitsFor(last.other())
-                                    ? "a call that got no reply"
-                                    : "this message",
-                                its.term)));
+                                end.millisSince(last),
+                                its.term,
+                                its.waitsFor(last.other()) ? " The last one got no reply." : "")));
       }
     }
     if (latest != null && end.millisSince(latest.stood()) < LONG) {

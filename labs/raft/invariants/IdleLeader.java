@@ -31,7 +31,11 @@ final class IdleLeader {
   private static final int AT_WORK = 1_000;
 
   /** A follower's answers in a row that leave it where it was. */
-  private record Stuck(boolean ok, int index, Moment first, Moment last) {}
+  private record Stuck(boolean ok, int index, Moment first, Moment last) {
+    boolean isLeftBy(EntriesArgs args) {
+      return ok ? args.prevLogIndex() + args.entries().size() > index : args.prevLogIndex() < index;
+    }
+  }
 
   /** When a client first and last asked for an operation. */
   private record Asked(Moment first, Moment last) {}
@@ -58,7 +62,7 @@ final class IdleLeader {
             "leader-serves",
             "A leader appends a client's command to its log, replicates it, commits it, and"
                 + " replies.")
-        .from("Raft, figure 2, Leaders bullets 2 to 4")
+        .from("Raft, figure 2, Leaders rules 2 to 4")
         .asks(
             "Which condition keeps {p} from sending the right entries, committing them, or replying?")
         .sends(EntriesArgs.class, leader::sends)
@@ -96,6 +100,8 @@ final class IdleLeader {
     if (args.term() == term) {
       latest = now;
       committed = args.leaderCommit();
+      // A leader that tries something else isn't stuck, even if that request gets no reply.
+      followers.computeIfPresent(now.other(), (any, its) -> its.isLeftBy(args) ? null : its);
       while (entries.size() < args.prevLogIndex() + args.entries().size()) {
         entries.add(now);
       }
@@ -134,7 +140,7 @@ final class IdleLeader {
   }
 
   private void unserved(Moment now, WriteArgs write, Asked asked) {
-    String word = asked.first().other() + "'s " + CommitLaws.word(write);
+    String word = asked.first().other() + "'s " + Commands.of(write);
     Map<Place, Moment> all = logs.entriesOf(RaftLaws.operation(write));
     Optional<Place> held =
         all.keySet().stream()
@@ -145,11 +151,14 @@ final class IdleLeader {
                     .thenComparing(Place::index));
     if (held.isEmpty()) {
       if (!write.word().isEmpty()) {
-        String why = all.isEmpty() ? "" : ": that command was last sent in an earlier term";
+        String why =
+            all.isEmpty()
+                ? "no entry so far has had that clientId and opId"
+                : "that command was last sent in an earlier term";
         now.step("{p} still sends no entry for that command")
             .breaks(
-                "%s leads term %d, and sends no entry for %s%s."
-                    .formatted(now.node(), term, word, why),
+                "%s sends no entry for %s, although it leads term %d: %s."
+                    .formatted(now.node(), word, term, why),
                 asked.first().step("{p} gets %s", word));
       }
       return;
@@ -158,15 +167,15 @@ final class IdleLeader {
     long have = 1 + confirmed.values().stream().filter(its -> its >= index).count();
     Moment sent = requireNonNull(all.get(held.get()));
     if (index <= committed) {
-      now.step("{p} has committed entry %d, but returns no result", index)
+      now.step("{p} has announced entry %d as committed, but returns no result", index)
           .breaks(
-              "%s has committed %s as entry %d, but doesn't return its result to the client."
+              "%s doesn't reply ok to %s, although it has announced its entry %d as committed."
                   .formatted(now.node(), word, index),
               sent.step("{p} adds %s as entry %d", word, index),
               asked.last().step("{other} retries"));
     } else if (have >= now.majority() && held.get().term() == term) {
       now.breaks(
-          "%s doesn't announce entry %d as committed, although the entry is from its current term, and %d servers have it: a majority is %d."
+          "%s doesn't announce entry %d as committed, although the entry is from its current term, and %d servers have acknowledged it, itself included: a majority is %d."
               .formatted(now.node(), index, have, now.majority()),
           logs.evidence(term, index));
     } else if (logs.at(term, entries.size()).filter(last -> last.term() < term).isPresent()) {
@@ -183,13 +192,13 @@ final class IdleLeader {
     if (!its.ok() && its.index() > 0) {
       last.sent()
           .step(
-              "%d s later, {p} still sends {other} prevLogIndex %d",
+              "%d s later, {p} still sends {other} no prevLogIndex below %d",
               last.millisSince(its.first()) / 1_000, its.index())
-          .label("tries the same again")
+          .label("goes back no further")
           .asks(
               "What does {p} do with a follower's nextIndex when that follower rejects AppendEntries?")
           .breaks(
-              "%s doesn't retry from an earlier entry for %s: %2$s has been rejecting AppendEntries for %d ms, and prevLogIndex never fell below %d."
+              "%s doesn't retry from an earlier entry for %s: %2$s has been rejecting AppendEntries for %d ms, and in that time no request had a prevLogIndex below %d."
                   .formatted(last.node(), last.other(), last.millisSince(its.first()), its.index()),
               its.first()
                   .cause(
@@ -202,8 +211,9 @@ final class IdleLeader {
       last.sent()
           .step("{p} still sends {other} messages without that entry")
           .breaks(
-              "%s doesn't send %s entry %d, although %2$s has acknowledged all earlier entries."
-                  .formatted(last.node(), last.other(), its.index() + 1),
+              "%s hasn't sent %s entry %d for %d ms, although %2$s has acknowledged all earlier entries."
+                  .formatted(
+                      last.node(), last.other(), its.index() + 1, end.millisSince(its.first())),
               entries.get(its.index()).step("{p} has entry %d", its.index() + 1));
     }
   }

@@ -26,7 +26,8 @@ final class LogLaws {
   private record Linked(Place place, Entry entry, int termBefore) {
     @Override
     public String toString() {
-      return "\"%s\" as %s, after an entry of term %d".formatted(entry.word(), place, termBefore);
+      return "%s with clientId %d and opId %d, after an entry of term %d"
+          .formatted(Commands.inFull(place, entry), entry.clientId(), entry.opId(), termBefore);
     }
   }
 
@@ -56,7 +57,7 @@ final class LogLaws {
                           "%s sent %s after %s, but terms never decrease along a log."
                               .formatted(now.node(), place, new Place(index - 1, before)));
                 }
-                now.step("{p} sends \"%s\" as %s", entry.word(), place)
+                now.step("{p} sends %s", place)
                     .mustStay(
                         place,
                         new Linked(place, entry, before),
@@ -90,20 +91,19 @@ final class LogLaws {
                     .label("accepts without that entry")
                     .decidedAt(".prevLogIndex()", ".prevLogTerm()")
                     .breaks(
-                        "%s accepted %s whose previous entry it lacks.%s %s replied success to a request that requires %s, although %s."
+                        "%s accepted %s without the previous entry: the request requires %s, but %s.%s"
                             .formatted(
-                                subject(logs, now),
-                                what,
-                                origin == null ? "" : origin.sentence(previous),
                                 now.node(),
+                                what,
                                 previous,
-                                instead(logs, now, previous)),
+                                instead(logs, now, previous),
+                                copies(logs, now)),
                         origin == null
                             ? List.of()
                             : List.of(
                                 origin
                                     .sent()
-                                    .step("{p} has \"%s\" as %s", origin.word(), previous)
+                                    .step("{p} has %s", Commands.inFull(previous, origin.entry()))
                                     .label("has %s", previous)));
               }
               // A server may store entries, and say no because a later term has begun meanwhile.
@@ -115,19 +115,15 @@ final class LogLaws {
             });
   }
 
-  /** The message that first carries an entry, and the entry's word. */
-  private record Origin(Moment sent, String word) {
-    String sentence(Place place) {
-      return " %s had sent \"%s\" as %s.".formatted(sent.node(), word, place);
-    }
-  }
+  /** The message that first carries an entry. */
+  private record Origin(Moment sent, Entry entry) {}
 
   private static void noteOrigins(Map<Place, Origin> origins, Moment now, EntriesArgs args) {
     int index = args.prevLogIndex();
     for (Entry entry : args.entries()) {
       Place place = new Place(++index, entry.term());
       if (!entry.word().isEmpty()) {
-        origins.computeIfAbsent(place, first -> new Origin(now, entry.word()));
+        origins.computeIfAbsent(place, first -> new Origin(now, entry));
       }
     }
   }
@@ -147,14 +143,15 @@ final class LogLaws {
     return appendedAgain(logs, now).isPresent() ? now.bug("appended-again") : now;
   }
 
-  /** The server's name, after the cause if that is known. */
-  private static String subject(ServerLogs<List<Integer>> logs, Moment now) {
+  /** A sentence about such an entry, or empty. */
+  private static String copies(ServerLogs<List<Integer>> logs, Moment now) {
     return appendedAgain(logs, now)
         .map(
             entry ->
-                "%s appended \"%s\" again, which it already had, and then"
-                    .formatted(now.node(), entry.word()))
-        .orElse(now.node());
+                " Its disk has %d copies of %s."
+                    .formatted(
+                        Collections.frequency(now.onDisk(Entry.class), entry), Commands.of(entry)))
+        .orElse("");
   }
 
   /** The entry that a server has in the place of one that it has never seen. */
@@ -163,9 +160,10 @@ final class LogLaws {
         .filter(term -> logs.hasSeen(now.node(), new Place(place.index(), term)))
         .mapToObj(
             term ->
-                "the last entry %d that it has seen is of term %d".formatted(place.index(), term))
+                "the last entry %d that it has accepted or sent is of term %d"
+                    .formatted(place.index(), term))
         .reduce((earlier, later) -> later)
-        .orElse("it has never received an entry " + place.index());
+        .orElse("it has never accepted or sent an entry " + place.index());
   }
 
   static Law ownLog(ServerLogs<List<Integer>> logs) {
@@ -190,7 +188,7 @@ final class LogLaws {
               Place end = end(vote);
               if (end.index() == 0 && end.term() > 0) {
                 now.cause(
-                        "{p}'s log is empty, so its lastLogTerm must be 0, but it asks for votes with %d",
+                        "{p}'s lastLogIndex is 0, so its lastLogTerm must be 0, but it asks for votes with %d",
                         end.term())
                     .label("claims an entry of term %d", end.term())
                     .at("new VoteArgs")
@@ -207,8 +205,8 @@ final class LogLaws {
   /** A log that is too long may have grown when the server last took entries, so that is shown. */
   private static void claimsUnseen(ServerLogs<List<Integer>> logs, Moment now, Place end) {
     String sentence =
-        "%s's RequestVote says that its log ends with %s, although %s."
-            .formatted(subject(logs, now), end, instead(logs, now, end));
+        "%s's RequestVote says that its log ends with %s, although %s.%s"
+            .formatted(now.node(), end, instead(logs, now, end), copies(logs, now));
     Held held = logs.heldBy(now.node());
     if (held == null
         || !held.isAcknowledged()
@@ -233,7 +231,7 @@ final class LogLaws {
                 + " them.")
         .from("Raft, figure 2, AppendEntries steps 3 and 4, and persistent state")
         .asks(
-            "At which index does {p} store an entry that it acknowledges, and what may remove it?")
+            "At which index does {p} store an entry that it acknowledges, how does it look that entry up, and what may remove it?")
         .sendsNew(EntriesArgs.class, (now, args) -> CommitLaws.read(args, entries))
         .receives(
             EntriesArgs.class,
@@ -261,7 +259,7 @@ final class LogLaws {
                       || (its.leaderTerm() == args.term()
                           && its.last().index() >= previous.index()))
                   && now.follows(its.since())) {
-                String entry = CommitLaws.word(previous, entries);
+                String entry = Commands.at(previous, entries);
                 Shorter cut = shorter.get(now.node());
                 if (keptOwn(now, logs, entries, its)) {
                   return;
@@ -280,8 +278,8 @@ final class LogLaws {
             (now, vote) -> {
               Held its = logs.heldBy(now.node());
               if (its != null && its.leaderTerm() < vote.term() && end(vote).isBehind(its.last())) {
-                String log = vote.lastLogIndex() == 0 ? "is empty" : "ends with " + end(vote);
-                String entry = CommitLaws.word(its.last(), entries);
+                String log = Commands.end(end(vote));
+                String entry = Commands.at(its.last(), entries);
                 Entry last = entries.get(its.last());
                 if (keptOwn(now, logs, entries, its)) {
                   return;
@@ -290,8 +288,8 @@ final class LogLaws {
                       .step("{p} is a candidate with a log that %s", log)
                       .breaks(
                           "%s's RequestVote says that its log %s, although it had %s: terms never decrease along a log."
-                              .formatted(now.node(), log, its.last()),
-                          its.since().step("{p} stores %s", its.last()));
+                              .formatted(now.node(), log, Commands.shown(its)),
+                          its.since().step("{p} %s", Commands.shown(its)));
                 } else if (last != null && now.hasOnDisk(last) && !now.crashedSince(its.since())) {
                   now.step("{p}'s RequestVote says that its log %s", log)
                       .breaks(
@@ -308,7 +306,8 @@ final class LogLaws {
   /** Terms never fall along a log, unless a server has replaced an entry in its middle. */
   private static Moment keptRest(Moment now) {
     return now.bug("kept-old-entries")
-        .asks("When {p} replaces an entry, what happens to the entries after it?");
+        .asks(
+            "Where do the terms of these entries come from? When {p} replaces an entry, what happens to the entries after it?");
   }
 
   /** Reports a server whose disk still has an entry that its leader's should have replaced. */
@@ -323,21 +322,15 @@ final class LogLaws {
             && now.hasOnDisk(own)
             && !now.hasOnDisk(wanted)
             && leaders.index() > SnapshotLaws.onDisk(now).lastIncludedIndex()) {
-          now.step("{p} still has its own \"%s\" at that index", own.word())
+          String old = Commands.inFull(new Place(leaders.index(), term), own);
+          String acknowledged = Commands.inFull(leaders, wanted);
+          now.step("{p}'s disk still has %s", old)
               .breaks(
-                  "%s kept its own \"%s\" as entry %d%s, although it had acknowledged %s's \"%s\" at that index."
-                      .formatted(
-                          now.node(),
-                          own.word(),
-                          leaders.index(),
-                          now.crashedSince(its.since()) ? " on its disk" : "",
-                          its.since().other(),
-                          wanted.word()),
+                  "%s's disk has an entry that conflicts with its leader's: %s instead of %s, although %1$s had %s."
+                      .formatted(now.node(), old, acknowledged, Commands.shown(its)),
                   its.since()
-                      .step(
-                          "{p} acknowledges {other}'s \"%s\" as entry %d",
-                          wanted.word(), leaders.index())
-                      .label("keeps its own \"%s\"", own.word()));
+                      .step("{p} %s", Commands.shown(its))
+                      .label("confirms entry %d", leaders.index()));
           return true;
         }
       }
@@ -351,15 +344,17 @@ final class LogLaws {
     now.step("{p} %s", then)
         .label("seems to lack %s", entry)
         .breaks(
-            "%s acts as if it lacked %s: %1$s had %s %s, but %s %s."
-                .formatted(now.node(), entry, its.how(), its.since().other(), when, then),
+            "%s acts as if it lacked %s: %1$s had %s, but %s %s."
+                .formatted(now.node(), entry, Commands.shown(its), when, then),
             had(its, entry));
   }
 
   private static Moment had(Held its, String entry) {
-    String did = its.isCounted() ? "counted its own copy of" : "had";
     return its.since()
-        .step("{p} %s %s, and %s {other}", did, entry, its.how())
+        .step(
+            "{p} %s%s",
+            Commands.shown(its),
+            its.isCounted() ? ", and needed its own copy to reply to a client" : "")
         .label("confirms %s", entry)
         .at(".add()");
   }
@@ -377,15 +372,14 @@ final class LogLaws {
         .asks(
             "What does {p} do with the entries of its log that follow the last entry of an AppendEntries request?")
         .breaks(
-            "%s acts as if it lacked %s after %s arrived: %s had sent %s %s that entry. %1$s had %s the entry, and then rejected a request that needs it."
+            "%s acts as if it lacked %s after %s arrived: %s had sent that message %s the entry. %1$s had %s, and then rejected a request that needs the entry."
                 .formatted(
                     now.node(),
                     entry,
                     message,
                     cut.other(),
-                    cut.words(),
                     old ? "before" : "after",
-                    its.isAcknowledged() ? "acknowledged" : its.isCounted() ? "counted" : "sent"),
+                    Commands.shown(its)),
             had(its, entry),
             now.step("{p} rejected a request that needs %s", entry)
                 .label("seems to lack %s", entry));

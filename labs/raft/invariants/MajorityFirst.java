@@ -18,13 +18,15 @@ import raft.api.WriteReply;
 
 /** A server that takes an entry for committed too early, and what has led it to that. */
 final class MajorityFirst {
-  private static final String QUESTION = "How does {p} know which entries another server has?";
 
   private final ServerLogs<List<Integer>> logs;
   private final MatchIndex matches;
 
   /** By server: the latest term in which it has sent entries. */
   private final Map<String, Integer> led = new HashMap<>();
+
+  /** By server: its latest message as a leader. */
+  private final Map<String, Moment> latest = new HashMap<>();
 
   /** By server: the highest commit index that a leader has told it. */
   private final Map<String, Integer> told = new HashMap<>();
@@ -45,8 +47,9 @@ final class MajorityFirst {
     return Law.of(
             "majority-first",
             "An entry is committed, and its client gets a reply, only after a majority has stored it.")
-        .from("Raft, figure 2, Leaders bullets 2 and 4")
-        .asks(QUESTION)
+        .from("Raft, figure 2, Leaders rules 2 and 4")
+        .asks(
+            "Whose replies does {p} count before it commits an entry, and which entries does each of them acknowledge?")
         .receives(
             EntriesArgs.class,
             (now, args) -> all.told.merge(now.node(), args.leaderCommit(), Math::max))
@@ -57,6 +60,7 @@ final class MajorityFirst {
 
   private void sends(Moment now, EntriesArgs args) {
     led.put(now.node(), args.term());
+    latest.put(now.node(), now);
     int index = args.leaderCommit();
     if (index <= Math.max(told.getOrDefault(now.node(), 0), judged.getOrDefault(now.node(), 0))) {
       return;
@@ -67,13 +71,9 @@ final class MajorityFirst {
         || (index > logs.committed(now)
             && matches.having(now, args.term(), index).size() < now.majority() - 1)) {
       Place place = logs.at(args.term(), index).orElse(new Place(index, args.term()));
-      List<Moment> proof = logs.evidence(args.term(), index);
-      Moment sent = logs.at(args.term(), index).isPresent() ? proof.get(0) : now;
-      breaks(
-          now,
-          place,
-          sent,
-          "committed entry %d before a majority had acknowledged it".formatted(index));
+      Moment sent =
+          logs.at(args.term(), index).isPresent() ? logs.evidence(args.term(), index).get(0) : now;
+      breaks(now, place, sent, "announced entry %d as committed too early".formatted(index));
     }
   }
 
@@ -85,57 +85,69 @@ final class MajorityFirst {
         || its.keySet().stream().anyMatch(place -> logs.isOnMajority(now, place))) {
       return;
     }
-    String deed =
-        "answered %s before a majority had acknowledged \"%s\""
-            .formatted(now.other(), write.word());
-    Optional<Place> latest =
+    String deed = "replied ok to %s's %s too early".formatted(now.other(), Commands.of(write));
+    Optional<Place> last =
         its.keySet().stream()
             .filter(place -> logs.hasSeen(now.node(), place))
             .max(Comparator.comparing(Place::term).thenComparing(Place::index));
-    if (latest.isPresent()) {
-      breaks(now, latest.get(), requireNonNull(its.get(latest.get())), deed);
+    if (last.isPresent()) {
+      breaks(now, last.get(), requireNonNull(its.get(last.get())), deed);
     } else if (write.equals(awaited.get(write.clientId()))) {
       now.breaksByItself(
-          "%s %s: it had not sent that entry to any server.".formatted(now.node(), deed));
+          "%s %s: it had sent no entry with that clientId and opId.".formatted(now.node(), deed));
     }
   }
 
-  /** Reports the violation, with what the leader may have misread. */
+  /**
+   * Reports the acknowledgements that had arrived, and other replies that may have been counted.
+   */
   private void breaks(Moment now, Place place, Moment sent, String deed) {
     String server = now.node();
     int term = led.getOrDefault(server, 0);
     int index = place.index();
-    List<Moment> proof =
-        new ArrayList<>(List.of(sent.step("{p} sends %s", place).label("sends entry %d", index)));
-    Optional<MatchIndex.Miscount> miscount = matches.miscount(now, term, index, sent);
-    boolean counts =
-        place.term() <= term && (place.term() == term || matches.hasAnswers(now, term));
-    String context;
-    if (now.crashedSince(sent) && !matches.hasAnswers(now, term)) {
-      context = "It had crashed since entry %d was sent".formatted(index);
-    } else if (!counts && !sent.node().equals(server)) {
-      context =
-          "It had received entry %d as a follower, and its leaders had committed only %s"
-              .formatted(index, MatchIndex.entries(told.getOrDefault(server, 0)));
-    } else if (miscount.isPresent()) {
-      context = miscount.get().words();
-      proof.addAll(miscount.get().proof());
-    } else {
-      List<String> having = matches.having(now, term, index);
-      String who = having.isEmpty() ? "nobody else" : "only " + String.join(" and ", having);
-      logs.evidence(term, index).stream().filter(ack -> ack.follows(sent)).forEach(proof::add);
-      now.cause("{p} treats entry %d as committed, although %s has acknowledged it", index, who)
-          .asks("Whose replies must {p} wait for before it commits an entry?")
-          .label("commits too early")
+    List<Moment> proof = new ArrayList<>();
+    if (sent != now) {
+      proof.add(sent.step("{p} has %s", place).label("has entry %d", index));
+    }
+    if (sent != now && logs.at(term, index).filter(place::equals).isEmpty()) {
+      // It has not led with that entry.
+      now.step("{p} %s", deed)
+          .label("replies too early")
+          .asks("How does {p} learn which entries are committed?")
           .breaks(
-              "%s %s: %s had acknowledged entry %d, and a majority is %d servers."
-                  .formatted(server, deed, who, index, now.majority()),
+              "%s %s: no leader had received a majority of acknowledgements for %s."
+                  .formatted(server, deed, place),
               proof);
       return;
     }
-    now.step("{p} commits entry %d before a majority has acknowledged it", index)
+    List<String> having = matches.having(now, term, index);
+    String got =
+        having.isEmpty()
+            ? "no other server's acknowledgement of entry " + index
+            : "acknowledgements of entry %d only from %s"
+                .formatted(index, String.join(" and ", having));
+    Optional<MatchIndex.Miscount> miscount = matches.miscount(now, term, index, sent);
+    proof.addAll(
+        miscount
+            .map(MatchIndex.Miscount::proof)
+            .orElseGet(() -> matches.confirming(now, term, index)));
+    Moment leads = latest.get(server);
+    String when =
+        leads != null && now.crashedSince(leads)
+            ? "since its restart"
+            : "as the leader of term " + term;
+    String step = "{p} treats entry %d as committed, although it has %s";
+    (miscount.isPresent() ? now.step(step, index, got) : now.cause(step, index, got))
         .label("commits too early")
-        .asks(miscount.map(MatchIndex.Miscount::question).orElse(QUESTION))
-        .breaks("%s %s. %s.".formatted(server, deed, context), proof);
+        .breaks(
+            "%s %s: %s, it had received %s. A majority is %d servers, itself included.%s"
+                .formatted(
+                    server,
+                    deed,
+                    when,
+                    got,
+                    now.majority(),
+                    miscount.map(its -> " " + its.words() + ".").orElse("")),
+            proof);
   }
 }

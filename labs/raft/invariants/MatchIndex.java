@@ -20,7 +20,7 @@ import raft.api.VoteArgs;
  */
 final class MatchIndex {
   /** An answer that the leader may have misread, as a sentence without a full stop. */
-  record Miscount(String words, String question, List<Moment> proof) {}
+  record Miscount(String words, List<Moment> proof) {}
 
   /**
    * An answer to a leader's request.
@@ -47,9 +47,6 @@ final class MatchIndex {
     }
   }
 
-  private static final String OF_LATE =
-      "Does {p} check that a reply belongs to a request of its current term?";
-
   /** By server and term: its first message as the leader. */
   private final Map<List<Object>, Moment> won = new HashMap<>();
 
@@ -63,7 +60,7 @@ final class MatchIndex {
     return Law.of(
             "match-index",
             "A successful reply acknowledges only the entries up to the end of its request, and only in that request's term.")
-        .from("Raft, figure 2, Leaders bullet 3, and Volatile state on leaders")
+        .from("Raft, figure 2, Leaders rule 3, and Volatile state on leaders")
         .asks(
             "How does {p} set nextIndex and matchIndex after each reply, and when it wins an election?")
         .sends(VoteArgs.class, (now, vote) -> stood.put(now.node(), vote))
@@ -93,11 +90,9 @@ final class MatchIndex {
               .label("sends entry %d", answer.end());
       Moment leads =
           won.getOrDefault(List.of(now.node(), vote.term()), now)
-              .step(
-                  "{p}'s log is replaced, and it begins term %d with %s",
-                  vote.term(), entries(vote.lastLogIndex()))
+              .step("{p} began term %d with a log of %s", vote.term(), entries(vote.lastLogIndex()))
               .label("has only %s", entries(vote.lastLogIndex()));
-      counted(answer).asks(OF_LATE).explains(now, late(answer) + ".", asked, leads);
+      counted(answer).explains(now, late(answer) + ".", asked, leads);
     }
   }
 
@@ -110,15 +105,13 @@ final class MatchIndex {
   }
 
   private static String late(Answer answer) {
-    return "%s got a late reply for term %d when it was in term %d: %s had acknowledged only the log of that earlier term"
+    return "%s got a late reply for term %d after its election for term %d had begun: %s acknowledged %s of the earlier log"
         .formatted(
-            answer.since().node(), answer.args().term(), answer.leads(), answer.since().other());
-  }
-
-  /** True if a leader has got any answer to a request of this term. */
-  boolean hasAnswers(Moment now, int term) {
-    return answers.getOrDefault(now.node(), List.of()).stream()
-        .anyMatch(answer -> answer.args().term() == term);
+            answer.since().node(),
+            answer.args().term(),
+            answer.leads(),
+            answer.since().other(),
+            entries(answer.end()));
   }
 
   /** The other servers that have confirmed an entry to a leader in its term. */
@@ -151,7 +144,7 @@ final class MatchIndex {
         where(others, its -> its.args().term() == term && its.since().follows(sent));
     Moment elected = won.get(List.of(leader, term));
     return enough(where(old, its -> its.leads() == term), missing)
-        .map(its -> new Miscount(late(its), OF_LATE, List.of(counted(its))))
+        .map(its -> new Miscount(late(its), List.of(counted(its))))
         .or(
             () ->
                 elected == null
@@ -169,9 +162,8 @@ final class MatchIndex {
             .label("leads again")
             .bug("kept-match-index");
     return new Miscount(
-        "%s had acknowledged %s only in term %d, before %s led again in term %d"
+        "%s had acknowledged %s in term %d, before %s led again in term %d"
             .formatted(old.since().other(), entries(old.end()), old.args().term(), leader, term),
-        "What must {p} forget about its followers' logs when it becomes the leader again?",
         List.of(old.step(), leads));
   }
 
@@ -180,8 +172,8 @@ final class MatchIndex {
     String said =
         answer.reply().ok() ? "acknowledged only " + entries(answer.end()) : "was a rejection";
     return new Miscount(
-        "The last reply of %s %s".formatted(hears.other(), said),
-        "Which entries does a reply acknowledge: those of its request, or all that {p} has when the reply arrives?",
+        "The last reply of that term that it had received from %s %s"
+            .formatted(hears.other(), said),
         List.of(
             hears
                 .sent()

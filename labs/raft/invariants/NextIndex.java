@@ -18,7 +18,7 @@ final class NextIndex {
   static Law law() {
     Map<List<Object>, List<Refusal>> refusals = new HashMap<>();
     return Law.of("next-index", "A leader's nextIndex for a follower is never below 1.")
-        .from("Raft, figure 2, Leaders bullet 3")
+        .from("Raft, figure 2, Leaders rule 3")
         .asks(
             "To which request does each rejection belong, and how far may {p} decrement nextIndex for it?")
         .receivesAnswer(

@@ -72,7 +72,7 @@ final class OverdueElection {
     return Law.of(
             "overdue-election",
             "A server that doesn't hear from a leader starts an election. Its timer is reset only when it hears from the current leader, grants a vote or starts an election.")
-        .from("Raft, figure 2, Followers bullet 2 and Candidates bullet 4")
+        .from("Raft, figure 2, Followers rule 2 and Candidates rule 4")
         .asks(
             "Which messages reset {p}'s election timer, and does the timer run in both the follower and the candidate state?")
         .sends(VoteArgs.class, (now, own) -> all.stands(now, own.term()))
@@ -172,15 +172,15 @@ final class OverdueElection {
           List.of(
               timer
                   .reset
-                  .step("{p}'s election timer starts, and should expire within 600 ms")
-                  .label("timer starts"),
+                  .step("From here, {p}'s election timer should expire within 600 ms")
+                  .label("timer is due in 600 ms"),
               timer
                   .since
                   .cause("{p} rejects {other}'s request; that must not reset {p}'s election timer")
                   .label("rejects"));
       Moment late =
           now.step(
-                  "{p} has not heard from a leader for %d ms, and has started no election",
+                  "For %d ms, {p} has neither heard from a current leader nor started an election",
                   now.millisSince(timer.reset))
               .label("still waits after %d ms", now.millisSince(timer.reset));
       timer.breach = () -> late.breaks(text, proof);
@@ -196,7 +196,7 @@ final class OverdueElection {
   }
 
   private static String overdue(String server, long millis, String context) {
-    return "%s started no election, although it had heard from no current leader for %d ms. %s"
+    return "%s started no election for %d ms, although it heard from no current leader in that time. %s"
         .formatted(server, millis, context)
         .strip();
   }
@@ -213,9 +213,9 @@ final class OverdueElection {
       asked
           .step("%d ms later, {p} still asks for votes in that term", asked.millisSince(due))
           .breaks(
-              "%s asks for votes in term %d again and again: each election needs a new term."
-                  .formatted(server, timer.stood),
-              due.step("{p} is in term %d", timer.stood));
+              "%s still asks for votes in term %d after %d ms: each election needs a new term."
+                  .formatted(server, timer.stood, asked.millisSince(due)),
+              due.step("{p} asks for votes in term %d", timer.stood));
     } else {
       // Only refusals that follow each other within a timeout can keep a timer from running out.
       boolean often = timer.refused * 600L > end.millisSince(due);

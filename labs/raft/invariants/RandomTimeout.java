@@ -129,8 +129,8 @@ final class RandomTimeout {
         .label("with %s again", other)
         .at(".random()", "Millis()")
         .breaks(
-            "%s and %s keep timing out together: they started an election at the same time in %d terms in a row."
-                .formatted(now.node(), other, TERMS),
+            "%s and %s keep timing out together: they started elections within %d ms of each other in %d terms in a row."
+                .formatted(now.node(), other, AT_ONCE, TERMS),
             proof);
   }
 

@@ -55,7 +55,7 @@ final class RefusedVotes {
             "A server that hasn't voted in a term votes for a candidate whose log is up-to-date.")
         .from("Raft, figure 2, RequestVote step 2, and section 5.4.1")
         .asks(
-            "What happens to {p}'s vote when a new term begins, and when is a candidate's log up-to-date?")
+            "What makes {p} deny a vote? What happens to its vote when a new term begins, and how does it compare two logs?")
         .sends(VoteArgs.class, votes::votes)
         .receives(EntriesArgs.class, (now, args) -> votes.refusals.remove(now.node()))
         .restarts(now -> votes.refusals.remove(now.node()))
@@ -105,19 +105,19 @@ final class RefusedVotes {
     if (terms.putIfAbsent(vote.term(), now) == null && terms.size() == TERMS) {
       List<Moment> proof = new ArrayList<>();
       Given old = latest.get(now.node());
-      String compared = "whose log %s; {p} has seen no later entry".formatted(words(end));
+      String compared =
+          "whose log %s; {p} has accepted no later entry".formatted(Commands.end(end));
       // A server that has ever changed its candidate doesn't stick to its first one.
       if (old == null || changesCandidate || old.candidate().equals(vote.candidateId())) {
         proof.add(
             now.sent()
-                .step("{p} asks for a vote: its log %s", words(end))
+                .step("{p} asks for a vote: its log %s", Commands.end(end))
                 .label(end.index() == 0 ? "has no entry" : "has " + end));
 
         now.cause(
-                "{p} denies its vote, although it hasn't voted in this term, and has seen no later entry")
+                "{p} denies its vote, although it hasn't voted in this term, and has accepted no later entry")
             .label("rejects a good candidate")
             .decidedAt(".lastLogIndex()", ".lastLogTerm()")
-            .asks("What makes {p} deny a vote, and how does it compare the two logs?")
             .breaks(
                 "{p} rejected a candidate with an up-to-date log: it denied its vote to %s, %s."
                     .formatted(vote.candidateId(), compared),
@@ -133,18 +133,13 @@ final class RefusedVotes {
       proof.add(
           requireNonNull(terms.get(first))
               .cause("Term %d begins, so {p} may vote again, but it rejects {other}", first)
-              .label("rejects with a free vote"));
+              .label("rejects without having voted"));
       now.step("{p} still denies its vote in term %d", vote.term())
           .label("rejects again")
-          .asks("What happens to {p}'s vote when a new term begins?")
           .breaks(
               "{p} rejected candidates in %d terms in which it had granted no vote: in term %d it rejected %s, %s."
                   .formatted(TERMS, vote.term(), vote.candidateId(), compared),
               proof);
     }
-  }
-
-  private static String words(Place end) {
-    return end.index() == 0 ? "is empty" : "ends with " + end;
   }
 }

@@ -70,23 +70,24 @@ final class SameNumber {
   private static void breaks(Renumbered its, Moment shows) {
     Moment again = its.again().since();
     again
-        .cause("{p} uses a new opId for each retry, beginning with %d", its.again().write().opId())
+        .cause("{p} retries with the new opId %d", its.again().write().opId())
         .label("takes a new opId")
         .at("new WriteArgs")
         .breaks(
-            "%s retried the write of \"%s\" with a new opId: first %d, then %d. So the write was executed twice."
+            "%s retried the %s with a new opId: first %d, then %d. Later, a reply of %s had that string twice."
                 .formatted(
                     again.node(),
-                    its.first().write().word(),
+                    Commands.of(its.first().write()),
                     its.first().write().opId(),
-                    its.again().write().opId()),
+                    its.again().write().opId(),
+                    shows.node()),
             its.first()
                 .since()
                 .step(
                     "{p} sends the write of \"%s\" with opId %d",
                     its.first().write().word(), its.first().write().opId()),
             shows
-                .step("The opIds differ, so {p} executes the write twice")
+                .step("{p}'s reply has that string twice")
                 .label("has \"%s\" twice", its.first().write().word()));
   }
 }

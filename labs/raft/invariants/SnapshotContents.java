@@ -1,6 +1,7 @@
 package raft.invariants;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -98,7 +99,9 @@ final class SnapshotContents {
 
   private static Taken found(Moment now) {
     Snapshot snapshot = SnapshotLaws.onDisk(now);
-    String how = "restarted with a snapshot up to entry " + snapshot.lastIncludedIndex();
+    String how =
+        "restarted with a snapshot up to entry %d on its disk"
+            .formatted(snapshot.lastIncludedIndex());
     return new Taken(snapshot, how, now);
   }
 
@@ -191,15 +194,15 @@ final class SnapshotContents {
     } else if (onMachine) {
       return Optional.of("whose state isn't what machine.save() returns");
     }
-    int same =
-        IntStream.range(0, Math.min(saved.length(), right.length()))
-            .filter(i -> saved.charAt(i) != right.charAt(i))
-            .findFirst()
-            .orElse(Math.min(saved.length(), right.length()));
-    int from = Math.max(0, same - 4);
+    int from = difference(saved, right);
     return Optional.of(
         "whose state has %s where the committed entries give %s"
             .formatted(quoted(saved, from), quoted(right, from)));
+  }
+
+  /** An index shortly before the first difference between two texts. */
+  private static int difference(String one, String other) {
+    return Math.max(0, Arrays.mismatch(one.toCharArray(), other.toCharArray()) - 4);
   }
 
   /** Some letters of a text. */
@@ -225,11 +228,12 @@ final class SnapshotContents {
     List<Answered> all = snapshot.answered() == null ? List.of() : snapshot.answered();
     for (After state : latest.values()) {
       Entry entry = state.entry();
-      String word = "c%d's write of %s".formatted(entry.clientId(), quoted(entry.word(), 0));
+      String word =
+          "the %s with clientId %d and opId %d"
+              .formatted(Commands.write(entry.word()), entry.clientId(), entry.opId());
       List<Answered> its = all.stream().filter(one -> one.clientId() == entry.clientId()).toList();
       if (its.stream().allMatch(one -> one.opId() < entry.opId())) {
-        return Optional.of(
-            "whose duplicate table lacks %s, so a retry would be executed again".formatted(word));
+        return Optional.of("whose duplicate table lacks " + word);
       } else if (!snapshot.text().startsWith(OF_MACHINE)
           && its.stream()
               .anyMatch(
@@ -286,28 +290,31 @@ final class SnapshotContents {
                                   && !reply.text().equals(done.text()))) {
                 now.step("{other} retried, and {p} returned a different result")
                     .breaks(
-                        "{p}'s reply to a retry contradicts its snapshot: %s %s, which records %s's %s as executed, and then didn't return the recorded result."
-                            .formatted(now.node(), its.how(), now.other(), quoted(write.word(), 0)),
+                        "{p}'s reply to a retry contradicts its snapshot: %s %s. That snapshot records %s's %s as executed, but %1$s didn't return the recorded result."
+                            .formatted(now.node(), its.how(), now.other(), Commands.of(write)),
                         its.since()
                             .cause(
-                                "{p} %s, which records %s as executed",
-                                its.how(), quoted(write.word(), 0))
-                            .label("has the result")
+                                "{p} %s; the snapshot records the %s as executed",
+                                its.how(), Commands.of(write))
+                            .label("snapshot has the result")
                             .at(".answered()"));
               } else if (!saved.startsWith(OF_MACHINE)
                   && !reply.text().startsWith(saved)
                   && !saved.startsWith(reply.text())) {
-                now.step("{p} answered {other} with %s", quoted(reply.text(), 0))
+                int from = difference(saved, reply.text());
+                now.step("{p} answered {other} with %s", quoted(reply.text(), from))
                     .breaks(
-                        "{p}'s reply contradicts its snapshot: %s %s, whose state is %s, and then answered %s with %s."
+                        "{p}'s reply contradicts its snapshot: %s %s. That snapshot's state is %s, but %1$s then answered %s with %s."
                             .formatted(
                                 now.node(),
                                 its.how(),
-                                quoted(saved, 0),
+                                quoted(saved, from),
                                 now.other(),
-                                quoted(reply.text(), 0)),
+                                quoted(reply.text(), from)),
                         its.since()
-                            .step("{p} %s, whose state is %s", its.how(), quoted(saved, 0))
+                            .step(
+                                "{p} %s; the snapshot's state is %s",
+                                its.how(), quoted(saved, from))
                             .label("has this snapshot"));
               }
             });

@@ -26,7 +26,7 @@ final class SnapshotLaws {
   /** The last entry of a server's snapshot, and the moment since which the server has it. */
   private record Kept(Place last, Moment since) {
     Moment step() {
-      return since.step("{p} has a snapshot that ends with %s", last);
+      return since.step("{p}'s disk has a snapshot that ends with %s", last);
     }
   }
 
@@ -34,7 +34,7 @@ final class SnapshotLaws {
   private static final long TO_SYNC_MILLIS = 100;
 
   private static final String DELETED =
-      "%s discarded its whole log for a snapshot up to entry %d, although it acknowledged the entries up to %d.";
+      "%s's disk has no entry after its snapshot up to entry %d, although it acknowledged the entries up to %d.";
 
   private SnapshotLaws() {}
 
@@ -164,7 +164,7 @@ final class SnapshotLaws {
                     + " and terms.")
             .from("Raft, section 7 and figure 12")
             .asks(
-                "Where does {p} look for an entry's index and term after it has discarded that entry?")
+                "Where does {p} look for the index and term of an entry that its snapshot covers, and what sets those fields?")
             .answers(
                 EntriesArgs.class,
                 (now, args, reply) -> {
@@ -173,16 +173,15 @@ final class SnapshotLaws {
                   if (its != null
                       && !reply.ok()
                       && reply.term() == args.term()
+                      && its.last().index() > 0
                       && args.prevLogIndex() <= its.last().index()
                       && now.follows(its.since())
                       && now.millisSince(its.since()) > TO_SYNC_MILLIS) {
-                    now.cause(
-                            "{p} rejects a message that begins at entry %d",
-                            args.prevLogIndex() + 1)
+                    now.cause("{p} rejects prevLogIndex %d", args.prevLogIndex())
                         .decidedAt(".prevLogIndex()", ".prevLogTerm()")
                         .breaks(
-                            "%s rejected a message that begins at entry %d, although its snapshot covers all entries up to %d."
-                                .formatted(now.node(), args.prevLogIndex() + 1, its.last().index()),
+                            "%s rejected prevLogIndex %d, although the snapshot on its disk covers all entries up to %d."
+                                .formatted(now.node(), args.prevLogIndex(), its.last().index()),
                             its.step());
                   }
                 })
@@ -200,7 +199,7 @@ final class SnapshotLaws {
                         .label("claims %s", end)
                         .at("new VoteArgs")
                         .breaks(
-                            "%s's RequestVote says that its log ends with %s, although its snapshot ends with %s."
+                            "%s's RequestVote says that its log ends with %s, although the snapshot on its disk ends with %s."
                                 .formatted(now.node(), end, its.last()),
                             its.step());
                   }
@@ -218,7 +217,7 @@ final class SnapshotLaws {
                             args.prevLogIndex(), args.prevLogTerm())
                         .at("new EntriesArgs")
                         .breaks(
-                            "%s said that entry %d has the term %d, although its snapshot ends with %s."
+                            "%s said that entry %d has the term %d, although the snapshot on its disk ends with %s."
                                 .formatted(
                                     now.node(),
                                     args.prevLogIndex(),
@@ -234,7 +233,8 @@ final class SnapshotLaws {
   private static Law onDiskFirst(ServerLogs<List<Integer>> logs) {
     return Law.of("snapshot-on-disk", "A server writes a snapshot to its disk before it replies.")
         .from("Raft, figure 13, InstallSnapshot step 5")
-        .asks("What would be left of this snapshot if {p} crashed right after its reply?")
+        .asks(
+            "When does {p} install and save a snapshot, and what would be left of this one if {p} crashed right after its reply?")
         .answers(
             SnapshotArgs.class,
             (now, args, reply) -> {
@@ -243,7 +243,7 @@ final class SnapshotLaws {
                   && !logs.gotAsEntry(now.node(), last)
                   && onDisk(now).lastIncludedIndex() < last.index()) {
                 now.step("{p} acknowledges the snapshot, but its disk doesn't hold it")
-                    .label("saves nothing")
+                    .label("not on its disk")
                     .breaksByItself(
                         "%s acknowledged %s's snapshot up to entry %d, but its disk doesn't hold that Snapshot."
                             .formatted(now.node(), now.other(), last.index()));
@@ -271,12 +271,13 @@ final class SnapshotLaws {
               && now.onDisk(Entry.class).isEmpty()
               && !conflicts(logs, its, last(onDisk(now)))) {
             now.cause(
-                    "{p} saves a snapshot up to entry %d, and deletes entry %d, too",
-                    snapshot.lastIncludedIndex(), its.last().index())
-                .label("deletes its whole log")
+                    "{p}'s disk has a snapshot up to entry %d, but no entry %d",
+                    onDisk(now).lastIncludedIndex(), its.last().index())
+                .label("its disk has no entry")
                 .at(".clear()")
                 .breaks(
-                    DELETED.formatted(now.node(), snapshot.lastIncludedIndex(), its.last().index()),
+                    DELETED.formatted(
+                        now.node(), onDisk(now).lastIncludedIndex(), its.last().index()),
                     its.since()
                         .step("{p} acknowledges the entries up to %d", its.last().index())
                         .label("confirms entry %d", its.last().index()));
@@ -309,9 +310,9 @@ final class SnapshotLaws {
                     && now.onDisk(Entry.class).isEmpty()) {
                   write
                       .cause(
-                          "{p} saves a snapshot up to entry %d, and deletes entry %d, too",
+                          "{p} saves a snapshot up to entry %d, and its disk then has no entry %d",
                           last, end)
-                      .label("deletes its whole log")
+                      .label("its disk has no entry")
                       .at(".clear()")
                       .breaks(
                           DELETED.formatted(now.node(), last, end),

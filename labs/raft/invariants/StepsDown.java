@@ -30,7 +30,8 @@ final class StepsDown {
     return Law.of(
             "steps-down", "A candidate or a leader becomes a follower when it sees a higher term.")
         .from("Raft, figure 2, Rules for All Servers")
-        .asks("What does {p} compare after each wait, before it sends the next message?")
+        .asks(
+            "Where does {p} take the term of each request from, and does it check its role before it sends one?")
         .receives(VoteArgs.class, (now, vote) -> all.of(now).learned.putIfAbsent(vote.term(), now))
         .receives(
             EntriesArgs.class, (now, args) -> all.of(now).learned.putIfAbsent(args.term(), now))
@@ -73,7 +74,7 @@ final class StepsDown {
       // Its list of servers goes on where the election of the earlier term had stopped.
       now.step("{p} asks {other} for its vote in that term")
           .breaks(
-              "%s asked %s for its vote in term %d, although it had already accepted %s as candidate or leader in that term. Its own election had begun in term %d."
+              "%s asked %s for its vote in term %d, although it had already accepted %s as candidate or leader in that term. Its previous vote requests were for term %d."
                   .formatted(now.node(), now.other(), term, agreed.other(), own.stood),
               agreed.step("{p} accepts {other} as candidate or leader in term %d", term));
     } else if (term > own.stood) {
@@ -88,15 +89,15 @@ final class StepsDown {
     @Nullable Moment since = own.learned.get(term);
     if (own.led > 0 && term > own.led && term > own.stood && since != null) {
       now.cause("{p} sends as the leader of term %d, which it never won", term)
-          .label("keeps sending")
+          .label("leads without an election")
           .at(".call()")
           .asks(
               "What happens to a leader that hears of a later term, and does {p} check that before each message?")
           .breaks(
-              "%s kept leading when its term %d was over: it sent as the leader of term %d, a term that it had only learned from %s."
-                  .formatted(now.node(), own.led, term, since.other()),
+              "%s sent as the leader of term %d without asking for votes in it: it had led term %d, and had learned of term %2$d from %s."
+                  .formatted(now.node(), term, own.led, since.other()),
               since
-                  .step("{p}, the leader of term %d, hears of term %d from {other}", own.led, term)
+                  .step("{p}, which led term %d, hears of term %d from {other}", own.led, term)
                   .label("must step down"));
     }
     own.led = Math.max(own.led, term);

@@ -18,7 +18,7 @@ final class WaitingWords {
   /** So many words in a row are a habit. */
   private static final int HABIT = 15;
 
-  private record Wait(String word, Moment got, Moment sent) {}
+  private record Wait(String command, Moment got, Moment sent) {}
 
   /** By server and operation: when its request arrived, until the server sends its entry. */
   private final Map<List<Object>, Moment> unsent = new HashMap<>();
@@ -43,7 +43,7 @@ final class WaitingWords {
     Moment got = unsent.remove(List.of(now.node(), entry.clientId(), entry.opId()));
     if (got != null) {
       inARow = now.millisSince(got) > LONG ? inARow + 1 : 0;
-      latest = new Wait(entry.word(), got, now);
+      latest = new Wait(Commands.write(entry.word()), got, now);
     }
   }
 
@@ -55,17 +55,17 @@ final class WaitingWords {
     Moment keeps =
         latest
             .got()
-            .cause("{p} gets \"%s\", but doesn't send it to the others", latest.word())
-            .label("sends nothing")
+            .cause("{p} gets {other}'s %s", latest.command())
+            .label("gets a command")
             .at("new Entry");
     latest
         .sent()
-        .step("{p} sends the entry %d ms later, and the client waits all that time", waited)
+        .step("{p} sends the entry %d ms later", waited)
         .label("sends it %d ms later", waited)
         .asks("What does {p} wait for before it sends a new entry to the other servers?")
         .breaks(
-            "{p} is too slow with new entries: it held \"%s\" for %d ms before sending it, and was also slow with the previous %d entries."
-                .formatted(latest.word(), waited, inARow - 1),
+            "{p} is too slow with new entries: it sent the %s %d ms after receiving it, and each of the previous %d entries also waited over %d ms."
+                .formatted(latest.command(), waited, inARow - 1, LONG),
             keeps);
   }
 }

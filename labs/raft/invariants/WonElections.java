@@ -65,9 +65,9 @@ final class WonElections {
     return Law.of(
             "leads-on",
             "A candidate with the votes of a majority sends heartbeats immediately, and continues until it sees a higher term.")
-        .from("Raft, figure 2, Leaders bullet 1")
+        .from("Raft, figure 2, Leaders rule 1")
         .asks(
-            "Does {p} become leader on reaching a majority? Does it step down when it receives its own message?")
+            "What does {p} do when a vote arrives, what starts its heartbeats, and what makes it stop leading?")
         .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term()))
         .receives(EntriesArgs.class, (now, args) -> all.learns(now, args.term()))
         .receivesAnswer(
@@ -126,21 +126,19 @@ final class WonElections {
   private static void silent(Moment now, Election its) {
     Moment won = its.won;
     if (won != null && !its.leads && now.time().minus(won.time()).compareTo(TO_BEGIN) > 0) {
-      String got =
-          its.rejectedItself
-              ? "rejected its own vote request in term %d, got %d of %d votes from the others"
-                  .formatted(its.term, its.votes.size() - 1, now.servers())
-              : "was granted %d of %d votes in term %d"
-                  .formatted(its.votes.size(), now.servers(), its.term);
-      won.sent()
-          .step("{p} starts an election in term %d", its.term)
+      won.cause(
+              "{p} needs no more votes from other servers, but sends no heartbeat in term %d",
+              its.term)
+          .label("has enough votes")
+          .at(".ok()")
           .breaks(
-              "%s %s, and sent no heartbeat for %d ms."
-                  .formatted(won.node(), got, now.millisSince(won)),
-              won.step(
-                  its.rejectedItself
-                      ? "{p} lacks only its own vote, and sends no heartbeat"
-                      : "{p} has a majority, but sends no heartbeat"));
+              "%s sent no heartbeat in term %d, although it had received enough votes: with its own vote, it had a majority for %d ms.%s"
+                  .formatted(
+                      won.node(),
+                      its.term,
+                      now.millisSince(won),
+                      its.rejectedItself ? " It had rejected its own vote request." : ""),
+              won.sent().step("{p} starts an election in term %d", its.term));
     }
   }
 

@@ -54,7 +54,7 @@ class ElectionLessons {
     raft.run(seconds(5));
     raft.expect(
         term(raft) == term,
-        "a leader was elected in a partition with two of four servers, which is not a majority");
+        "a server led a new term while each side of the partition had two of four servers, which is not a majority");
     raft.heal();
     leaderAfter(term, raft);
   }

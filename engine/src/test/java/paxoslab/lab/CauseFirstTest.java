@@ -25,14 +25,13 @@ class CauseFirstTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "raft | match-index-is-kept | T15 | 1 | only in term 1, before s0 led again in term 3",
-        "raft | late-answers-count | T15 | 3 | s0 got a late reply for term 1 when it was in term"
-            + " 3",
-        "raft | only-the-latest-operation-is-known | T13 | 1 | a later operation of the same client"
+        "raft | match-index-is-kept | T15 | 1 | in term 1, before s0 led again in term 3",
+        "raft | late-answers-count | T15 | 3 | s0 got a late reply for term 1 after",
+        "raft | only-the-latest-operation-is-known | T13 | 1 | another operation of the same client"
             + " lies",
-        "raft | log-of-now-is-acknowledged | T10 | 1 | The last reply of s0 acknowledged only",
+        "raft | log-of-now-is-acknowledged | T10 | 1 | received from s0 acknowledged only",
         "raft | entries-are-answered-before-sync | T21 | 1 | s2 replied before its disk had synced",
-        "raft | entries-wait-for-the-heartbeat | T11 | 3 | s0 is too slow with new entries: it held",
+        "raft | entries-wait-for-the-heartbeat | T11 | 3 | s0 is too slow with new entries: it sent",
         "backup | server-takes-a-late-view | V11 | 1 | had the older view 1",
         "backup | backup-compares-versions-only | V12 | 1 | which matches its state from view",
       })
@@ -57,14 +56,14 @@ class CauseFirstTest {
     String free = "    boolean free = votedFor.isEmpty() || votedFor.equals(args.candidateId());";
 
     assertThat(ofRaft(free, "    boolean free = false;", "T25"))
-        .contains("rejected its own vote request", "2 of 5 votes");
+        .contains("rejected its own vote request");
   }
 
   @Nightly
   @Test
   void leaderOfTermZeroIsNotDenied() throws IOException {
     assertThat(ofRaft("    observe(currentTerm + 1);", "    observe(currentTerm);", "T01"))
-        .startsWith("no leader was elected within 10 s in a term above 0");
+        .startsWith("no server sent a heartbeat in a term above 0");
   }
 
   /** The violation's text, if one line of the reference Raft is replaced. */
