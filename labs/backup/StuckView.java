@@ -39,7 +39,7 @@ final class StuckView {
     StuckView all = new StuckView();
     return Law.of(
             "view-ends",
-            "A primary becomes ready for its view. The view service then starts a new view if the primary or the backup stops pinging, or if there is no backup and a server is idle.")
+            "A primary reports that it is ready for its view. After that, the view service starts a new view if the primary or the backup stops pinging, or if there is no backup and a server is idle.")
         .from("handout, \"Views\"")
         .asks(
             "What must happen before {p} puts the view's number into its pings, and which server must do that?")

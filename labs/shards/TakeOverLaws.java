@@ -195,7 +195,7 @@ final class TakeOverLaws {
       its.moment()
           .explains(
               now,
-              "g%d acknowledged shard %d, but didn't return its value: %s sent %s = \"%s\", and %s's get(%4$s) returned \"%s\"."
+              "g%d acknowledged shard %d, but didn't return a value that came with it: %s sent %s = \"%s\", and %s's get(%4$s) returned \"%s\"."
                   .formatted(
                       its.give().to(),
                       its.shard().number(),

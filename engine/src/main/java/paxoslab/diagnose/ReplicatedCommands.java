@@ -56,6 +56,8 @@ final class ReplicatedCommands {
   Value.Struct request(Send request, Value.Struct body) {
     if (!isEncoded(request)) {
       return body;
+    } else if (isRead(body)) {
+      return new Value.Struct("ReadLog", List.of());
     }
     return submitted(body)
         .map(command -> saying("Submit", command))
@@ -75,6 +77,12 @@ final class ReplicatedCommands {
 
   private boolean isEncoded(Send request) {
     return onBase && request.from() < servers;
+  }
+
+  /** An operation of the log's client that submits no command. */
+  private static boolean isRead(Value.Struct request) {
+    return request.fields().stream().anyMatch(field -> field.name().equals("opId"))
+        && texts(request).toList().equals(List.of(""));
   }
 
   /** The command that a server submits: the protocol's own messages have theirs in entries. */

@@ -59,8 +59,8 @@ public final class LastAttempts {
   private LastAttempts() {}
 
   /**
-   * A sentence such as {@code Outcomes of c0's last 50 completed RPCs: 30 GetArgs rejected and 20
-   * GetArgs answered after the timeout.} Empty unless at least two calls have ended.
+   * A sentence such as {@code Of c0's last 50 finished RPCs, 30 GetArgs were rejected and 20
+   * GetArgs were answered after the timeout.} Empty unless at least two calls have ended.
    *
    * @param client its index among the nodes
    */
@@ -121,11 +121,14 @@ public final class LastAttempts {
     counts.forEach(
         (type, byOutcome) ->
             byOutcome.forEach(
-                (outcome, count) -> parts.add("%d × %s %s".formatted(count, type, outcome.words))));
+                (outcome, count) ->
+                    parts.add(
+                        "%d %s %s %s"
+                            .formatted(count, type, count == 1 ? "was" : "were", outcome.words))));
     return last.size() < 2
         ? Optional.empty()
         : Optional.of(
-            "Outcomes of %s's last %d completed RPCs: %s."
+            "Of %s's last %d finished RPCs, %s."
                 .formatted(client, last.size(), Names.listed(parts)));
   }
 }

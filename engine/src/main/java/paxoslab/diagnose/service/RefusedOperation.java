@@ -90,7 +90,7 @@ public final class RefusedOperation {
         .filter(one -> one.call.peer() == client)
         .filter(one -> !tied.isEmpty() || !one.isIgnored())
         .findFirst()
-        .map(one -> one.diagnosis(tied));
+        .flatMap(one -> one.diagnosis(tied));
   }
 
   /** Rejections that ended in the first half of the wait don't explain it. */
@@ -156,31 +156,35 @@ public final class RefusedOperation {
    *
    * @param tied the operations that wait for each other
    */
-  private Diagnosis diagnosis(List<String> tied) {
-    Reply last = refusals.values().stream().max(Comparator.comparingInt(Reply::id)).orElseThrow();
+  private Optional<Diagnosis> diagnosis(List<String> tied) {
+    Comparator<Reply> studentsLast =
+        Comparator.comparing(RefusedOperation::isStudents).thenComparing(Reply::id);
+    Reply last = Collections.max(refusals.values(), studentsLast);
     Stream<TraceEvent> proof = Stream.of(call, requests.get(last.rpc()), last);
     if (!tied.isEmpty()) {
       String text = "servers reject each other's requests for " + Names.listed(tied);
-      return Diagnosis.of(Cause.SERVER_REFUSES, text, last.from(), last.at(), proof).headed(text);
+      return Optional.of(
+          Diagnosis.of(Cause.SERVER_REFUSES, text, last.from(), last.at(), proof).headed(text));
     }
-    List<String> who = refusals.keySet().stream().map(this::name).toList();
-    String text = "%s rejected its requests %d times".formatted(Names.listed(who), count);
-    boolean couldAskOthers =
-        !hasOtherAnswers && asked.size() < header.peers() && refusals.keySet().containsAll(asked);
-    return couldAskOthers
-        ? Diagnosis.of(
-                Cause.REQUESTS_LOST,
-                text + ", and " + name(call.peer()) + " tries no other server",
-                call.peer(),
-                null,
-                proof)
-            .with(steps(Objects.requireNonNull(first), last))
-            .headed(
-                "%s asks only %s, without success".formatted(name(call.peer()), Names.listed(who)))
-        : Diagnosis.of(Cause.SERVER_REFUSES, text, last.from(), last.at(), proof)
-            .headed(
-                "%s rejected %s's %s %d times"
-                    .formatted(Names.listed(who), name(call.peer()), call.op(), count));
+    String who = Names.listed(refusals.keySet().stream().map(this::name).toList());
+    String client = name(call.peer());
+    String text = "%s rejected its requests %d times".formatted(who, count);
+    if (!hasOtherAnswers && asked.size() < header.peers() && refusals.keySet().containsAll(asked)) {
+      text += ", and %s tries no other server".formatted(client);
+      return Optional.of(
+          Diagnosis.of(Cause.REQUESTS_LOST, text, call.peer(), null, proof)
+              .with(steps(Objects.requireNonNull(first), last))
+              .headed("%s asks only %s, without success".formatted(client, who)));
+    }
+    return Optional.of(
+            Diagnosis.of(Cause.SERVER_REFUSES, text, last.from(), last.at(), proof)
+                .headed("%s rejected %s's %s %d times".formatted(who, client, call.op(), count)))
+        .filter(any -> isStudents(last));
+  }
+
+  /** A scripted server is never to blame. */
+  private static boolean isStudents(Reply reply) {
+    return !TraceEvent.PLAYED.equals(reply.at());
   }
 
   private Step[] steps(Reply earliest, Reply last) {

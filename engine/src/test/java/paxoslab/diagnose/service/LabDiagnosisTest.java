@@ -69,7 +69,9 @@ class LabDiagnosisTest {
 
     assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow())
         .contains(
-            "c0's last 3 completed RPCs", "1 × Any rejected", "2 × Any answered after the timeout")
+            "c0's last 3 finished RPCs",
+            "1 Any was rejected",
+            "2 Any were answered after the timeout")
         .doesNotContain("lost");
   }
 
@@ -164,6 +166,25 @@ class LabDiagnosisTest {
     sends(0, 2_000);
     events.add(new TraceEvent.Deliver(next(), 2_000, 1, CLIENT, 0, 1));
     assertThat(StalledOperation.forgotten(events, HEADER)).isEmpty();
+  }
+
+  @Test
+  void scriptedServerIsNotBlamedForItsRejections() {
+    calls(CLIENT, "get", 0);
+    asks(0, false);
+    asks(1, false);
+    Reply last = (Reply) events.remove(next() - 1);
+    events.add(
+        new Reply(
+            last.id(),
+            last.t(),
+            last.rpc(),
+            1,
+            CLIENT,
+            last.msg(),
+            last.cause(),
+            TraceEvent.PLAYED));
+    assertThat(RefusedOperation.in(events, CLIENT, HEADER).orElseThrow().peer()).isZero();
   }
 
   @Test
