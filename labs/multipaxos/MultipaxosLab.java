@@ -74,8 +74,12 @@ public final class MultipaxosLab implements Lab {
   @Override
   public Map<Class<? extends Record>, String> reportWords() {
     return Map.of(
+        HeartbeatReply.class,
+        "ok, executed up to {executed}",
         SnapshotReply.class,
-        "executed {executed}",
+        "executed up to {executed}",
+        AcceptArgs.class,
+        "accept {ballot}, slot {entries.slot} ({entries.command})",
         SubmitArgs.class,
         "append {text} | append \"\" (a read)",
         PrepareReply.class,

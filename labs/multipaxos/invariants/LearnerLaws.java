@@ -101,7 +101,7 @@ final class LearnerLaws {
         return;
       } else if (isMissing(chosen.get(), snapshot)) {
         now.breaksByItself(
-            "%s whose duplicate table lacks %s, which was chosen in slot %d."
+            "%s whose duplicate table doesn't record %s, which was chosen in slot %d."
                 .formatted(its, Votes.name(chosen.get()), slot));
         return;
       }

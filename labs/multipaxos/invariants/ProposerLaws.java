@@ -107,7 +107,9 @@ final class ProposerLaws {
     }
     int consent = Promises.acceptors(consenting.stream()) + 1;
     Votes.Vote own = votes.of(now.node()).get(proposal.slot());
-    if (own != null
+    // Its own vote is evidence only if the promises aren't enough: a crash may have undone it.
+    if (consent == now.majority()
+        && own != null
         && own.proposal().ballot() < proposal.ballot()
         && outranks.test(own.proposal())) {
       reason = "it had itself " + own.deed();

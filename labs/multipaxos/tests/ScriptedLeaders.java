@@ -127,7 +127,7 @@ final class ScriptedLeaders {
         executed == expected,
         "s0 reports %d as its last executed slot, but it was told that slots 1 to %d are chosen, and not that slot %d is"
             .formatted(executed, expected, expected + 1),
-        "When does a replica execute a chosen command, and what does it do with one that arrives out of order?");
+        "When does a replica execute a chosen command, and what does it do with a command or a snapshot that arrives out of order?");
   }
 
   Optional<HeartbeatReply> heartbeat(int ballot, List<Entry> chosen) {

@@ -59,7 +59,7 @@ public final class EventText {
   public String sentence(TraceEvent event) {
     String who = name(event.peer());
     if (event instanceof Send s) {
-      String request = label(s, " #");
+      String request = inSentence(s, " #");
       String to = s.to() == s.from() ? "itself" : name(s.to());
       return request.endsWith("?")
           ? "%s asks %s: %s".formatted(who, to, request)
@@ -153,8 +153,13 @@ public final class EventText {
     return value instanceof Value.Struct ? Brief.parts(value) : values.apply(value);
   }
 
-  private String label(Send send, String instance) {
-    return inReport ? Step.label(send, this) : request(send.msg(), instance);
+  private String inSentence(Send send, String instance) {
+    if (!inReport) {
+      return request(send.msg(), instance);
+    }
+    // A lab's label may be a clause, whose end a reader must see.
+    String label = Step.label(send, this);
+    return send.msg() instanceof LabRequest && !label.endsWith("?") ? "[" + label + "]" : label;
   }
 
   private String label(Reply reply) {
@@ -293,7 +298,7 @@ public final class EventText {
   private String route(TraceEvent event) {
     return index
         .request(event)
-        .map(s -> "%s from %s to %s".formatted(label(s, " #"), name(s.from()), name(s.to())))
+        .map(s -> "%s from %s to %s".formatted(inSentence(s, " #"), name(s.from()), name(s.to())))
         .orElse("a request");
   }
 
@@ -302,7 +307,7 @@ public final class EventText {
   }
 
   private String requestOf(TraceEvent event, String instance) {
-    String request = index.request(event).map(s -> label(s, instance)).orElse("a request");
+    String request = index.request(event).map(s -> inSentence(s, instance)).orElse("a request");
     // In a sentence, a question mark would read as its end.
     return request.endsWith("?") ? '"' + request + '"' : request;
   }

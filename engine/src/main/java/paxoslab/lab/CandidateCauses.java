@@ -101,6 +101,9 @@ final class CandidateCauses {
           .shownBy(deed.evidence(), finding.where())
           .because(deed.rule());
     }
+    if (Cause.MADE_UP.id().equals(finding.cause())) {
+      return finding; // No reply had that result.
+    }
     TraceEvent shows = run.event(finding.at()).orElse(null);
     Optional<Call> asked =
         shows instanceof Result result

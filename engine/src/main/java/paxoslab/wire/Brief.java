@@ -74,7 +74,7 @@ public final class Brief {
     String value = of(part.value()).replaceAll("^\"(\\w+)\"$", "$1");
     // A label such as "snapshot up to 5" already names its field.
     return !empty
-        ? (value.startsWith(name + " ") ? value : name + " " + value)
+        ? (value.startsWith(name + " ") || value.equals("no " + name) ? value : name + " " + value)
         : name.matches(".* (for|by|to|from)") ? name + " nobody" : "no " + name;
   }
 

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -66,12 +66,7 @@ public final class Words {
     return find(IN_REPORTS, record)
         .map(label -> label.split(" \\| ", 2))
         .map(forms -> forms.length > 1 && hasNoItems(forms[0], record) ? forms[1] : forms[0])
-        .map(
-            template ->
-                fill(
-                    template,
-                    record,
-                    nested -> inReports(nested).orElseGet(() -> Brief.of(nested))));
+        .map(template -> fill(template, record, true));
   }
 
   /** True if a label's lists are all empty; without lists, if a string is. Zeros are shown. */
@@ -151,20 +146,16 @@ public final class Words {
 
   /** A sentence with the parts of a record in its braces. */
   public static String fill(String sentence, Value.Struct record) {
-    return fill(sentence, record, Brief::of);
+    return fill(sentence, record, false);
   }
 
-  private static String fill(
-      String sentence, Value.Struct record, Function<Value.Struct, String> nested) {
-    return PART.matcher(sentence).replaceAll(part -> filled(part, record, nested));
+  private static String fill(String sentence, Value.Struct record, boolean inReport) {
+    return PART.matcher(sentence).replaceAll(part -> filled(part, record, inReport));
   }
 
-  private static String filled(
-      MatchResult part, Value.Struct record, Function<Value.Struct, String> nested) {
+  private static String filled(MatchResult part, Value.Struct record, boolean inReport) {
     List<String> values =
-        values(part, record).stream()
-            .map(value -> value instanceof Value.Struct s ? nested.apply(s) : value.toString())
-            .toList();
+        values(part, record).stream().map(value -> shown(value, inReport)).toList();
     String word = part.group(1) == null ? "" : part.group(1);
     if (values.size() > 1 && !word.isEmpty()) {
       word = word.strip().replaceFirst("(?<![aeiou])y$", "ie").replaceFirst("s$", "") + "s ";
@@ -176,8 +167,27 @@ public final class Words {
             ? "[]"
             : last == 0
                 ? values.get(0)
-                : String.join(", ", values.subList(0, last)) + " and " + values.get(last);
+                : inReport && isRange(values)
+                    ? values.get(0) + " to " + values.get(last)
+                    : String.join(", ", values.subList(0, last)) + " and " + values.get(last);
     return Matcher.quoteReplacement(word + all);
+  }
+
+  private static String shown(Value value, boolean inReport) {
+    if (value instanceof Value.Struct record) {
+      return (inReport ? inReports(record) : Optional.<String>empty())
+          .orElseGet(() -> Brief.of(record));
+    }
+    return value.toString();
+  }
+
+  /** True for more than three consecutive numbers. */
+  private static boolean isRange(List<String> values) {
+    return values.size() > 3
+        && values.get(0).matches("\\d{1,9}")
+        && IntStream.range(0, values.size())
+            .allMatch(
+                i -> values.get(i).equals(String.valueOf(Integer.parseInt(values.get(0)) + i)));
   }
 
   private static Stream<Value> parts(Value.Struct record, String name) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,9 @@ class WordsTest {
     Value.Sequence one = new Value.Sequence(List.of(new Value.Scalar(7)));
 
     assertThat(Words.inReports(state(one, none))).hasValue("7 and [] after 0");
+    assertThat(Words.inReports(state(numbers(3, 4, 5, 6), one))).hasValue("3 to 6 and 7 after 0");
+    assertThat(Words.inReports(state(numbers(3, 4, 6, 7), one)).orElseThrow())
+        .startsWith("3, 4, 6");
     assertThat(Words.inReports(state(none, none))).hasValue("nothing");
     assertThat(Words.of(state(one, none))).as("the label in diagrams").isEmpty();
   }
@@ -59,6 +63,10 @@ class WordsTest {
             Words.inReports(
                 new Value.Struct("WordsTestBatch", List.of(new Value.Field("item", item)))))
         .hasValue("entry no-op");
+  }
+
+  private static Value.Sequence numbers(Integer... all) {
+    return new Value.Sequence(Stream.of(all).<Value>map(Value.Scalar::new).toList());
   }
 
   private static Value.Struct state(Value keys, Value ids) {
