@@ -232,7 +232,13 @@ final class StoppedRun {
 
   /** Messages without end, since the waiting began. */
   Optional<Diagnosis> flood() {
-    return Flood.in(events, Math.max(0, floodedSince), this::name);
+    // A budget counts only the calls between peers, so a client can't be the one that exceeds it.
+    boolean budget = finding.rule().equals(Rules.RPC_BUDGET.id());
+    return Flood.in(
+        events,
+        Math.max(0, floodedSince),
+        send -> !budget || (send.from() < peers() && send.to() != send.from()),
+        this::name);
   }
 
   /** The news of done that a peer still needs. */

@@ -86,7 +86,7 @@ public enum Cause {
       "What does {p} do once a majority has accepted, and what does its status then return?"),
   RIVAL_PROPOSERS("What should start do at {p} while a proposer already works on that instance?"),
   PROPOSES_FORGOTTEN("When does {p} stop proposing in an instance whose decision it never learns?"),
-  FLOOD("Which of these messages tell their receiver anything new?"),
+  FLOOD("What makes {p} send these requests, and which of them could it leave out?"),
 
   // Why a decision does not spread; the same rule.
   CHOOSE_UNSENT(

@@ -115,8 +115,8 @@ public final class DonePropagation {
         newer.put(told.sender(), one);
       } else if (before != null) {
         String text =
-            "%s heard at event %d that %s is done up to %d, but a lower number, \"done up to"
-                + " %d\", arrived at event %d";
+            "%1$s received %3$s's done number %4$d at event %2$d, and then the lower number %5$d at"
+                + " event %6$d";
         text =
             text.formatted(
                 names.get(peer),

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.diagnose.Diagnosis;
@@ -24,12 +25,14 @@ public final class Flood {
    * Names the sender of the most requests of one kind.
    *
    * @param since where to begin to count, an index into the events
+   * @param counts the requests to look at
    * @param names of the nodes
    */
   public static Optional<Diagnosis> in(
-      List<TraceEvent> events, int since, IntFunction<String> names) {
+      List<TraceEvent> events, int since, Predicate<Send> counts, IntFunction<String> names) {
     List<TraceEvent> counted = events.subList(Math.min(since, events.size()), events.size());
     return TraceIndex.all(counted, Send.class)
+        .filter(counts)
         .collect(Collectors.groupingBy(send -> List.of(send.from(), Messages.name(send.msg()))))
         .values()
         .stream()

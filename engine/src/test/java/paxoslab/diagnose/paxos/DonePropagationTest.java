@@ -108,8 +108,7 @@ class DonePropagationTest {
 
     assertThat(missing(9_000_000))
         .isEqualTo(
-            "p0 heard at event 2 that p1 is done up to 4, but a lower number, \"done up to 1\","
-                + " arrived at event 4");
+            "p0 received p1's done number 4 at event 2, and then the lower number 1 at event 4");
   }
 
   private void done(int peer, int seq) {

@@ -27,11 +27,14 @@ class FloodTest {
       send(1, new PrepareArgs(i / 2, 3));
     }
 
-    assertThat(Flood.in(events, 1, peer -> "p" + peer).orElseThrow().text())
+    assertThat(Flood.in(events, 1, send -> true, peer -> "p" + peer).orElseThrow().text())
         .isEqualTo(
             "p1 sent 12 PrepareArgs requests from event 1 on,"
                 + " 9 of which it had sent to the same peer before");
-    assertThat(Flood.in(events, events.size(), peer -> "p" + peer)).isEmpty();
+    assertThat(
+            Flood.in(events, 0, send -> send.from() == 0, peer -> "p" + peer).orElseThrow().peer())
+        .isZero();
+    assertThat(Flood.in(events, events.size(), send -> true, peer -> "p" + peer)).isEmpty();
   }
 
   @Test
@@ -41,7 +44,7 @@ class FloodTest {
       send(0, new LabRequest(new Value.Struct(type, List.of())));
     }
 
-    assertThat(Flood.in(events, 0, peer -> "s" + peer).orElseThrow().text())
+    assertThat(Flood.in(events, 0, send -> true, peer -> "s" + peer).orElseThrow().text())
         .startsWith("s0 sent 4 EntriesArgs requests");
   }
 
@@ -62,7 +65,7 @@ class FloodTest {
     send(0, new PrepareArgs(4, 15), 3);
     send(0, new PrepareArgs(4, 18), 6);
 
-    Diagnosis why = Flood.in(events, 0, peer -> "s" + peer).orElseThrow();
+    Diagnosis why = Flood.in(events, 0, send -> true, peer -> "s" + peer).orElseThrow();
     assertThat(why.text())
         .isEqualTo(
             "s0 runs 3 proposers for instance 4 at the same time, started at KvServer.java:77");
@@ -84,7 +87,7 @@ class FloodTest {
       send(0, new PrepareArgs(4, 2), 7);
     }
 
-    assertThat(Flood.in(events, 0, peer -> "s" + peer).orElseThrow().text())
+    assertThat(Flood.in(events, 0, send -> true, peer -> "s" + peer).orElseThrow().text())
         .startsWith("s0 runs 2 proposers for instance 4 at the same time");
   }
 
@@ -100,7 +103,7 @@ class FloodTest {
       send(0, new PrepareArgs(4, 3 * i), 0);
     }
 
-    assertThat(Flood.in(events, 0, peer -> "s" + peer).orElseThrow().cause())
+    assertThat(Flood.in(events, 0, send -> true, peer -> "s" + peer).orElseThrow().cause())
         .isEqualTo(Cause.FLOOD);
   }
 
