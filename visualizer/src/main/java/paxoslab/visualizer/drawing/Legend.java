@@ -129,7 +129,7 @@ final class Legend extends Marks {
       // A server that is only told its view need not have adopted it.
       note("band: " + time + " as sent or received");
     } else if (view.ribbon() > 0) {
-      note(time + " and role: as claimed in messages");
+      note(time + (table ? "s, roles, votes" : "s, roles") + ": as each server claims");
     } else if (table && timeline.foldsPaxos()) {
       note("table: computed from the chosen operations");
     } else if (table && !Forgetting.of(timeline).isTopic(plan.present())) {

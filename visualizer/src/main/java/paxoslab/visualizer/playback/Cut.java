@@ -96,7 +96,21 @@ public record Cut(int start, int end, String text) {
     List<String> names = named(timeline, drawn).stream().map(timeline::laneName).toList();
     return names.isEmpty()
         ? "network is cut: " + timeline.run().groups(text)
-        : Names.listed(names) + (names.size() == 1 ? " is" : " are") + " cut off";
+        : Names.listed(names)
+            + (names.size() == 1 ? " is" : " are")
+            + " cut off"
+            + except(timeline);
+  }
+
+  /** A client that a partition doesn't name still reaches all servers. */
+  private String except(Timeline timeline) {
+    List<Integer> off = cutOff(timeline);
+    boolean reached =
+        timeline.hasClients()
+            && timeline.arrows().crossing(start, end).stream()
+                .filter(arrow -> arrow.isHeard() && arrow.start() > start && arrow.end() < end)
+                .anyMatch(arrow -> off.contains(arrow.from()) != off.contains(arrow.to()));
+    return reached ? ", but not from clients" : "";
   }
 
   /** The lanes that {@link #words} calls cut off; for a one-way cut, its two ends. */

@@ -53,6 +53,7 @@ final class DiagramAudit {
   private final Viewport view;
   private final Theme theme;
   private final int present;
+  private final boolean endsNow;
 
   /** The last event of which the diagram may tell: a lecture shows nothing that comes later. */
   private final int last;
@@ -75,6 +76,7 @@ final class DiagramAudit {
     this.view = layout.view();
     this.theme = theme;
     this.present = present;
+    this.endsNow = endsNow;
     Header header = run.trace().header();
     InstalledLab lab = run.isPaxos() ? null : Labs.find(header, ProjectRoot.ofProcess());
     for (; lab != null; lab = lab.below()) {
@@ -109,6 +111,10 @@ final class DiagramAudit {
     require(
         route.start().distance(view.at(sent, event.peer())) < SAME,
         "message: %s doesn't leave its sender",
+        name(sent));
+    require(
+        route.arrow().end() >= 0 || endsNow || facts.isInFlight(sent, present),
+        "message: %s is drawn in flight after its end",
         name(sent));
     int request = event instanceof TraceEvent.Reply ? facts.request(sent) : -1;
     if (request >= 0 && view.shows(sent)) {

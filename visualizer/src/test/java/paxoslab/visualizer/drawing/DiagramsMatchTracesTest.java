@@ -101,6 +101,7 @@ class DiagramsMatchTracesTest {
     for (int present : new int[] {end / 2, end}) {
       views.check("whole run", present, ViewFilter.ofProof(false), List.of());
     }
+    views.check("export", end, ViewFilter.ALL, List.of());
     views.checkState(end);
     Stops stops = Stops.of(run);
     stops

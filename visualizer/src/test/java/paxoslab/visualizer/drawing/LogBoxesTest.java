@@ -55,6 +55,6 @@ class LogBoxesTest {
 
   @Test
   void anEmptyLogIsRedIfItsServerLostAnEntryThatOthersKept() throws IOException {
-    assertThat(red(drawn("s3 lost \"old\".", 3, 100))).containsOnlyOnce("none written");
+    assertThat(red(drawn("s3 lost \"old\".", 3, 100))).containsOnlyOnce("empty");
   }
 }

@@ -146,6 +146,19 @@ final class TraceFacts {
         .toList();
   }
 
+  /** True if a copy of the message that leaves at an event has no end by another event. */
+  boolean isInFlight(int sent, int until) {
+    List<TraceEvent> fates =
+        events.stream()
+            .filter(e -> e.send() == events.get(sent).id() && !(e instanceof TraceEvent.Timeout))
+            .toList();
+    long copies = 1 + fates.stream().filter(TraceEvent.Duplicate.class::isInstance).count();
+    return copies
+        > fates.stream()
+            .filter(e -> !(e instanceof TraceEvent.Duplicate) && indexOf(e.id()) <= until)
+            .count();
+  }
+
   /** The index of the request that the reply at an event answers; -1 if the trace lacks it. */
   int request(int reply) {
     int delivered = indexOf(events.get(reply).cause());

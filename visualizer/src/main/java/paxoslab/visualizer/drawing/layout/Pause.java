@@ -93,8 +93,7 @@ public record Pause(int before, int after) {
   /** Such as {@code p0 waits 660 ms}. */
   public String words(Timeline timeline) {
     if (after == timeline.size()) {
-      boolean last = timeline.lastOfStep(before) == timeline.size() - 1;
-      return (last ? "no further event in " : "still waiting after ") + MissedDeadline.of(timeline);
+      return "still waiting after " + MissedDeadline.of(timeline);
     }
     TraceEvent next = timeline.event(after);
     return isWait(timeline)

@@ -21,13 +21,13 @@ public record AcceptorState(
     return new AcceptorState(n, na, va, fate, chosen);
   }
 
-  /** After a refusal, which may name a higher promise; not every peer's refusals do. */
-  public AcceptorState refused(int n) {
+  /** After any other reply, which may name a higher promise; not every peer's replies do. */
+  public AcceptorState names(int n) {
     return promised(Math.max(np, n));
   }
 
   public AcceptorState accepted(int n, Object v) {
-    return new AcceptorState(Math.max(np, n), n, v, fate, chosen);
+    return new AcceptorState(np, n, v, fate, chosen);
   }
 
   /** After a promise, which tells what the acceptor says that it has accepted. */

@@ -130,7 +130,7 @@ public final class Acceptors {
     TraceEvent.Reply reply = (TraceEvent.Reply) event;
     if (asked instanceof PrepareArgs prepare && reply.msg() instanceof PrepareReply answer) {
       if (!answer.ok()) {
-        return before.refused(answer.n());
+        return before.names(answer.n());
       }
       // Unless it lost what it was seen to accept, a promise may be wrong, and not its state.
       boolean hides = answer.na() < before.na() || isDishonest(reply, timeline);
@@ -141,7 +141,7 @@ public final class Acceptors {
       }
       return (known ? before : before.reports(answer.na(), answer.va())).promised(prepare.n());
     } else if (asked instanceof AcceptArgs accept && reply.msg() instanceof AcceptReply answer) {
-      return answer.ok() ? before.accepted(accept.n(), accept.v()) : before.refused(answer.n());
+      return (answer.ok() ? before.accepted(accept.n(), accept.v()) : before).names(answer.n());
     }
     return before;
   }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.StoreText;
 import paxoslab.history.ClientLog;
@@ -159,21 +160,13 @@ public final class Operations {
   private Optional<RequestedOperation> named(Value value, int call) {
     Optional<RequestedOperation.Id> id =
         value instanceof Value.Struct record ? RequestedOperation.id(record) : Optional.empty();
-    if (id.isPresent()) {
-      return byId.getOrDefault(id.get(), Set.of()).stream().findFirst();
-    }
     List<String> texts =
         Records.within(value, Value.Text.class).map(Value.Text::text).distinct().toList();
-    List<Value.Scalar> scalars = Records.within(value, Value.Scalar.class).distinct().toList();
+    // A buggy client may use one number for several operations.
     Set<RequestedOperation> found = new LinkedHashSet<>();
-    for (String text : texts) {
-      for (Value.Scalar scalar : scalars) {
-        if (scalar.boxed() instanceof Number number) {
-          found.addAll(
-              byId.getOrDefault(new RequestedOperation.Id(text, number.longValue()), Set.of()));
-        }
-      }
-    }
+    id.map(Stream::of)
+        .orElseGet(() -> possibleIds(value, texts))
+        .forEach(one -> found.addAll(byId.getOrDefault(one, Set.of())));
     if (found.size() < 2) {
       return found.stream().findFirst();
     }
@@ -184,6 +177,14 @@ public final class Operations {
             .filter(a -> a.operation().isRead() || texts.contains(a.operation().written()))
             .reduce((a, b) -> b);
     return handled(call).filter(found::contains).or(() -> last);
+  }
+
+  private static Stream<RequestedOperation.Id> possibleIds(Value value, List<String> texts) {
+    return Records.within(value, Value.Scalar.class)
+        .map(Value.Scalar::boxed)
+        .filter(Number.class::isInstance)
+        .map(number -> ((Number) number).longValue())
+        .flatMap(number -> texts.stream().map(text -> new RequestedOperation.Id(text, number)));
   }
 
   /** The client's request that a server handled when it did something, back through its waits. */

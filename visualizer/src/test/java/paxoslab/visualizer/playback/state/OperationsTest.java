@@ -3,6 +3,7 @@ package paxoslab.visualizer.playback.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -21,6 +22,7 @@ import paxoslab.visualizer.playback.selection.Followed;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.StoreSample;
 import paxoslab.visualizer.sample.TraceBuilder;
+import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
 
 class OperationsTest {
@@ -52,6 +54,26 @@ class OperationsTest {
         .containsExactly("append(k, \"b\")");
     assertThat(operations.ofValue(StoreSample.op("c7", 1, "append"))).isEmpty();
   }
+
+  @Test
+  void aNumberThatAClientUsesTwiceNamesTheOperationThatWasProposed() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
+    List<Value> values = new ArrayList<>();
+    for (String text : List.of("a", "b")) {
+      int seq = values.size();
+      int ask = b.asks(1, "put", seq, "k", text);
+      int got = b.deliver(b.send(1, 0, new PutArgs("k", text, "c0", 1), ask));
+      values.add(Encoder.encode(new Put("c0", 1, "k", text)));
+      b.proposes(0, seq, values.get(seq), got);
+      b.completes(1, "put", seq, null, got);
+    }
+
+    assertThat(Operations.of(new Timeline(b.build())).ofValue(values.get(1)))
+        .extracting(asked -> asked.operation().written())
+        .containsExactly("b");
+  }
+
+  private record Put(String clientId, int opId, String key, String value) {}
 
   @Test
   void aValueThatNamesNobodyIsWhatTheServerHandledWhenItProposed() {
