@@ -57,7 +57,7 @@ public final class BackupLab implements Lab {
         CopyReply.class,
         "acknowledged",
         PingReply.class,
-        "current view is {view.number}");
+        "current view {view.number}");
   }
 
   @Override

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.RunIndex;
@@ -15,7 +14,6 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
-import paxoslab.trace.TraceEvent.Drop;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
@@ -88,14 +86,13 @@ public final class ClientOperation {
         .toList();
   }
 
+  int arrivalsBefore(int event) {
+    return (int) arrivals().stream().filter(arrival -> arrival.id() < event).count();
+  }
+
   /** The answers of servers, in order. */
   List<Reply> replies() {
     return about(Reply.class).toList();
-  }
-
-  /** The event at which a reply was dropped, if it was. */
-  Optional<Drop> loss(Reply reply) {
-    return about(Drop.class).filter(drop -> drop.send() == reply.id()).findFirst();
   }
 
   /** The replies that reached the client before the operation was complete. */

@@ -119,21 +119,31 @@ public final class ServiceChecks extends AnswerChecks {
   @Override
   protected Map<ClientOperation, Integer> mayRepeat(ClientOperation misfit) {
     Map<ClientOperation, Integer> again = new LinkedHashMap<>();
+    int given = firstGiven(misfit);
     operations().stream()
-        .filter(one -> one.arrivals().size() > 1)
+        .filter(one -> one.arrivalsBefore(given) > 1)
         .filter(
             one ->
                 answers(one).isEmpty() || !answers(one).stream().allMatch(ServiceChecks::isRefusal))
         .sorted(Comparator.comparing(one -> next(one).isEmpty()))
-        .forEach(one -> again.put(one, one.arrivals().size() - 1));
+        .forEach(one -> again.put(one, one.arrivalsBefore(given) - 1));
     return again;
+  }
+
+  /** The event at which a server first gave this result: no later duplicate can explain it. */
+  private static int firstGiven(ClientOperation one) {
+    Reply taken = ground(one);
+    return one.replies().stream()
+        .filter(reply -> taken != null && reply.msg().equals(taken.msg()))
+        .findFirst()
+        .map(Reply::id)
+        .orElse(one.result().id());
   }
 
   /** Each reply shows that a server handled the operation. */
   @Override
   protected String handling(ClientOperation again, List<TraceEvent> evidence) {
     evidence.addAll(answers(again));
-    answers(again).stream().findFirst().flatMap(again::loss).ifPresent(evidence::add);
     // A server may have executed it, and then crashed before it replied.
     again.arrivals().stream()
         .limit(1)

@@ -64,9 +64,7 @@ class ReportFactsTest {
 
     TraceEvent crash = RunIndex.all(rows, TraceEvent.Kill.class).findFirst().orElseThrow();
     assertThat(rows).anyMatch(row -> row instanceof TraceEvent.Reply && row.peer() == crash.peer());
-    assertThat(rows)
-        .as("the first reply never arrived")
-        .anyMatch(TraceEvent.Drop.class::isInstance);
+    assertThat(told.text()).as("the first reply never arrived").contains("lost");
   }
 
   @Test
@@ -99,6 +97,13 @@ class ReportFactsTest {
     String begin = "view = new View(view.number() + 1, primary, backup);";
 
     assertThat(mutated("backup", "ViewServer.java", begin, "{}", "V11").failure()).isPresent();
+  }
+
+  @Test
+  void resultThatWasWrongBeforeAnyRetryIsNoRepeat() throws IOException {
+    SeedRun run = mutated("counter", "CounterServer.java", "int sum;", "int sum = 1;", "Z06");
+
+    assertThat(run.failure().orElseThrow().rule()).isEqualTo("linearizable");
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import paxoslab.diagnose.Names;
 import paxoslab.diagnose.StoreText;
 import paxoslab.trace.Header;
@@ -59,8 +60,9 @@ public final class LastAttempts {
   private LastAttempts() {}
 
   /**
-   * A sentence such as {@code Of c0's last 50 finished RPCs, 30 GetArgs were rejected and 20
-   * GetArgs were answered after the timeout.} Empty unless at least two calls have ended.
+   * A sentence such as {@code Of c0's last 50 finished RPCs, all to s0, 30 GetArgs requests were
+   * rejected and 20 GetArgs requests were not delivered.} Empty unless at least two calls have
+   * ended.
    *
    * @param client its index among the nodes
    */
@@ -72,7 +74,7 @@ public final class LastAttempts {
         attempts.see(event, client);
       }
     }
-    return attempts.sentence(header.nodes().get(client).name());
+    return attempts.sentence(client, node -> header.nodes().get(node).name());
   }
 
   private void see(TraceEvent event, int client) {
@@ -104,7 +106,7 @@ public final class LastAttempts {
   }
 
   /** By type of request, because a client may also ask where to send its operation. */
-  private Optional<String> sentence(String client) {
+  private Optional<String> sentence(int client, IntFunction<String> name) {
     List<Integer> last = ended.subList(Math.max(0, ended.size() - MOST), ended.size());
     Map<String, Map<Outcome, Long>> counts =
         last.stream()
@@ -124,11 +126,18 @@ public final class LastAttempts {
                 (outcome, count) ->
                     parts.add(
                         "%d %s %s %s"
-                            .formatted(count, type, count == 1 ? "was" : "were", outcome.words))));
+                            .formatted(
+                                count,
+                                type,
+                                count == 1 ? "request was" : "requests were",
+                                outcome.words))));
+    List<Integer> asked =
+        last.stream().map(rpc -> requireNonNull(requests.get(rpc)).to()).distinct().toList();
+    String only = asked.size() == 1 ? " all to %s,".formatted(name.apply(asked.get(0))) : "";
     return last.size() < 2
         ? Optional.empty()
         : Optional.of(
-            "Of %s's last %d finished RPCs, %s."
-                .formatted(client, last.size(), Names.listed(parts)));
+            "Of %s's last %d finished RPCs,%s %s."
+                .formatted(name.apply(client), last.size(), only, Names.listed(parts)));
   }
 }

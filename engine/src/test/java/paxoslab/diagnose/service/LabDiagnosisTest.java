@@ -70,8 +70,8 @@ class LabDiagnosisTest {
     assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow())
         .contains(
             "c0's last 3 finished RPCs",
-            "1 Any was rejected",
-            "2 Any were answered after the timeout")
+            "1 Any request was rejected",
+            "2 Any requests were answered after the timeout")
         .doesNotContain("lost");
   }
 
