@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.RunIndex;
@@ -14,6 +15,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Drop;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
@@ -93,6 +95,11 @@ public final class ClientOperation {
   /** The answers of servers, in order. */
   List<Reply> replies() {
     return about(Reply.class).toList();
+  }
+
+  /** The event at which a reply was dropped, if it was. */
+  Optional<Drop> loss(Reply reply) {
+    return about(Drop.class).filter(drop -> drop.send() == reply.id()).findFirst();
   }
 
   /** The replies that reached the client before the operation was complete. */

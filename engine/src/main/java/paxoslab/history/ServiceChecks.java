@@ -144,6 +144,7 @@ public final class ServiceChecks extends AnswerChecks {
   @Override
   protected String handling(ClientOperation again, List<TraceEvent> evidence) {
     evidence.addAll(answers(again));
+    answers(again).stream().findFirst().flatMap(again::loss).ifPresent(evidence::add);
     // A server may have executed it, and then crashed before it replied.
     again.arrivals().stream()
         .limit(1)

@@ -143,6 +143,7 @@ public enum Cause {
 
   // Why a client's operation does not complete; rule kv-progress. The first that fits is told, down
   // to SERVER_IDLE it is one mistake in whatever lesson.
+  DONE_IGNORED("What does {p} do when a server replies DONE?"),
   SERVER_DONE_EARLY(
       "Has {p} learned and applied an instance's decision before it calls done for that instance?"),
   OPERATION_REPEATED("How does {p} notice that the operation which it proposes has been chosen?"),

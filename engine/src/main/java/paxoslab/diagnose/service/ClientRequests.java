@@ -6,10 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import paxoslab.api.KvResult;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deliver;
+import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
@@ -39,17 +41,48 @@ final class ClientRequests {
   Optional<Diagnosis> diagnosis() {
     return asked.isEmpty()
         ? idle()
-        : idle()
+        : ignored()
+            .or(this::idle)
             .or(this::renumbered)
             .or(this::unheard)
             .or(this::neverHeard)
             .or(this::lost)
+            .or(this::cutOff)
             .or(this::byServer);
   }
 
   /** The same where nothing is known of the servers but their messages. */
   Optional<Diagnosis> byClient() {
     return asked.isEmpty() ? idle() : idle().or(this::unheard);
+  }
+
+  /** No server is to blame once the client has its answer. */
+  private Optional<Diagnosis> ignored() {
+    for (int i = asked.size() - 1; i >= 0; i--) {
+      Send request = asked.get(i);
+      Optional<DeliverReply> done =
+          operation.run.about(request, DeliverReply.class).filter(this::isDone).findFirst();
+      if (done.isPresent()) {
+        String server = operation.name(request.to());
+        String text =
+            "%s received DONE from %s at %s, but has not returned"
+                .formatted(who, server, VirtualTime.of(done.get().t()));
+        Stream<TraceEvent> proof = Stream.of(operation.call, request, done.get());
+        return Optional.of(
+                Diagnosis.of(Cause.DONE_IGNORED, text, operation.client, request.at(), proof)
+                    .headed(who + " got DONE, but its operation doesn't return"))
+            .filter(any -> operation.isOld(done.get()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isDone(DeliverReply arrival) {
+    return operation
+        .run
+        .reply(arrival)
+        .filter(it -> Messages.result(it.msg()) == KvResult.DONE)
+        .isPresent();
   }
 
   private Optional<Diagnosis> idle() {
@@ -141,6 +174,18 @@ final class ClientRequests {
                 who, operation.name(last.to()), VirtualTime.of(first.t()), latest.size()),
             operation.client,
             first);
+  }
+
+  /** A server without a majority can do nothing for a client that asks no other one. */
+  private Optional<Diagnosis> cutOff() {
+    Send first = asked.get(asked.size() - 1);
+    String alone = operation.network.alone(first.to());
+    String text = "%s asks only %s, which is cut off".formatted(who, operation.name(first.to()));
+    return only().isEmpty() || alone.isEmpty()
+        ? Optional.empty()
+        : operation
+            .diagnosis(Cause.REQUESTS_LOST, text + alone, operation.client, first)
+            .map(why -> why.headed(text));
   }
 
   private boolean arrivedSince(TraceEvent event) {

@@ -9,7 +9,7 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.wire.Messages;
 
 /**
- * A server's answers RETRY to one client.
+ * A server's answers RETRY to one operation's requests.
  *
  * @param times their number, at least 1
  * @param atOnce true if the server waited for nothing before any of them
@@ -23,11 +23,11 @@ record Retries(int times, boolean atOnce, Reply last) {
    */
   static Optional<Retries> since(TraceEvent event, int server, StalledOperation operation) {
     List<Reply> all =
-        RunIndex.all(operation.events, Reply.class)
-            .filter(reply -> reply.from() == server && reply.to() == operation.client)
-            .filter(
-                reply ->
-                    reply.cause() > event.id() && Messages.result(reply.msg()) == KvResult.RETRY)
+        operation
+            .arrivals(server)
+            .filter(request -> request.id() > event.id())
+            .flatMap(request -> operation.run.answer(request.id()).stream())
+            .filter(reply -> Messages.result(reply.msg()) == KvResult.RETRY)
             .toList();
     return all.stream()
         .reduce((earlier, later) -> later)

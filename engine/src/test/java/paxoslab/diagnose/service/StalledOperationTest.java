@@ -39,10 +39,10 @@ class StalledOperationTest {
   }
 
   @Test
-  void undecidedInstanceOfAServerThatIsCutOffIsExplained() {
+  void clientThatAsksOnlyAServerThatIsCutOffIsToBlame() {
     calls();
     asks(0);
-    int started = start(0, 4);
+    start(0, 4);
     after(100);
     add(new TraceEvent.Partition(id(), now, "0 3 | 1 2"));
     after(4_000);
@@ -53,11 +53,9 @@ class StalledOperationTest {
             why -> {
               assertThat(why.text())
                   .isEqualTo(
-                      "c0 asks only s0; s0 has no decision for instance 4, the last one that it"
-                          + " started, nor has any other server: since the partition at 100 ms it"
+                      "c0 asks only s0, which is cut off: since the partition at 100 ms it"
                           + " reaches only 1 of 3 servers, itself included");
-              assertThat(why.peer()).isZero();
-              assertThat(why.evidence()).contains(0, started);
+              assertThat(why.peer()).isEqualTo(C0);
             });
   }
 
@@ -230,6 +228,20 @@ class StalledOperationTest {
 
     assertThat(diagnosis())
         .hasValueSatisfying(why -> assertThat(why.cause()).isNotEqualTo(Cause.OPERATION_REPEATED));
+  }
+
+  @Test
+  void clientThatHasItsAnswerIsToBlameAndNoServer() {
+    calls();
+    asks(0);
+    start(0, 4);
+    int reply =
+        add(new TraceEvent.Reply(id(), now, 1, 0, C0, new AppendReply(KvResult.DONE), 2, null));
+    add(new TraceEvent.DeliverReply(id(), now, 1, 0, C0, reply));
+    after(4_000);
+    asks(0);
+
+    assertThat(diagnosis().orElseThrow().cause()).isEqualTo(Cause.DONE_IGNORED);
   }
 
   @Test
@@ -423,7 +435,7 @@ class StalledOperationTest {
   private void isSentAway() {
     asks(0);
     Record retry = new AppendReply(KvResult.RETRY);
-    add(new TraceEvent.Reply(id(), now, 0, 0, C0, retry, id() - 1, "KvServer.java:80"));
+    add(new TraceEvent.Reply(id(), now, id() - 2, 0, C0, retry, id() - 1, "KvServer.java:80"));
   }
 
   private int start(int server, int seq) {
