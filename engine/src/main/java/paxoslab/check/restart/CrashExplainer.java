@@ -105,6 +105,9 @@ public final class CrashExplainer {
                 id -> Stream.concat(index.answer(id).stream(), index.event(id).stream()).limit(1))
             .filter(event -> event instanceof Reply || event instanceof Send)
             .filter(event -> backAfter(event).isPresent())
+            // A Paxos peer that goes back on its word is accused itself, so others' crashes are
+            // harmless.
+            .filter(event -> !header.lab().isEmpty() || event.peer() == finding.peer())
             .toList();
     // Of answers the latest one binds; of requests, the first one shows where a ballot came from.
     return said.stream()

@@ -150,6 +150,15 @@ class CrashExplainerTest {
         .startsWith("Late. Later, p1 crashed.");
   }
 
+  @Test
+  void crashOfAnAcceptorThatKeptItsWordDoesNotExplainAProposer() {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").start(2, "b").round(0, 3, "a", 0, 1);
+    run.kill(1).restart(1).prepare(2, 1, 5, 3, "a").prepare(2, 2, 5).sendAccept(2, 2, 5, "b");
+
+    assertThat(run.broken()).containsExactly("value-adopted");
+    assertThat(CrashExplainer.explain(run.findings().get(0))).isFalse();
+  }
+
   /** It had written its promise, so "nothing" would be wrong. */
   @Test
   void acceptanceThatWasNotWrittenIsNamed() {
