@@ -249,7 +249,7 @@ record StepText(Map<String, List<String>> sources, boolean all) {
               .map(Place::toString)
               .collect(Collectors.joining(", "));
       entries.add(
-          wrap("  ", "    ", "%s %s since %s%s".formatted(first.task(), first.text(), since, more))
+          wrap("  ", "    ", "%s: %s since %s%s".formatted(first.task(), first.text(), since, more))
               + wrap(
                   "    " + first.stack().get(0) + "  ", " ".repeat(8), code(first.stack().get(0)))
               + (callers.isEmpty() ? "" : wrap("    called from ", " ".repeat(8), callers)));
