@@ -132,7 +132,9 @@ final class Legend extends Marks {
       note(time + (table ? "s, roles, votes" : "s, roles") + ": as each server claims");
     } else if (table && timeline.foldsPaxos()) {
       note("table: computed from the chosen operations");
-    } else if (table && !Forgetting.of(timeline).isTopic(plan.present())) {
+    } else if (table && Forgetting.of(timeline).isTopic(plan.present())) {
+      note("table: highest done() called, last min() returned");
+    } else if (table) {
       note("table: as claimed in replies");
       if (Holdings.areVotes(timeline) && Acceptors.of(timeline).manyInstances()) {
         note("#%d: instance %<d".formatted(plan.lastInstance()));

@@ -331,6 +331,14 @@ final class DiagramAudit {
               .anyMatch(
                   i -> run.event(i) instanceof TraceEvent.Partition && view.x(i) <= right + near),
           "heal: a wall stands where the network is whole");
+      boolean oneWay = run.cuts().stream().anyMatch(cut -> cut.text().contains(">"));
+      require(
+          oneWay
+              || walls.stream()
+                  .map(other -> other.from().x())
+                  .noneMatch(next -> next > left + SAME && next < right - SAME),
+          "heal: a wall outlasts the start of the next near %s",
+          name(indexAt(right)));
       boolean closed =
           lines.stream()
               .anyMatch(

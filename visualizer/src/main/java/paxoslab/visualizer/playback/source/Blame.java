@@ -13,7 +13,7 @@ import paxoslab.visualizer.playback.source.Code.Line;
  * that returns a variable or makes a call, that is the whole method, or the callback.
  *
  * @param isCause true if a replay has proved the line to be the cause, and it hasn't changed since
- * @param isRelated true if the line was found in the code, and may never have run
+ * @param isRelated true if the line is neither proved nor that of the violating event
  * @param changed true if the code is no longer what ran
  * @param place a file with the number of a line, or a method with its lines; it says if they
  *     changed
@@ -50,7 +50,7 @@ public record Blame(
     Blame single =
         new Blame(
             cause,
-            LineLabel.of(finding) == LineLabel.RELATED,
+            LineLabel.of(finding, run.run()) == LineLabel.RELATED,
             changed,
             place + (changed ? " (edited since this run)" : ""),
             ran,

@@ -32,7 +32,7 @@ public record AcceptorState(
 
   /** After a promise, which tells what the acceptor says that it has accepted. */
   public AcceptorState reports(int n, @Nullable Object v) {
-    return new AcceptorState(np, v == null ? -1 : n, v, fate, chosen);
+    return new AcceptorState(np, n, v, fate, chosen);
   }
 
   /** After an answer of its status: of a forgotten instance nothing is left. */

@@ -133,7 +133,8 @@ public final class Acceptors {
         return before.names(answer.n());
       }
       // Unless it lost what it was seen to accept, a promise may be wrong, and not its state.
-      boolean hides = answer.na() < before.na() || isDishonest(reply, timeline);
+      boolean hides =
+          answer.na() < before.na() || (before.na() >= 0 && isDishonest(reply, timeline));
       var own = timeline.trace().findings().stream().filter(f -> f.peer() == reply.from());
       boolean known = hides && own.noneMatch(f -> Cause.STATE_LOST.id().equals(f.cause()));
       if (isLoss(reply, timeline)) {

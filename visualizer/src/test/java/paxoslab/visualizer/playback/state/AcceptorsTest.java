@@ -123,6 +123,13 @@ class AcceptorsTest {
   }
 
   @Test
+  void aBallotThatIsReportedWithoutItsValueIsShown() {
+    int promise = answer(new PrepareArgs(0, 5), new PrepareReply(true, 5, 3, null));
+
+    assertThat(Acceptors.of(new Timeline(builder.build())).at(promise, 0, 1).na()).isEqualTo(3);
+  }
+
+  @Test
   void aValueIsGoneFromTheStepOnInWhichThePeerLostIt() {
     int accepted = answer(new AcceptArgs(0, 3, X), new AcceptReply(true, 3));
     int loses = answer(new PrepareArgs(0, 6), new PrepareReply(true, 6, 3, X));
