@@ -1,10 +1,7 @@
 package paxoslab.diagnose;
 
-import java.util.List;
 import java.util.stream.Stream;
 import paxoslab.rules.HostRules;
-import paxoslab.rules.LabRules;
-import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 
@@ -26,8 +23,10 @@ public enum LineLabel {
   /** The label for a run of the present code. */
   public static LineLabel of(Finding finding, RunIndex run) {
     String line = finding.line();
-    if (line == null || of(finding) != DETECTED) {
-      return line == null ? DETECTED : of(finding);
+    if (line == null) {
+      return DETECTED;
+    } else if (finding.origin().proved()) {
+      return CAUSE;
     }
     boolean ofTask =
         finding.law() == null
@@ -39,15 +38,6 @@ public enum LineLabel {
                 .flatMap(event -> Stream.ofNullable(event.at()))
                 .anyMatch(line::endsWith);
     return ofTask || ofEvent ? DETECTED : RELATED;
-  }
-
-  /** The same as far as the violation alone shows it. */
-  public static LineLabel of(Finding finding) {
-    boolean held =
-        finding.law() == null
-            && List.of(Rules.VALUES_RELEASED.id(), LabRules.MEMORY_RELEASED.id())
-                .contains(finding.rule());
-    return finding.origin().proved() ? CAUSE : held ? RELATED : DETECTED;
   }
 
   /** Such as {@code Detected at PaxosPeer.java:41}. */

@@ -69,7 +69,10 @@ public record Step(int id, String who, String what, String outcome, String line,
     Optional<Send> request = index.request(event);
     if (request.isPresent()) {
       Send send = request.get();
-      String arrow = event instanceof TraceEvent.DeliverReply ? " ← " : " → ";
+      boolean ofReply =
+          event instanceof TraceEvent.DeliverReply
+              || (event instanceof TraceEvent.Drop && index.reply(event).isPresent());
+      String arrow = ofReply ? " ← " : " → ";
       String way = index.name(send.from()) + arrow + index.name(send.to());
       // The student's line answered or, before there is an answer, asked.
       String line = index.reply(event).map(TraceEvent::at).orElse(send.at());

@@ -21,8 +21,13 @@ record MinEverywhere(World world, int min, List<String> names) implements WaitCo
   @Override
   public String missing() {
     int lowest = behind().map(world.knowledge()::min).min().orElse(min);
-    boolean all = names.size() > 2 && behind().count() == names.size();
-    String peers = all ? "every peer" : String.join(", ", behind().mapToObj(names::get).toList());
+    List<String> atLowest =
+        behind()
+            .filter(peer -> world.knowledge().min(peer) == lowest)
+            .mapToObj(names::get)
+            .toList();
+    boolean all = names.size() > 2 && atLowest.size() == names.size();
+    String peers = all ? "every peer" : String.join(", ", atLowest);
     return "min() is still %d, not %d, at %s".formatted(lowest, min, peers);
   }
 

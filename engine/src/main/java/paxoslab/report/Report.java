@@ -95,7 +95,7 @@ public record Report(
     String noticed =
         advice == 0
             ? ""
-            : "%s without loss of points: %s\n"
+            : "%s (no points lost): %s\n"
                 .formatted(PricedMistake.counted(advice, "warning"), again.why());
     String rest = table(grading) + remark + noticed;
     int all = mistakes.size();

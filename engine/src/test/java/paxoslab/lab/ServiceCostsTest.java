@@ -27,6 +27,8 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.Trace;
 
 /** A new lab can test the memory and the messages that its servers use. */
 class ServiceCostsTest {
@@ -135,12 +137,15 @@ class ServiceCostsTest {
 
   @Test
   void copyInAFieldIsReportedWithItsPathAndLine() {
-    Finding found = run(wasteful, "Y01").failure().orElseThrow();
+    Trace trace = run(wasteful, "Y01").trace();
+    Finding found = trace.failure().orElseThrow();
     assertThat(found.rule()).isEqualTo(LabRules.MEMORY_RELEASED.id());
     assertThat(found.peer()).isZero();
     assertThat(found.text()).contains("\"old\"", "LockServer.all");
     assertThat(found.where()).startsWith("LockServer.java:");
-    assertThat(LineLabel.of(found)).as("the line need not have run").isEqualTo(LineLabel.RELATED);
+    assertThat(LineLabel.of(found, new RunIndex(trace.events())))
+        .as("the line need not have run")
+        .isEqualTo(LineLabel.RELATED);
   }
 
   @Test
