@@ -194,12 +194,14 @@ final class OperationMarks extends Marks {
     Finding finding = Findings.main(timeline.trace()).orElse(null);
     if (finding == null) {
       return name;
+    } else if (!object.hasAllWrites(timeline)) {
+      return name + ", from the log";
     } else if (object.repeated().isPresent()
         || Operations.of(timeline).all().stream().noneMatch(one -> one.isWrong(timeline))) {
       return "implied " + name;
     }
     // Concurrent operations may allow other values as well.
-    boolean only = finding.facts().expected().size() == 1;
+    boolean only = object.isOnlyOrder(timeline) || finding.facts().expected().size() == 1;
     return (object.name() + (only ? " should be" : " could be")).strip();
   }
 
@@ -242,11 +244,13 @@ final class OperationMarks extends Marks {
     Point from = new Point(bar.x() + sketch.px(PAD), bar.bottom());
     String client = timeline.laneName(wrong.client());
     String got = timeline.isPaxos() ? "read" : "got";
-    if (place < 0 && !wrong.isRead()) {
+    if (place < 0 && !(wrong.isRead() && object.hasAllWrites(timeline))) {
       return; // What it would have been told can't be pointed at.
     } else if (place < 0) {
       sketch.blame(from, new Point(from.x(), top - sketch.px(3)), 0);
-      boolean only = Findings.expectsOnly(object.before(wrong), timeline.trace());
+      boolean only =
+          object.isOnlyOrder(timeline)
+              || Findings.expectsOnly(object.before(wrong), timeline.trace());
       note(from.x(), top, "%s %s have %s this".formatted(client, only ? "should" : "could", got));
       return;
     }

@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
+import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
@@ -11,6 +12,7 @@ import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Columns;
 import paxoslab.visualizer.drawing.layout.Pause;
+import paxoslab.visualizer.playback.Findings;
 
 /** Breaks the lanes where a long time passes, and says how long. */
 final class PauseMarks extends Marks {
@@ -58,7 +60,8 @@ final class PauseMarks extends Marks {
     List<Point> places = new ArrayList<>();
     String words = pause.words(timeline);
     boolean passes = !last && !pause.isWait(timeline);
-    int waits = last ? -1 : timeline.lane(pause.after());
+    int accused = Findings.main(timeline.trace()).map(Finding::peer).orElse(-1);
+    int waits = last ? accused : timeline.lane(pause.after());
     for (int lane : view.lanes()) {
       double y = view.y(lane);
       sketch.box(cut(middle, lane), 0, theme.ground());

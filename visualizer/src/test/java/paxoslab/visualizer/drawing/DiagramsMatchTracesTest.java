@@ -23,6 +23,8 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.state.ClientOperation;
+import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 
@@ -103,6 +105,7 @@ class DiagramsMatchTracesTest {
     }
     views.check("export", end, ViewFilter.ALL, List.of());
     views.checkState(end);
+    views.checkObject();
     Stops stops = Stops.of(run);
     stops
         .notes()
@@ -126,12 +129,26 @@ class DiagramsMatchTracesTest {
                 .skip(table.log().inSnapshot(present, lane))
                 .map(entry -> entry.value().toString())
                 .toList();
-        if (table.hasLogsFromDisk() && !drawn.equals(facts.savedLog(lane, present))) {
+        if (table.isLogFromDisk(lane) && !drawn.equals(facts.savedLog(lane, present))) {
           problems.add("log: %s has not written %s".formatted(run.laneName(lane), drawn));
         }
         int term = Roles.of(run).at(present, lane).number();
         if (term >= 0 && !facts.confirms(lane, term)) {
           problems.add("term: %s never sends or writes %d".formatted(run.laneName(lane), term));
+        }
+      }
+    }
+
+    /** Unless it shows a repetition, an object's row doesn't take a wrong result for its value. */
+    void checkObject() {
+      ObjectHistory object = ObjectHistory.of(run);
+      for (ObjectHistory.Held held : object.values()) {
+        ClientOperation by = held.by();
+        if (object.repeated().isEmpty()
+            && by != null
+            && by.isWrong(run)
+            && held.value().equals(ObjectHistory.answer(run, by))) {
+          problems.add("object: the wrong result %s is drawn as right".formatted(held.value()));
         }
       }
     }

@@ -189,7 +189,7 @@ class StorePictureTest {
   void anOperationThatTookEffectTwiceIsTiedToBothInstances() {
     Timeline run = new Timeline(StoreSample.twice());
     Drawing drawing = draw(run, run.size() - 1);
-    assertThat(texts(drawing)).contains("c0 could have read this", "opId 1", "opId 2");
+    assertThat(texts(drawing)).contains("c0 should have read this", "opId 1", "opId 2");
     assertThat(drawing.marks(Mark.Line.class))
         .filteredOn(line -> line.ink() == THEME.violation())
         .filteredOn(line -> line.from().x() == line.to().x() && line.to().y() < line.from().y())

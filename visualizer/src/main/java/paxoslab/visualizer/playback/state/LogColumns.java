@@ -32,6 +32,7 @@ final class LogColumns {
   private final Map<String, String> snapshots;
 
   private final @Nullable SavedLogs saved;
+  private final Set<String> scripted = new HashSet<>();
 
   /**
    * The entries in a request.
@@ -55,6 +56,8 @@ final class LogColumns {
     this.log = log;
     this.carried = carried;
     this.snapshots = snapshots;
+    RunIndex.all(timeline.trace().events(), TraceEvent.Note.class)
+        .forEach(note -> scripted.addAll(note.scripted()));
     Set<Value> sent = new HashSet<>();
     RunIndex.all(carried.isEmpty() ? List.of() : timeline.trace().events(), TraceEvent.Send.class)
         .flatMap(send -> Stream.ofNullable(span((Record) send.msg())))
@@ -64,8 +67,9 @@ final class LogColumns {
             .orElse(null);
   }
 
-  boolean isFromDisk() {
-    return saved != null;
+  /** A server that the test acts as has no disk. */
+  boolean isFromDisk(int lane) {
+    return saved != null && !scripted.contains(timeline.laneName(lane));
   }
 
   /** True for a request that has room for entries, but carries none. */
@@ -99,7 +103,7 @@ final class LogColumns {
   }
 
   private void claim(int index, int lane, int source, Span span) {
-    if (saved == null) {
+    if (!isFromDisk(lane)) {
       log.put(index, lane, source, span.before(), span.entries());
     }
   }
@@ -136,7 +140,7 @@ final class LogColumns {
 
   private void crash(int index, TraceEvent.Kill kill) {
     List<Disks.Entry> disk = Disks.of(timeline).at(index, kill.peer());
-    if (saved == null && !timeline.run().comesBack(kill)) {
+    if (!isFromDisk(kill.peer()) && !timeline.run().comesBack(kill)) {
       return;
     }
     IntStream counts = disk.stream().mapToInt(entry -> inSnapshot(entry.safe()).orElse(0));

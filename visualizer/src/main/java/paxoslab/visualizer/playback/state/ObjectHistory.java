@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
@@ -102,6 +103,7 @@ public record ObjectHistory(String name, List<Held> values) {
         .flatMap(
             wrong ->
                 AccusedObjects.accused(finding, timeline)
+                    .filter(twice -> !twice.equals(wrong))
                     .flatMap(twice -> new SerialReplay(timeline).repetition(twice, wrong)));
   }
 
@@ -130,6 +132,21 @@ public record ObjectHistory(String name, List<Held> values) {
     List<Held> both =
         place < 0 ? List.of() : values.subList(place, Math.min(place + 2, values.size()));
     return both.stream().map(Held::by).filter(Objects::nonNull).toList();
+  }
+
+  /** False if the log lacks a write when its client is told that it is done. */
+  public boolean hasAllWrites(Timeline timeline) {
+    SerialReplay replay = new SerialReplay(timeline);
+    return Operations.of(timeline).on(name).stream()
+        .filter(one -> !one.isRead() && !one.isPending())
+        .allMatch(one -> replay.effect(one) >= 0 && replay.effect(one) <= one.result());
+  }
+
+  /** True if no two operations on the object overlap, so that it can have no other values. */
+  public boolean isOnlyOrder(Timeline timeline) {
+    List<ClientOperation> all = Operations.of(timeline).on(name);
+    return IntStream.range(1, all.size())
+        .allMatch(i -> !all.get(i - 1).isPending() && all.get(i - 1).result() < all.get(i).call());
   }
 
   /** The value when an operation begins. */

@@ -51,18 +51,17 @@ record SerialReplay(Timeline timeline) {
   }
 
   /**
-   * The second effect of an operation that explains a wrong result: with the operation repeated
-   * where a server answered it again, the model gives exactly that result.
+   * The second effect of an operation that explains another one's wrong result: with the operation
+   * repeated where a server answered it again, the model gives exactly that result.
    */
   Optional<Held> repetition(ClientOperation twice, ClientOperation wrong) {
-    int end = wrong.equals(twice) ? wrong.result() : effect(wrong);
+    int end = effect(wrong);
     for (int again : replies(twice, end).skip(1).toArray()) {
       List<ClientOperation> order = new ArrayList<>(between(0, again));
       String value = answer(order, twice);
       order.add(twice);
       order.addAll(between(again, end));
-      String explained = wrong.equals(twice) ? value : answer(order, wrong);
-      if (explained.equals(result(timeline, wrong))) {
+      if (answer(order, wrong).equals(result(timeline, wrong))) {
         return Optional.of(new Held(value, again, twice, true));
       }
     }

@@ -271,17 +271,25 @@ public final class ServerTable {
 
   private String countVotes(int index, int lane) {
     int term = Roles.of(timeline).at(index, lane).number();
-    Set<Integer> voters = new HashSet<>(Set.of(lane));
+    Set<Integer> voters = new HashSet<>();
     Predicate<TraceEvent> asks =
         event -> event instanceof TraceEvent.Send && asksForVote(timeline.indexOf(event.id()));
     if (timeline.last(index, lane, asks).orElse(null) instanceof TraceEvent.Send asked
         && Roles.of(timeline).at(timeline.indexOf(asked.id()), lane).number() == term) {
+      // A server that asks itself by message has its own vote only if it says yes.
+      if (timeline.last(index, lane, asksItself(asked)).isEmpty()) {
+        voters.add(lane);
+      }
       Round.yes(asked, index, timeline, List.of()).forEach(vote -> voters.add(vote.from()));
       int servers =
           timeline.group(lane).map(its -> its.nodes().size()).orElse(timeline.peerLanes().size());
       return "%d of %d votes".formatted(voters.size(), servers);
     }
     return "";
+  }
+
+  private static Predicate<TraceEvent> asksItself(TraceEvent.Send like) {
+    return e -> e instanceof TraceEvent.Send s && s.to() == s.from() && s.msg().equals(like.msg());
   }
 
   private boolean hasVotes() {
@@ -331,9 +339,9 @@ public final class ServerTable {
     return log;
   }
 
-  /** True if the logs are those that the servers wrote, and not what their messages claim. */
-  public boolean hasLogsFromDisk() {
-    return entries.isFromDisk();
+  /** True if a server's log is the one that it wrote, and not what its messages claim. */
+  public boolean isLogFromDisk(int lane) {
+    return entries.isFromDisk(lane);
   }
 
   /** What stands beside a server right after an event. */

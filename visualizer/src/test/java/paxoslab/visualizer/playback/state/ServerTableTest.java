@@ -86,7 +86,16 @@ class ServerTableTest {
 
     assertThat(words(first)).isEmpty();
     assertThat(words(second)).containsExactly("a", "a");
-    assertThat(ServerTable.of(run(List.of())).hasLogsFromDisk()).isTrue();
+    assertThat(ServerTable.of(run(List.of())).isLogFromDisk(0)).isTrue();
+  }
+
+  @Test
+  void aScriptedServerHasTheLogThatItSends() {
+    events.add(new TraceEvent.Note(0, 0, Trace.PLAYS + "s1"));
+    int wrote = write(answer(send(0, ENTRY), true), "log", ENTRY);
+
+    assertThat(log().at(wrote, 1)).hasSize(1);
+    assertThat(ServerTable.of(run(List.of())).isLogFromDisk(1)).isFalse();
   }
 
   @Test
@@ -102,7 +111,7 @@ class ServerTableTest {
     int wrote = write(answer(send(1, entry(1, "b")), true), "log-2", entry(1, "b"));
 
     assertThat(words(wrote)).containsExactly("a", "b");
-    assertThat(ServerTable.of(run(List.of())).hasLogsFromDisk()).isFalse();
+    assertThat(ServerTable.of(run(List.of())).isLogFromDisk(0)).isFalse();
   }
 
   @ParameterizedTest
