@@ -12,6 +12,7 @@ import backup.api.PingReply;
 import backup.api.Teller;
 import backup.api.View;
 import java.util.List;
+import java.util.Optional;
 import paxoslab.graded.MessageFilter;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
@@ -324,12 +325,15 @@ class BackupLessons {
             .formatted(view.primary(), view.number()));
   }
 
-  /** The latest view that a server got from the view service. */
+  /** The view in the view service's latest reply to a ping. */
   private static View view(Service<Teller> bank) {
-    View view = bank.latest(PingReply.class).map(PingReply::view).orElse(new View(0, "", ""));
+    Optional<View> latest = bank.latest(PingReply.class).map(PingReply::view);
+    bank.expect(latest.isPresent(), "the view service has not answered any ping");
+    View view = latest.orElseThrow();
     bank.expect(
         !view.primary().isEmpty(),
-        "the view service has answered no ping, or its latest reply names no primary");
+        "the view service's latest reply to a ping names no primary",
+        "When does the view service start a view, and which server does it make the primary?");
     return view;
   }
 

@@ -236,7 +236,7 @@ final class TakeOverLaws {
   private Law again() {
     return Law.of(
             "old-copy-is-ignored",
-            "A write stays in effect if an earlier hand-over of its shard arrives again.")
+            "A get reflects all completed writes, even if an earlier hand-over of its shard arrives again.")
         .from(SOURCE)
         .asks(
             "Where does {p} apply a write, and what does it do with a hand-over that its group has had before?")
