@@ -329,7 +329,7 @@ class BackupLessons {
   private static View view(Service<Teller> bank) {
     Optional<View> latest = bank.latest(PingReply.class).map(PingReply::view);
     bank.expect(latest.isPresent(), "the view service has not answered any ping");
-    View view = latest.orElseThrow();
+    View view = latest.orElse(new View(0, "", ""));
     bank.expect(
         !view.primary().isEmpty(),
         "the view service's latest reply to a ping names no primary",

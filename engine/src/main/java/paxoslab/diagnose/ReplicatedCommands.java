@@ -7,10 +7,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Brief;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
@@ -26,6 +28,9 @@ final class ReplicatedCommands {
 
   /** A base without state machines keeps one string, in which each command has an id and an end. */
   private static final Pattern APPENDED = Pattern.compile("\\d+\\.\\d+\\.\\d+ ([^;]*);");
+
+  /** On Paxos, a proposal is a list of this unique name and a command. */
+  private static final Pattern PROPOSAL = Pattern.compile("\\S+ \\d+\\.\\d+");
 
   private final boolean onBase;
   private final int servers;
@@ -73,6 +78,19 @@ final class ReplicatedCommands {
         submitted(Messages.body(request.msg())).isPresent()
             && texts(body).anyMatch(log -> lastOf(log).matches());
     return confirms ? saying("Submitted", "committed") : (Value.Struct) decoded(body, true);
+  }
+
+  /** A value for display; a proposal of a group on Paxos is shown as its command. */
+  String value(@Nullable Value value) {
+    if (onBase
+        && value instanceof Value.Sequence list
+        && list.items().size() == 2
+        && list.items().get(0) instanceof Value.Text name
+        && PROPOSAL.matcher(name.text()).matches()) {
+      Value command = list.items().get(1);
+      return operations.getOrDefault(ValueText.of(command.unqualified(), ""), Brief.of(command));
+    }
+    return Brief.of(value);
   }
 
   private boolean isEncoded(Send request) {

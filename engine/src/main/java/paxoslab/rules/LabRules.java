@@ -15,8 +15,8 @@ public final class LabRules {
   public static final RuleEntry ONCE =
       rule(HARD, "", "once", "An operation takes effect exactly once")
           .says(
-              "Results show each completed operation's effect exactly once, however often its"
-                  + " request arrives.")
+              "Results are as if each completed operation took effect exactly once, however often"
+                  + " its request arrives.")
           .asks(
               "What does a server do with this operation when its request first arrives, and what"
                   + " when it arrives again?");

@@ -19,8 +19,8 @@ public final class StoreRules {
   public static final RuleEntry KV_ONCE =
       rule(HARD, HANDOUT, "kv-once", "An operation takes effect exactly once")
           .says(
-              "Results show each completed operation's effect exactly once, however often it is"
-                  + " retried, at any server.")
+              "Results are as if each completed operation took effect exactly once, however often"
+                  + " it is retried, at any server.")
           .asks(
               "Which instances chose this operation, and what did the server do with each of these"
                   + " decisions?");
