@@ -261,9 +261,12 @@ final class OperationMarks extends Marks {
     ClientOperation next =
         place + 1 < object.values().size() ? object.values().get(place + 1).by() : null;
     boolean stale = next != null && !next.isPending() && next.result() < wrong.call();
-    String when = stale ? ", which was already stale" : "";
     if (object.repeated().isEmpty()) {
-      note(held.x(), top, client + " " + got + " this" + when);
+      // The trace shows that the two are equal, not where the server took its result from.
+      note(
+          held.x(),
+          top,
+          "%s's result equals this %svalue".formatted(client, stale ? "stale " : ""));
     }
   }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
  * A diagram shows only what its trace shows, and all that its cards name. A usual build checks the
@@ -47,7 +49,8 @@ class DiagramsMatchTracesTest {
           "kv/client-stays-with-one-server",
           "kv/command-counts-twice",
           "paxos/disk-ballot-used-and-promised-again",
-          "shards/master-repeats-a-change");
+          "shards/master-repeats-a-change",
+          "shards/takes-a-shard-again");
 
   static Stream<SeededBug> bugs() {
     String prefix = System.getProperty("lab.bugs");
@@ -106,6 +109,7 @@ class DiagramsMatchTracesTest {
     views.check("export", end, ViewFilter.ALL, List.of());
     views.checkState(end);
     views.checkObject();
+    views.checkMoves();
     Stops stops = Stops.of(run);
     stops
         .notes()
@@ -149,6 +153,16 @@ class DiagramsMatchTracesTest {
             && by.isWrong(run)
             && held.value().equals(ObjectHistory.answer(run, by))) {
           problems.add("object: the wrong result %s is drawn as right".formatted(held.value()));
+        }
+      }
+    }
+
+    /** Each move has its own request: a duplicate of an earlier one moves nothing. */
+    void checkMoves() {
+      Set<Object> requests = new HashSet<>();
+      for (var move : ShardHistory.of(run).map(ShardHistory::moves).orElse(List.of())) {
+        if (move.arrives() < run.size() && !requests.add(run.matter().asked(move.arrives()))) {
+          problems.add("move: '%s' is drawn again for a duplicate".formatted(move.words()));
         }
       }
     }

@@ -137,10 +137,10 @@ class StorePictureTest {
             .max(Comparator.comparing(mark -> mark.points().get(0).y()))
             .orElseThrow();
     assertThat(head.points().get(0).x()).isGreaterThan(held.left().x());
-    assertThat(texts(drawing)).contains("c1 read this, which was already stale");
+    assertThat(texts(drawing)).contains("c1's result equals this stale value");
     assertThat(texts(draw(run, Operations.of(run).all().get(5).call())))
         .as("not known yet")
-        .noneMatch(text -> text.startsWith("c1 read this"));
+        .noneMatch(text -> text.startsWith("c1's result"));
   }
 
   @Test

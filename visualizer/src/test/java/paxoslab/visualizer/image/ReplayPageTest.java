@@ -168,7 +168,7 @@ class ReplayPageTest {
     List<String> doms = domsAfter(run.trace(), "#" + run.event(asks).id(), "", press("End"));
     assertThat(caption(doms.get(0))).isEqualTo(new Captions(run).at(asks));
     assertThat(doms.get(1))
-        .contains(">append(k, \"a\")</text>", ">c1 read this, which was already stale<");
+        .contains(">append(k, \"a\")</text>", "s result equals this stale value<");
   }
 
   @Test

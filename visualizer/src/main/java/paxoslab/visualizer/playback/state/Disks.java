@@ -3,6 +3,7 @@ package paxoslab.visualizer.playback.state;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -117,6 +118,22 @@ public final class Disks {
         .filter(event -> event instanceof Disk && event.cause() == cause.id())
         .flatMap(write -> Records.within(((Disk) write).value(), Value.class))
         .anyMatch(part::equals);
+  }
+
+  /** The records that a write or deletion replaces, and that are nowhere else on that disk. */
+  Set<Value> removed(int index, Disk change) {
+    Set<Value> gone = new HashSet<>();
+    Entry old =
+        Objects.requireNonNull(shelves.get(change.peer()))
+            .entries
+            .at(index - 1, Objects.requireNonNull(change.name()));
+    Records.within(old.latest(), Value.Struct.class).forEach(gone::add);
+    if (!gone.isEmpty()) {
+      at(index, change.peer())
+          .forEach(
+              entry -> Records.within(entry.latest(), Value.Struct.class).forEach(gone::remove));
+    }
+    return gone;
   }
 
   /** True for a write that a crash undid. */

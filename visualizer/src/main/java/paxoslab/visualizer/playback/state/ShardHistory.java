@@ -23,7 +23,6 @@ import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.LabRequest;
-import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
@@ -32,9 +31,6 @@ import paxoslab.wire.Words;
  * objects took effect: those that the run's finding is about.
  */
 public final class ShardHistory {
-
-  /** Separates parts and next owner in a template of {@link Parts#moves}. */
-  private static final String TO = " to ";
 
   private final Timeline timeline;
   private final Parts parts;
@@ -54,9 +50,10 @@ public final class ShardHistory {
   private final Map<String, String> values = new HashMap<>();
 
   /** Offers that no owner has taken yet, by the numbers of the parts and their next owner. */
-  private final Map<Target, Offer> offers = new LinkedHashMap<>();
+  private final Map<Handover, Offer> offers = new LinkedHashMap<>();
 
-  private record Target(List<Integer> parts, int to) {}
+  /** Each part that has arrived, with the numbers of the request that brought it. */
+  private final Set<List<Object>> arrived = new HashSet<>();
 
   /** A message that hands over parts, and the request that says so. */
   private record Offer(int index, @Nullable Value told, LabRequest request) {}
@@ -168,48 +165,33 @@ public final class ShardHistory {
   }
 
   /** The numbers of the parts that a request moves, and their next owner. */
-  private Optional<Target> target(LabRequest request) {
-    return parts.moves().entrySet().stream()
-        .filter(move -> move.getKey().getSimpleName().equals(Messages.name(request)))
-        .map(Map.Entry::getValue)
-        .filter(template -> template.contains(TO))
-        .map(template -> target(template, request.body()))
-        .findFirst();
-  }
-
-  private Target target(String template, Value.Struct request) {
-    int to = template.lastIndexOf(TO);
-    List<Integer> moved =
-        Words.values(template.substring(0, to), request).stream()
-            .map(value -> value instanceof Value.Scalar scalar ? scalar.boxed() : value)
-            .filter(Number.class::isInstance)
-            .map(number -> ((Number) number).intValue())
-            .toList();
-    return new Target(moved, groupOf(Words.fill(template.substring(to + TO.length()), request)));
+  private Optional<Handover> target(LabRequest request) {
+    return Handover.of(request, parts, this::groupOf);
   }
 
   /** The owner has said yes: to whoever asked it for parts, or gave it some. */
   private void move(int index, TraceEvent.Reply reply, LabRequest request) {
     Offer given = new Offer(timeline.matter().sentAt(index), request.body(), request);
     Offer answered = new Offer(index, Records.body(reply.msg()), request);
-    Target target = target(request).orElse(null);
+    Handover target = target(request).orElse(null);
     if (target != null) {
       boolean takes = groupOf(reply.from()) == target.to();
       move(target, takes ? offers.getOrDefault(target, given) : answered, index);
     }
   }
 
-  private void move(Target target, Offer offer, int arrives) {
+  private void move(Handover target, Offer offer, int arrives) {
     offers.remove(target);
     Predicate<Integer> changesOwner = part -> part < owners.length && owners[part] != target.to();
-    List<Integer> moved = target.parts().stream().filter(changesOwner).toList();
+    Predicate<Integer> isNew = part -> arrived.add(List.of(part, target.numbers()));
+    List<Integer> moved = target.parts().stream().filter(changesOwner.and(isNew)).toList();
     Set<RequestedOperation.Id> finished = new HashSet<>();
     Records.within(offer.told(), Value.Struct.class)
         .forEach(its -> RequestedOperation.id(its).ifPresent(finished::add));
     String words = Words.of(offer.request().body()).orElse("");
     Map<String, String> carried = topic.valuesIn(offer.told(), this::part);
     if (moved.isEmpty()) {
-      // The next owner has them already: a message came twice.
+      // The next owner has or had them already: a message came twice.
       int to = target.to();
       Optional<Move> first = moves.stream().filter(m -> m.words().equals(words)).findFirst();
       int origin = first.map(Move::from).orElse(to);

@@ -82,6 +82,8 @@ final class SlotColumns {
       return;
     } else if (event instanceof TraceEvent.Send send) {
       sent(index, send, log);
+    } else if (event instanceof TraceEvent.Disk disk && disk.name() != null) {
+      log.remove(index, lane, Disks.of(timeline).removed(index, disk)::contains);
     } else if (event instanceof TraceEvent.Reply reply) {
       // A promise may report a stale proposal for a slot that its server knows to be chosen.
       slots(reply.msg()).stream()
@@ -153,7 +155,7 @@ final class SlotColumns {
   private void learn(int index, @Nullable Record message, SlotLog log) {
     int lane = timeline.lane(index);
     // The trace doesn't show what a server does with a decision that it receives.
-    String verb = timeline.carries(index) == null ? "is told" : "announces";
+    String verb = timeline.carries(index) == null ? "is told of" : "announces";
     slots(message).stream()
         .filter(Slot::chosen)
         .forEach(slot -> log.learn(index, lane, slot.number(), slot.value(), verb));

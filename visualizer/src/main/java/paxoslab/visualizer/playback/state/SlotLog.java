@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import paxoslab.wire.Value;
 
@@ -129,6 +130,14 @@ final class SlotLog extends ServerLog {
         note(index, lane, Action.LOSES, "loses", place + 1, old.text());
       }
     }
+    set(index, lane, log);
+  }
+
+  /** A server no longer has the proposals that it has removed from its disk. */
+  void remove(int index, int lane, Predicate<Value> removed) {
+    List<Entry> log = new ArrayList<>(at(index, lane));
+    log.subList(inSnapshot(index, lane), log.size())
+        .replaceAll(entry -> !entry.chosen() && removed.test(entry.value()) ? Entry.HOLE : entry);
     set(index, lane, log);
   }
 

@@ -14,6 +14,7 @@ import paxoslab.lab.Labs;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -32,6 +33,10 @@ class SlotLogTest {
   /** s0 sends values to another server; returns the id of the request. */
   private int send(int to, int ballot, int slot, int chosen, String... values) {
     List<Value> texts = Stream.of(values).<Value>map(Value.Text::new).toList();
+    return send(to, ballot, slot, chosen, texts);
+  }
+
+  private int send(int to, int ballot, int slot, int chosen, List<Value> texts) {
     List<Value.Field> fields =
         List.of(
             new Value.Field("ballot", new Value.Scalar(ballot)),
@@ -71,6 +76,20 @@ class SlotLogTest {
     return log.at(Integer.MAX_VALUE, lane).stream()
         .map(entry -> entry.isHole() ? "_" : entry.text() + (entry.chosen() ? "!" : ""))
         .toList();
+  }
+
+  @Test
+  void aProposalThatItsServerDeletesFromItsDiskLeavesAHole() {
+    Value command =
+        new Value.Struct("Command", List.of(new Value.Field("text", new Value.Text("a"))));
+    int sent = send(1, 1, 1, 0, List.of(command));
+    roundTrip(sent, true);
+    int id = events.size();
+    events.add(new TraceEvent.Disk(id, id, 1, DiskOp.WRITE, "slot-1", command, sent + 1, null));
+    events.add(new TraceEvent.Disk(id + 1, id, 1, DiskOp.DELETE, "slot-1", null, sent + 1, null));
+
+    assertThat(log(AT).in(id, 1, 1).isHole()).isFalse();
+    assertThat(log(AT).in(id + 1, 1, 1).isHole()).isTrue();
   }
 
   @Test

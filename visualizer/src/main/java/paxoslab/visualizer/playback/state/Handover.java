@@ -1,0 +1,50 @@
+package paxoslab.visualizer.playback.state;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import paxoslab.lab.Parts;
+import paxoslab.wire.LabRequest;
+import paxoslab.wire.Messages;
+import paxoslab.wire.Value;
+import paxoslab.wire.Words;
+
+/**
+ * What a request says about a move of parts.
+ *
+ * @param to the number of the group that gets them
+ * @param numbers all that the request has, such as a configuration's: they tell a late duplicate
+ *     from a later move of the same parts
+ */
+record Handover(List<Integer> parts, int to, List<Value> numbers) {
+  /** Separates parts and next owner in a template of {@link Parts#moves}. */
+  private static final String TO = " to ";
+
+  /** Empty for a request that moves nothing. */
+  static Optional<Handover> of(LabRequest request, Parts declared, ToIntFunction<String> group) {
+    return declared.moves().entrySet().stream()
+        .filter(move -> move.getKey().getSimpleName().equals(Messages.name(request)))
+        .map(Map.Entry::getValue)
+        .filter(template -> template.contains(TO))
+        .map(template -> of(template, request.body(), group))
+        .findFirst();
+  }
+
+  private static Handover of(String template, Value.Struct request, ToIntFunction<String> group) {
+    int to = template.lastIndexOf(TO);
+    List<Integer> moved =
+        Words.values(template.substring(0, to), request).stream()
+            .map(value -> value instanceof Value.Scalar scalar ? scalar.boxed() : value)
+            .filter(Number.class::isInstance)
+            .map(number -> ((Number) number).intValue())
+            .toList();
+    List<Value> numbers =
+        request.fields().stream()
+            .map(Value.Field::value)
+            .filter(Value.Scalar.class::isInstance)
+            .toList();
+    String next = Words.fill(template.substring(to + TO.length()), request);
+    return new Handover(moved, group.applyAsInt(next), numbers);
+  }
+}
