@@ -19,7 +19,6 @@ import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Disks;
@@ -359,14 +358,14 @@ final class LaneHeads extends Marks {
           kind = "";
         }
       } else if (entry.safe() != null && isTold(entry.safe())) {
-        String safe = Wording.kept(entry.name(), entry.safe(), HELD);
+        String safe = holdings.saved(entry.name(), entry.safe(), HELD);
         line("disk", safe, changed && entry.open() == null, theme.text());
       }
       TraceEvent.Disk open = entry.open();
       if (open != null && isTold(open.value())) {
         String value =
             open.value() != null && timeline.isPaxos()
-                ? Wording.kept(entry.name(), open.value(), HELD)
+                ? holdings.saved(entry.name(), open.value(), HELD)
                 : Disks.difference(entry, entry.safe());
         line("writing", value, changed, theme.muted());
       }

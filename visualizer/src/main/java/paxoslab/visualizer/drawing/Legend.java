@@ -15,6 +15,7 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.Disks;
 import paxoslab.visualizer.playback.state.Forgetting;
 import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.Roles;
@@ -125,8 +126,8 @@ final class Legend extends Marks {
    * A trace has no server's memory, so the legend says where the state that is drawn comes from.
    */
   private void sources(boolean table, String time) {
-    if (view.ribbon() > 0 && Roles.of(timeline).areAppointed(timeline)) {
-      // A server that is only told its view need not have adopted it.
+    if (view.ribbon() > 0 && !Disks.of(timeline).areUsed()) {
+      // Without a disk, nothing may confirm that a server has adopted what it is told.
       note("band: " + time + " as sent or received");
     } else if (view.ribbon() > 0) {
       note(time + (table ? "s, roles, votes" : "s, roles") + ": as each server claims");
@@ -134,7 +135,7 @@ final class Legend extends Marks {
       note("table: computed from the chosen operations");
     } else if (table && Forgetting.of(timeline).isTopic(plan.present())) {
       note("table: highest done() called, last min() returned");
-    } else if (table) {
+    } else if (table && !(Holdings.areVotes(timeline) && plan.lastInstance() < 0)) {
       note("table: as claimed in replies");
       if (Holdings.areVotes(timeline) && Acceptors.of(timeline).manyInstances()) {
         note("#%d: instance %<d".formatted(plan.lastInstance()));

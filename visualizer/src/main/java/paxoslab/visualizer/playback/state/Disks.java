@@ -106,7 +106,7 @@ public final class Disks {
   }
 
   /** True if any peer writes to its disk. */
-  boolean areUsed() {
+  public boolean areUsed() {
     return !shelves.isEmpty();
   }
 

@@ -3,6 +3,7 @@ package paxoslab.visualizer.playback.state;
 import java.util.List;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.wire.Value;
 
 /**
  * What each server holds after an event, in columns: those that its lab declares, or in Paxos the
@@ -46,9 +47,16 @@ public record Holdings(Timeline timeline, int instance, boolean forgetting) {
 
   /** Where the columns' values come from; "" if their heads say so. */
   public String source() {
-    return forgetting || timeline.foldsPaxos()
+    return forgetting || timeline.foldsPaxos() || heads().isEmpty()
         ? ""
         : areVotes(timeline) ? "in its replies" : "claimed";
+  }
+
+  /** A value on a peer's disk. With several instances, it needs the numbered end of its name. */
+  public String saved(String name, Value value, int limit) {
+    boolean numbered = Acceptors.of(timeline).manyInstances() && name.matches(".*\\d");
+    return (numbered ? name.replaceFirst(".*/", "/") + ": " : "")
+        + Wording.kept(name, value, limit);
   }
 
   /** What stands in a column right after an event. */

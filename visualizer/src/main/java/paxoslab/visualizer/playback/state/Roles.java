@@ -199,13 +199,6 @@ public final class Roles {
     return roles.changes().stream().filter(i -> at(i, timeline.lane(i)).leads());
   }
 
-  /** True if a server takes charge by being told so, as a primary is by a view service. */
-  public boolean areAppointed(Timeline timeline) {
-    return begins(timeline)
-        .mapToObj(timeline::event)
-        .anyMatch(e -> e instanceof TraceEvent.Deliver || e instanceof TraceEvent.DeliverReply);
-  }
-
   /** The indexes at which this server learned so. */
   public List<Integer> changes(int lane) {
     return roles.changes(lane);

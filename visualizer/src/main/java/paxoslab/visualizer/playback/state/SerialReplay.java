@@ -117,6 +117,10 @@ record SerialReplay(Timeline timeline) {
    */
   private int answered(ClientOperation operation) {
     int heard = operation.isPending() ? -1 : timeline.cause(operation.result());
+    if (heard >= 0 && timeline.event(heard) instanceof TraceEvent.Timeout) {
+      // The client gave up. In a store on Paxos, only an instance would show an effect.
+      return timeline.isPaxos() ? -1 : operation.result();
+    }
     int sent = heard < 0 ? -1 : timeline.sent(heard);
     return sent < 0
         ? operation.result()
