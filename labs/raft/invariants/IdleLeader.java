@@ -169,14 +169,14 @@ final class IdleLeader {
     if (index <= committed) {
       now.step("{p} has announced entry %d as committed, but returns no result", index)
           .breaks(
-              "%s doesn't reply ok to %s, although it has announced its entry %d as committed."
+              "%s doesn't reply ok to %s, although it has announced that command's entry %d as committed."
                   .formatted(now.node(), word, index),
               sent.step("{p} adds %s as entry %d", word, index),
               asked.last().step("{other} retries"));
     } else if (have >= now.majority() && held.get().term() == term) {
       now.breaks(
-          "%s doesn't announce entry %d as committed, although the entry is from its current term, and %d servers have acknowledged it, itself included: a majority is %d."
-              .formatted(now.node(), index, have, now.majority()),
+          "%s doesn't announce entry %d as committed, although the entry is from its current term, and %d of the other servers acknowledged it: a majority is %d, itself included."
+              .formatted(now.node(), index, have - 1, now.majority()),
           logs.evidence(term, index));
     } else if (logs.at(term, entries.size()).filter(last -> last.term() < term).isPresent()) {
       now.step("{p} leads term %d, and can commit nothing without an entry of that term", term)

@@ -37,7 +37,7 @@ public final class EventText {
 
   /** Words for the events of this trace, as reports have them. */
   public EventText(TraceIndex index) {
-    this(index, Brief::of, true);
+    this(index, value -> index.commands().value(value), true);
   }
 
   /**

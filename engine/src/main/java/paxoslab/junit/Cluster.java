@@ -111,7 +111,7 @@ public final class Cluster extends LessonNetwork {
 
   /** The peers' disks, to ask what they hold. */
   public PeerDisks disks() {
-    return new PeerDisks(world(), supervisor);
+    return new PeerDisks(world(), supervisor, player);
   }
 
   /**

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
+import paxoslab.scenario.ScriptPlayer;
 import paxoslab.scenario.Supervisor;
 import paxoslab.sim.World;
 import paxoslab.trace.RunIndex;
@@ -18,10 +19,12 @@ import paxoslab.wire.Value;
 public final class PeerDisks {
   private final World world;
   private final Supervisor supervisor;
+  private final ScriptPlayer player;
 
-  PeerDisks(World world, Supervisor supervisor) {
+  PeerDisks(World world, Supervisor supervisor, ScriptPlayer player) {
     this.world = world;
     this.supervisor = supervisor;
+    this.player = player;
   }
 
   /** How often peers have called {@code env.disk().sync()} so far. */
@@ -85,6 +88,9 @@ public final class PeerDisks {
   }
 
   private void fail(RuleEntry rule, String text, TraceEvent shows, @Nullable String where) {
+    if (player.isPartial()) {
+      return; // Without some of its steps, such as a call of done, the test expects nothing.
+    }
     supervisor.fail(
         supervisor
             .finding(rule.id(), text)
