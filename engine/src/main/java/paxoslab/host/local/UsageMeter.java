@@ -79,7 +79,7 @@ final class UsageMeter {
       return tooMuch("sent", MOST_SENT_AT_ONCE, "while no time passed; send fewer values at once");
     }
     return sent > Limits.MOST_SENT
-        ? tooMuch("sent", Limits.MOST_SENT, "in one run; send a value only to peers that lack it")
+        ? tooMuch("sent", Limits.MOST_SENT, "in one run; does it resend large values?")
         : null;
   }
 
@@ -103,7 +103,7 @@ final class UsageMeter {
   }
 
   private static Excess tooMuch(String done, int limit, String when) {
-    String text = "the peer has %s more than %,d characters %s";
+    String text = "the node has %s more than %,d characters %s";
     return new Excess(HostRules.RUN_LIMITS, String.format(Locale.ROOT, text, done, limit, when));
   }
 }
