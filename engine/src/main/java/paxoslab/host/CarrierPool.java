@@ -26,8 +26,10 @@ public final class CarrierPool implements AutoCloseable {
   /** So many carriers stay although the last run didn't need them. */
   private static final int SPARE = 100;
 
+  /** One for all pools, because they share the heap. */
+  private static volatile byte @Nullable [] reserve;
+
   private final Console console = new Console();
-  private volatile byte @Nullable [] reserve;
   private volatile @Nullable TurnBreakpoint breakpoint;
   private volatile boolean filled;
   private int runsThatFilled;

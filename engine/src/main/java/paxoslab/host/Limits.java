@@ -1,6 +1,5 @@
 package paxoslab.host;
 
-import java.util.Locale;
 
 /**
  * Limits on a peer's work while no time passes, and on the text that it may produce in one run: far
@@ -38,6 +37,7 @@ public final class Limits {
   }
 
   static String tooMuchMemory(long bytes) {
-    return String.format(Locale.ROOT, "the peers take up more than %,d MB of memory", bytes >> 20);
+    // Each run prepares this sentence, and a format would cost more than a short run.
+    return "the peers take up more than " + (bytes >> 20) + " MB of memory";
   }
 }
