@@ -36,6 +36,9 @@
     <!-- The tests that a solution has of its own. To play one recorded run again, under a debugger
          perhaps, only the lessons matter. -->
     <lab.skipOwnTests>false</lab.skipOwnTests>
+    <!-- How javac compiles "+" of strings. The modules of the program use "inline", with which a
+         JVM starts faster. Solutions keep javac's default, as in the grader. -->
+    <lab.stringConcat>indyWithConstants</lab.stringConcat>
     <!-- How many JVMs share out the test classes. -->
     <lab.forks>1</lab.forks>
     <!-- Whether a JVM runs two test classes at a time. A module whose tests allow it sets
@@ -153,6 +156,7 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-serial,-processing,-options</arg>
+              <arg>-XDstringConcat=${lab.stringConcat}</arg>
             </compilerArgs>
           </configuration>
         </plugin>

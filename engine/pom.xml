@@ -13,6 +13,7 @@
   <properties>
     <!-- As a property, which the command line may replace: -DskipTests works as in any project. -->
     <maven.test.skip>${lab.skipHarnessTests}</maven.test.skip>
+    <lab.stringConcat>inline</lab.stringConcat>
     <lab.parallel>${lab.parallelModules}</lab.parallel>
   </properties>
 
