@@ -99,7 +99,7 @@ public record Cut(int start, int end, String text) {
         : Names.listed(names)
             + (names.size() == 1 ? " is" : " are")
             + " cut off"
-            + except(timeline);
+            + timeline.cached(this, () -> except(timeline));
   }
 
   /** A client that a partition doesn't name still reaches all servers. */

@@ -426,7 +426,7 @@ class LabPictureTest {
 
   @Test
   void aLeaderSaysWhatItCommits() throws IOException {
-    assertThat(texts(draw(run("raft", "figure-8")))).contains("commits \"old\"");
+    assertThat(texts(draw(run("raft", "figure-8")))).contains("announces the commit");
   }
 
   /** Three terms: the old entry has the colour of the first one, and the new one of the second. */

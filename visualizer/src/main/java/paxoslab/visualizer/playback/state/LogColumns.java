@@ -148,7 +148,8 @@ final class LogColumns {
     if (saved == null) {
       log.crash(index, kill.peer(), disk);
     } else {
-      var file = disk.stream().filter(entry -> entry.name().equals(saved.name())).findFirst();
+      String name = saved.name();
+      var file = disk.stream().filter(entry -> entry.name().equals(name)).findFirst();
       log.replace(index, kill.peer(), saved.entries(file.map(Disks.Entry::safe).orElse(null)));
     }
   }

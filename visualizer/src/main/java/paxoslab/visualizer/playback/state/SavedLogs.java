@@ -3,6 +3,7 @@ package paxoslab.visualizer.playback.state;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -28,8 +29,10 @@ record SavedLogs(String name, Set<String> entryTypes, int padding) {
     return Stream.of(record.getRecordComponents())
         .filter(component -> component.getName().equals(field))
         .map(RecordComponent::getGenericType)
-        .map(type -> type instanceof ParameterizedType of ? of.getActualTypeArguments()[0] : null)
-        .flatMap(item -> Stream.ofNullable(item instanceof Class<?> c ? c.getSimpleName() : null))
+        .filter(ParameterizedType.class::isInstance)
+        .map(type -> ((ParameterizedType) type).getActualTypeArguments()[0])
+        .filter(Class.class::isInstance)
+        .map(item -> ((Class<?>) item).getSimpleName())
         .findFirst();
   }
 
@@ -49,7 +52,7 @@ record SavedLogs(String name, Set<String> entryTypes, int padding) {
     Set<String> names =
         writes.stream()
             .filter(write -> any.hasEntry(write.value()) || hasSnapshot.test(write.value()))
-            .map(TraceEvent.Disk::name)
+            .map(write -> Objects.requireNonNull(write.name()))
             .collect(Collectors.toSet());
     if (names.size() != 1 || writes.stream().allMatch(w -> any.entries(w.value()).isEmpty())) {
       return Optional.empty();
