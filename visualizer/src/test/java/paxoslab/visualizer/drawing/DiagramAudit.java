@@ -47,6 +47,9 @@ final class DiagramAudit {
   /** In pixels: marks this close are in one place. */
   private static final double SAME = 1;
 
+  /** A fence stands this far outside the ribbon that it encloses. */
+  private static final double FENCE = 4;
+
   private final Timeline run;
   private final TraceFacts facts;
   private final DiagramLayout layout;
@@ -336,7 +339,7 @@ final class DiagramAudit {
           oneWay
               || walls.stream()
                   .map(other -> other.from().x())
-                  .noneMatch(next -> next > left + SAME && next < right - SAME),
+                  .noneMatch(next -> next > left + SAME && next < right - SAME - FENCE),
           "heal: a wall outlasts the start of the next near %s",
           name(indexAt(right)));
       boolean closed =
