@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
@@ -264,21 +265,25 @@ final class ElectionLaws {
 
   static Law followsLeader() {
     Map<List<Object>, Moment> stood = new HashMap<>();
+    // By server that wasn't a candidate: its rejection only explains a run that has failed.
+    Map<String, Moment> rejected = new TreeMap<>();
     return Law.of(
             "follows-leader",
             "A server follows the leader of its term, even if it was a candidate.")
         .from("Raft, figure 2, Candidates rule 3")
-        .asks("What does {p} do if another server wins the election in which it is a candidate?")
+        .asks(
+            "Which conditions make {p} reject AppendEntries, and can one of them hold for its leader and prevLogIndex 0?")
         .sends(
             VoteArgs.class, (now, own) -> stood.putIfAbsent(List.of(now.node(), own.term()), now))
         .answers(
             EntriesArgs.class,
             (now, args, reply) -> {
               Moment own = stood.get(List.of(now.node(), args.term()));
-              if (!reply.ok()
-                  && reply.term() == args.term()
-                  && args.prevLogIndex() == 0
-                  && own != null) {
+              if (reply.ok() || reply.term() != args.term() || args.prevLogIndex() != 0) {
+                rejected.remove(now.node());
+              } else if (own == null) {
+                rejected.put(now.node(), now);
+              } else {
                 now.cause("{p} rejects {other}, which leads that term")
                     .label("rejects its leader")
                     .decidedAt()
@@ -287,7 +292,19 @@ final class ElectionLaws {
                             .formatted(now.node(), now.other(), args.term()),
                         own.step("{p} starts an election in term %d", args.term()));
               }
-            });
+            })
+        .stalls(
+            end ->
+                rejected.values().stream()
+                    .filter(last -> end.time().minus(last.time()).compareTo(HAS_LEADER) < 0)
+                    .forEach(
+                        last ->
+                            last.cause("{p} rejects {other}, the leader of its term")
+                                .label("rejects its leader")
+                                .decidedAt()
+                                .breaksByItself(
+                                    "{p} rejected %s, the leader of its term, although prevLogIndex was 0, which every log matches."
+                                        .formatted(last.other()))));
   }
 
   static Law upToDate(ServerLogs<List<Integer>> logs) {

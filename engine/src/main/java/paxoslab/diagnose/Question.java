@@ -14,6 +14,13 @@ public final class Question {
     return of(finding, index, place(finding));
   }
 
+  /** A crash between a law's events need not be the cause, so the law's own question stays. */
+  private static String template(Finding finding) {
+    String byCause = Cause.question(finding.ruleInWords(), finding.cause());
+    String own = finding.law() == null ? "" : finding.law().question();
+    return own.isEmpty() || own.equals(byCause) ? byCause : own + " " + byCause;
+  }
+
   /** The finding's line, such as {@code MyServer.java:47}; without one, its event. */
   private static String place(Finding finding) {
     String line = finding.line();
@@ -36,7 +43,7 @@ public final class Question {
       instance = String.valueOf(r.seq());
     }
     String peer = finding.peer() < 0 ? "the peer" : index.name(finding.peer());
-    return Cause.question(finding.ruleInWords(), finding.cause())
+    return template(finding)
         .replace("{line}", place)
         .replace("{p}", peer)
         .replace("{all}", String.valueOf(index.header.peers()))
