@@ -243,7 +243,10 @@ public final class Debugger {
       notices.add(
           new Notice(
               Notice.Kind.NO_CODE,
-              "The test acts as %s, so none of your code runs there.".formatted(name)));
+              own.isEmpty()
+                  ? "The test acts as %s, so none of your code runs there.".formatted(name)
+                  : "From event %d on, the test acts as %s, so your code no longer runs there."
+                      .formatted(end, name)));
     }
     run.replay.divergence.ifPresent(event -> notices.add(divergence(event)));
     notices.addAll(aboutCode(run));

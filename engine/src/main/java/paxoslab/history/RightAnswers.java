@@ -99,7 +99,7 @@ final class RightAnswers {
   String onOneMachine() {
     return right.isEmpty()
         ? "no order of the operations gives that result"
-        : "a single server would return "
+        : "a correct service would return "
             + String.join(" or ", named())
             + (allFound ? "" : ", for example");
   }

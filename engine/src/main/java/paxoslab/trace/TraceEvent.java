@@ -284,7 +284,11 @@ public sealed interface TraceEvent {
 
     /** The text for readers. */
     public String shown() {
-      return scripted().isEmpty() ? text : "The test acts as " + String.join(", ", scripted());
+      // Until then the student's code has run there.
+      String since = t == 0 ? "" : " from %s on".formatted(VirtualTime.of(t));
+      return scripted().isEmpty()
+          ? text
+          : "The test acts as " + String.join(", ", scripted()) + since;
     }
   }
 }

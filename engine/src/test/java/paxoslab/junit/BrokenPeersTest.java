@@ -76,7 +76,10 @@ class BrokenPeersTest extends MisbehavingPeers {
     return List.of(
         start("exceptionInStart", "exception-escaped", says + "start", orNot),
         handler(
-            "exceptionInHandler", "exception-escaped", says + "the handler of PrepareArgs", fail),
+            "exceptionInHandler",
+            "exception-escaped",
+            says + "the handler for PrepareArgs requests",
+            fail),
         task("exceptionInTask", "exception-escaped", says + "a task", orNot),
         callback("exceptionInThenAccept", "exception-escaped", says + "a callback", orNot),
         start(
@@ -178,7 +181,7 @@ class BrokenPeersTest extends MisbehavingPeers {
         handler(
             "handlerReturnsNull",
             "exception-escaped",
-            "the handler of PrepareArgs returned null",
+            "the handler for PrepareArgs requests returned null",
             "return null; // here"),
         start(
             "notImplemented",

@@ -75,14 +75,14 @@ class LabHistoryTest {
   @Test
   void answerThatFitsNoOrderIsNamed() throws IOException {
     assertThat(findings(read(add(1, 5, 5, 10, 20), add(2, 1, 5, 30, 40))))
-        .containsExactly("add(1) returned 5 at 0.00004 s, but a single server would return 6.");
+        .containsExactly("add(1) returned 5 at 0.00004 s, but a correct service would return 6.");
   }
 
   @Test
   void lostOperationIsNamedWithWhatTheAnswerWouldBe() throws IOException {
     assertThat(findings(read(add(1, 5, 5, 1, 2), add(1, 2, 7, 3, 4), add(2, 1, 6, 5, 6))))
         .containsExactly(
-            "add(1) returned 6 at 0.000006 s, but a single server would return 8: add(2) had"
+            "add(1) returned 6 at 0.000006 s, but a correct service would return 8: add(2) had"
                 + " completed at 0.000004 s.");
   }
 
@@ -99,7 +99,7 @@ class LabHistoryTest {
   void answerThatContradictsAnotherIsNamedWithIt() throws IOException {
     assertThat(findings(read(add(1, 10, 11, 10, 40), add(2, 1, 11, 20, 50))))
         .containsExactly(
-            "add(1) returned 11 at 0.00005 s, but a single server would return 1: c1 had got 11"
+            "add(1) returned 11 at 0.00005 s, but a correct service would return 1: c1 had got 11"
                 + " from add(10) at 0.00004 s, and no order of the operations gives both results.");
   }
 

@@ -110,7 +110,7 @@ class NewLabTest {
               finding ->
                   assertThat(finding.text())
                       .startsWith(
-                          "swap(\"b\") returned \"\" at 1.004 s, but a single server would return"
+                          "swap(\"b\") returned \"\" at 1.004 s, but a correct service would return"
                               + " \"a\""));
       searchCrashesItToo(lab, new LessonRunner(staff, pool));
     }

@@ -16,6 +16,7 @@ import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.VirtualTime;
 
 /** Different bugs look the same in messages, so a report must not assert one of them. */
 class ReportFactsTest {
@@ -97,6 +98,20 @@ class ReportFactsTest {
     String begin = "view = new View(view.number() + 1, primary, backup);";
 
     assertThat(mutated("backup", "ViewServer.java", begin, "{}", "V11").failure()).isPresent();
+  }
+
+  @Test
+  void serverThatIsScriptedLateIsSaidToBeSoFromThen() throws IOException {
+    String newer = "args.view() > stateView || args.version() > version";
+    SeedRun run = mutated("backup", "BankServer.java", newer, "true", "V11");
+    TraceEvent.Note begins =
+        RunIndex.all(run.trace().events(), TraceEvent.Note.class)
+            .filter(note -> !note.scripted().isEmpty())
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(begins.t()).isPositive();
+    assertThat(run.trace().played().orElseThrow()).contains(VirtualTime.of(begins.t()));
   }
 
   @Test

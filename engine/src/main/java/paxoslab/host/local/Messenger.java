@@ -124,7 +124,7 @@ final class Messenger {
       audit.late(Messages.seq(d.request()), word(d.request()), at);
     }
     if (reply == null) {
-      String text = "the handler of " + Messages.name(request) + " returned null";
+      String text = "the handler for " + Messages.name(request) + " requests returned null";
       node.effects.fault(HostRules.EXCEPTION_ESCAPED, text, at);
       return;
     }

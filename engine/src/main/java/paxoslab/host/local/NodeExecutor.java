@@ -167,7 +167,9 @@ final class NodeExecutor {
       }
     } catch (Throwable t) {
       Request<?> request = task.request;
-      escaped(t, request != null ? "the handler of " + Messages.name(request) : "a task");
+      escaped(
+          t,
+          request != null ? "the handler for " + Messages.name(request) + " requests" : "a task");
     } finally {
       current = null;
       tasks.ended(task);

@@ -129,7 +129,8 @@ final class PeerEnv implements NodeEnv {
           "a client sends " + Messages.name(request) + "; it may send gets, puts and appends";
       throw node.effects.fault(HostRules.REFUSED, text, at);
     } else if (to == node.me && LoopbackCalls.waitsForItself(node.current, request)) {
-      String text = "the handler of %s calls itself with the same request and so waits for itself";
+      String text =
+          "the handler for %s requests calls itself with the same request and so waits for itself";
       throw node.effects.fault(
           HostRules.HANDLER_DEADLOCK, text.formatted(Messages.name(request)), at);
     } else if (to == node.me && LoopbackCalls.hasNoEnd(node.current)) {

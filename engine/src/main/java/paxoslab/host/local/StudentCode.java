@@ -115,10 +115,14 @@ record StudentCode(String own, String below) {
     return frameClass.equals(Stage.class.getName());
   }
 
-  /** "PaxosPeer.start, PaxosPeer.java:41". */
+  /**
+   * "PaxosPeer.start, PaxosPeer.java:41". An anonymous class goes by the class around it: the
+   * number that the compiler gives it is nowhere in the source.
+   */
   static String describe(StackTraceElement frame) {
     String type = frame.getClassName();
     type = type.substring(type.lastIndexOf('.') + 1);
+    type = type.replaceAll("\\$\\d+(?=\\$|$)", "").replaceAll("\\$\\d+", ".");
     return type.replace('$', '.') + "." + methodName(frame.getMethodName()) + ", " + line(frame);
   }
 

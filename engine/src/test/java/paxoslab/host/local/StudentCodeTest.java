@@ -23,4 +23,17 @@ class StudentCodeTest {
     assertThat(StudentCode.describe(frame))
         .isEqualTo("PaxosPeer.Slot." + shown + ", PaxosPeer.java:41");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Server$1, Server",
+    "Server$12$1, Server",
+    "Server$1Local, Server.Local",
+    "Server$12Local, Server.Local",
+    "Server2$Slot3$1, Server2.Slot3",
+  })
+  void classHasNoNumberThatTheCompilerGaveIt(String compiled, String shown) {
+    StackTraceElement frame = new StackTraceElement("a." + compiled, "apply", "Server.java", 4);
+    assertThat(StudentCode.describe(frame)).isEqualTo(shown + ".apply, Server.java:4");
+  }
 }
