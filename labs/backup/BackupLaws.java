@@ -34,7 +34,8 @@ final class BackupLaws {
         PrimaryLaws.copyBeforeReady(),
         PrimaryLaws.backupFirst(),
         nextPrimary(),
-        readyFirst());
+        readyFirst(),
+        oneRole());
   }
 
   private static Law latestView() {
@@ -119,6 +120,27 @@ final class BackupLaws {
                             backup.isEmpty() ? "nobody" : backup,
                             last.view().number()),
                     proof);
+          }
+        });
+  }
+
+  /** Tests cut a view's primary off from its backup, or crash it, and count on the other one. */
+  private static Law oneRole() {
+    Law law =
+        Law.of("one-role", "The primary and the backup of a view are different servers.")
+            .from("handout, \"Views\"")
+            .asks("Which servers may {p} choose as the backup when it begins this view?");
+    return begins(
+        law,
+        (now, view, last) -> {
+          if (!view.primary().isEmpty() && view.primary().equals(view.backup())) {
+            now.cause("{p} names %s as both primary and backup", view.primary())
+                .label("gives %s both roles", view.primary())
+                .at("new View")
+                .breaks(
+                    "%s made %s both the primary and the backup of view %d."
+                        .formatted(now.node(), view.primary(), view.number()),
+                    last.announced());
           }
         });
   }
