@@ -61,10 +61,7 @@ public final class Explanation {
     this.words = new EventText(index);
     this.evidence = finding.evidence().stream().flatMap(id -> index.event(id).stream()).toList();
     this.quorums = QuorumStory.of(finding, trace, words);
-    this.story =
-        KeyEvents.of(finding, evidence, trace).stream()
-            .map(event -> Step.of(event, words))
-            .toList();
+    this.story = Story.ofKeyEvents(finding, KeyEvents.of(finding, evidence, trace), words);
   }
 
   /** Explains a finding by its evidence. Events that the trace lacks are left out of the story. */
@@ -188,7 +185,7 @@ public final class Explanation {
     if (finding.at() == TraceEvent.NONE || cutOff) {
       return Objects.requireNonNullElse(line, "");
     } else if (line == null) {
-      String check = isAssertion() ? "the test's assertion" : "the check";
+      String check = isAssertion() ? "the test," : "the check";
       return (isEvidence() ? "event " : check + " after event ") + finding.at();
     }
     int ran = eventOfLine(line);

@@ -1,5 +1,7 @@
 package paxoslab.diagnose;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,7 +47,27 @@ final class Story {
 
   /** The story up to the event at which the finding shows. */
   static List<Step> of(Finding finding, Trace trace, EventText words) {
-    return upTo(finding.evidence().stream().reduce(finding.at(), Math::max), finding, trace, words);
+    return upTo(end(finding), finding, trace, words);
+  }
+
+  /** A line for each of some events. A reply has its fate, as in the whole story. */
+  static List<Step> ofKeyEvents(Finding finding, List<TraceEvent> events, EventText words) {
+    // A missed deadline is also about what came after the last evidence.
+    int last = finding.facts().waited() > 0 ? Integer.MAX_VALUE : end(finding);
+    Story story = new Story(finding, words, last);
+    for (TraceEvent event : events) {
+      if (event instanceof TraceEvent.Reply reply) {
+        story.lineOf.put(reply.id(), story.steps.size());
+        story.steps.add(story.told(reply));
+      } else if (!story.isToldWithItsReply(event)) {
+        story.steps.add(Step.of(event, words));
+      }
+    }
+    return story.steps;
+  }
+
+  private static int end(Finding finding) {
+    return finding.evidence().stream().reduce(finding.at(), Math::max);
   }
 
   /** The story of the whole run. */
@@ -87,6 +109,9 @@ final class Story {
       lineOf.put(reply.id(), steps.size() - 1);
     } else if (event instanceof DeliverReply arrival) {
       arrives(arrival, proves);
+    } else if (proves && isToldWithItsReply(event)) {
+      int line = requireNonNull(lineOf.get(event.send()));
+      steps.set(line, steps.get(line).proving());
     } else if (proves
         || busy.contains(event.id())
         || (event instanceof TraceEvent.Call call && !isIdle(call))
@@ -94,6 +119,14 @@ final class Story {
         || isOfTheWorld(event)) {
       add(Step.of(event, words), event);
     }
+  }
+
+  /** True for the loss of a reply whose line already says so, unless the report cites the loss. */
+  private boolean isToldWithItsReply(TraceEvent event) {
+    return event instanceof Drop drop
+        && lineOf.containsKey(drop.send())
+        && drop.send() != finding.at()
+        && !isCited(drop);
   }
 
   /** A reply, with its fate unless it arrived. */

@@ -47,6 +47,20 @@ class ReportRowsTest {
   }
 
   @Test
+  void droppedReplyIsOneRowThatSaysSo() {
+    int prepare = run.sendPrepare(0, 1, 3);
+    int reply = run.deliver(prepare).promise(prepare, -1, null).last();
+    int loss = run.timeout(prepare).late(prepare).last();
+    run.tick(1);
+
+    for (List<Integer> evidence : List.of(List.of(reply), List.of(reply, loss))) {
+      Explanation told = explained(Rules.LESSON, "Broken.", evidence);
+      assertThat(told.story()).singleElement().matches(row -> row.outcome().contains("ended"));
+      assertThat(told.withWholeStory().story()).extracting(Step::id).containsExactly(reply);
+    }
+  }
+
+  @Test
   void checkWithoutEvidenceMarksNoRow() {
     run.prepare(0, 1, 3).tick(2);
 
