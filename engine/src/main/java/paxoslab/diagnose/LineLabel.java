@@ -45,9 +45,12 @@ public enum LineLabel {
     return words + (this == DETECTED ? " " : ": ") + line;
   }
 
-  /** A saved explanation as it must read once its line has been edited. */
+  /**
+   * A saved explanation as it must read once its line has been edited. A proved line need not be
+   * where the violation was detected.
+   */
   public static String afterEdit(String explanation) {
     return explanation.replace(
-        "\n" + Block.margin(CAUSE.words), "\n" + Block.margin(DETECTED.words));
+        "\n" + Block.margin(CAUSE.words), "\n" + Block.margin(RELATED.words));
   }
 }

@@ -47,7 +47,7 @@ class EditAndReplayTest {
 
     Files.writeString(peer, GoodPeer.source());
     lab.run("why", "1");
-    assertThat(lab.out()).contains("\n  Detected at ").doesNotContain("Cause");
+    assertThat(lab.out()).contains("\n  Related code ").doesNotContain("Cause");
   }
 
   @Test
