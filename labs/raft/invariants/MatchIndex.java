@@ -59,7 +59,7 @@ final class MatchIndex {
   Law law() {
     return Law.of(
             "match-index",
-            "A successful reply acknowledges only the entries up to the end of its request, and only in that request's term.")
+            "A leader uses no index that is out of bounds: a successful reply acknowledges only the entries up to the end of its request, and only in that request's term.")
         .from("Raft, figure 2, Leaders rule 3, and Volatile state on leaders")
         .asks(
             "How does {p} set nextIndex and matchIndex after each reply, and when it wins an election?")

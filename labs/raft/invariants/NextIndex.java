@@ -17,7 +17,9 @@ final class NextIndex {
 
   static Law law() {
     Map<List<Object>, List<Refusal>> refusals = new HashMap<>();
-    return Law.of("next-index", "A leader's nextIndex for a follower is never below 1.")
+    return Law.of(
+            "next-index",
+            "A leader uses no index that is out of bounds: nextIndex stays at least 1, however many rejections arrive.")
         .from("Raft, figure 2, Leaders rule 3")
         .asks(
             "To which request does each rejection belong, and how far may {p} decrement nextIndex for it?")
@@ -37,22 +39,23 @@ final class NextIndex {
             });
   }
 
-  /** More refusals than entries before the first one: two speak of the same entry. */
+  /** More refusals than entries before the first one: explains by the latest that repeats one. */
   private static void tooFar(Moment now, List<Refusal> all) {
-
     for (int i = all.size() - 1; i > 0; i--) {
       int lacked = all.get(i).previous();
       for (Refusal earlier : all.subList(0, i)) {
         if (earlier.previous() == lacked) {
-          now.cause("{p} gets a second rejection of prevLogIndex %d", lacked)
+          all.get(i)
+              .since()
+              .cause("{p} gets another rejection of prevLogIndex %d", lacked)
               .label("rejected again")
               .explains(
                   now,
-                  "%s got two rejections from %s for the same prevLogIndex %d: that makes %d rejections since prevLogIndex %d."
+                  "%s got %d rejections in a row from %s, the first for prevLogIndex %d, and more than one for prevLogIndex %d."
                       .formatted(
-                          now.node(), now.other(), lacked, all.size(), all.get(0).previous()),
+                          now.node(), all.size(), now.other(), all.get(0).previous(), lacked),
                   earlier.since().step("{other} rejects prevLogIndex %d", lacked).label("rejected"),
-                  all.get(i).since());
+                  now);
           return;
         }
       }

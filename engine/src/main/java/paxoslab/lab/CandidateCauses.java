@@ -96,8 +96,11 @@ final class CandidateCauses {
             .findFirst()
             .orElse(null);
     if (deed != null && Cause.BAD_INDEX.id().equals(finding.cause())) {
-      Finding.Step escapes = new Finding.Step(deed.at(), "Result: an index is out of bounds");
+      // The trace shows only that the exception came later, not that it came from that reply.
+      int shown = Math.max(deed.at(), finding.at());
+      Finding.Step escapes = new Finding.Step(shown, "Then an index is out of bounds");
       return deed.extended(deed.text() + " Then " + finding.text() + ".", escapes)
+          .at(shown, deed.peer())
           .shownBy(deed.evidence(), finding.where())
           .because(deed.rule());
     }
@@ -123,7 +126,6 @@ final class CandidateCauses {
 
   /** A result can come only from an ok reply, and a rejection explains only a stall. */
   private boolean leadsTo(Reply explained, @Nullable TraceEvent shows) {
-
     if (shows instanceof Result) {
       return !isRefusal(explained)
           && run.before(shows.id(), DeliverReply.class)

@@ -32,7 +32,7 @@ class ProvenLaterTest {
 
     assertThat(finding.rule()).isEqualTo("next-index");
     assertThat(finding.text())
-        .startsWith("s2 got two rejections from s0 for the same prevLogIndex")
+        .containsPattern("^s2 got \\d+ rejections in a row from s0")
         .endsWith(" Then IndexOutOfBoundsException (fromIndex = -1) escaped from a callback.");
   }
 

@@ -53,6 +53,43 @@ class ReportFactsTest {
   }
 
   @Test
+  void followerThatRejectsPrevLogIndexZeroIsBlamedInsteadOfItsLeader() throws IOException {
+    String check = "ok = hasEntry(args.prevLogIndex(), args.prevLogTerm());";
+    SeedRun run = mutated("raft", "RaftServer.java", check, "{}", "T09");
+
+    assertThat(run.failure().orElseThrow().rule()).isEqualTo("follows-leader");
+  }
+
+  @Nightly
+  @Test
+  void leaderIsNotSaidToWithholdAnEntryThatOnlyGetsNoReply() throws IOException {
+    String fault =
+        """
+        title: Only empty heartbeats get a reply
+        rule: lesson
+        severity: hard
+        lesson: T09
+        file: RaftServer.java
+        --- find
+        env.sleep(HEARTBEAT);
+        --- replace
+        others().forEach(to -> env.call(to, new EntriesArgs(term, me, 0, 0, List.of(), 0)));
+        env.sleep(HEARTBEAT);
+        --- end
+        --- find
+        int index = args.prevLogIndex();
+        --- replace
+        int index = args.prevLogIndex();
+        env.sleep(Duration.ofSeconds(args.entries().isEmpty() ? 0 : 1));
+        --- end
+        """;
+    SeedRun run =
+        FaultyRun.of("raft", Files.writeString(folder.resolve("own.fault"), fault), "T09", 1);
+
+    assertThat(run.failure().orElseThrow().rule()).isNotEqualTo("leader-serves");
+  }
+
+  @Test
   void repeatAfterAFailoverShowsTheFirstExecutionAndTheCrash() throws IOException {
     String restore = "args.done().forEach(done -> latest.put(done.clientId(), done));";
     SeedRun run = mutated("backup", "BankServer.java", restore, "{}", "V06");

@@ -27,7 +27,9 @@ import paxoslab.runner.SeedRun;
 import paxoslab.sim.Channel;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
+import paxoslab.trace.Choice;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceHash;
 import paxoslab.wire.Value;
@@ -120,6 +122,14 @@ class ClusterTest {
       cluster.awaitMin(1);
       cluster.run(seconds(30));
       cluster.expectValuesReleased();
+    }
+
+    @Lesson(id = "disk", points = 1, seeds = 1, title = "Empty disks")
+    void disk(@Peers(1) Cluster cluster) {
+      cluster.peer(0).start(0, "value 0");
+      cluster.run(seconds(1));
+      cluster.peer(0).done(0);
+      cluster.disks().expectBelow(1);
     }
 
     @Lesson(id = "assertion", points = 1, seeds = 1, title = "A bare assertion")
@@ -231,6 +241,19 @@ class ClusterTest {
                 + " reported its done\\(1\\) to p0");
     assertThat(failure.peer()).isEqualTo(1);
     assertThat(failure.evidence()).containsExactly(failure.at());
+  }
+
+  @Test
+  void diskMayKeepAValueInAShortenedRunThatOmitsDone() {
+    String spawn = "env.spawn(() -> propose(seq, wish));";
+    String save = "env.spawn(() -> { env.disk().write(\"v\", value); env.disk().sync(); });";
+    LessonRunner runner = new LessonRunner(GoodPeer.but(spawn, spawn + save), pool);
+    SeedRun whole = runner.run(lesson("disk"), 1);
+    List<Choice> withoutDone = List.of(new Choice("omit/done/0/0/0", 1));
+    Trace shortened = new Trace(whole.trace().header(), withoutDone, List.of(), List.of());
+
+    assertThat(whole.failure().orElseThrow().rule()).isEqualTo(Rules.VALUES_RELEASED.id());
+    assertThat(runner.replay(lesson("disk"), shortened).failure()).isEmpty();
   }
 
   @Test
