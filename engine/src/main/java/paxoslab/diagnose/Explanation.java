@@ -199,12 +199,21 @@ public final class Explanation {
         : where;
   }
 
-  /** A line that was searched for may have run in an earlier turn of the event's task. */
   private String when(int event, String line) {
-    boolean searched =
-        finding.blamed().map(Finding.Step::line).isPresent()
-            && index.event(event).map(TraceEvent::at).filter(line::endsWith).isEmpty();
-    return (searched ? " (leading to event %d)" : " (event %d)").formatted(event);
+    return (leadsTo(event, line) ? " (leading to event %d)" : " (event %d)").formatted(event);
+  }
+
+  /**
+   * A line that was searched for may have run in an earlier turn of the task that sent a message.
+   * For an arrival, it is among those that handled it.
+   */
+  private boolean leadsTo(int event, String line) {
+    return finding.blamed().map(Finding.Step::line).isPresent()
+        && index
+            .event(event)
+            .filter(sent -> sent instanceof Send || sent instanceof Reply)
+            .filter(sent -> sent.at() == null || !line.endsWith(sent.at()))
+            .isPresent();
   }
 
   /**
@@ -225,7 +234,10 @@ public final class Explanation {
     if (otherLine && !ranEarlier && finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id())) {
       return ", after event "; // An exception is no event.
     }
-    return ranEarlier || otherLine ? "; the violation shows at event " : ", at event ";
+    if (ranEarlier || otherLine) {
+      return "; the violation shows at event ";
+    }
+    return leadsTo(finding.at(), line) ? ", leading to event " : ", at event ";
   }
 
   private boolean isEvidence() {

@@ -310,5 +310,15 @@ class ExplanationTest {
         .contains("(event " + promise + ")");
     assertThat(Explanation.of(blamed.blaming("Log.java:5"), trace, A07).where())
         .contains("(leading to event " + promise + ")");
+
+    Finding.Step last = new Finding.Step(broken.at(), "accepts").blamed(true);
+    Finding.Step arrival = new Finding.Step(promise + 1, "gets the promise").blamed(true);
+    assertThat(searched(broken, last, trace)).endsWith("leading to event " + broken.at());
+    assertThat(searched(broken, arrival, trace)).contains("(event " + arrival.event() + ")");
+  }
+
+  private static String searched(Finding finding, Finding.Step blamed, Trace trace) {
+    Finding found = finding.saying(finding.text(), List.of(blamed)).blaming("Log.java:5");
+    return Explanation.of(found, trace, A07).where();
   }
 }
