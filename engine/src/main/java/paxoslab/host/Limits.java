@@ -1,6 +1,5 @@
 package paxoslab.host;
 
-
 /**
  * Limits on a peer's work while no time passes, and on the text that it may produce in one run: far
  * beyond honest work. They rest on counts alone, so that a peer reaches a limit at the same line
@@ -38,6 +37,6 @@ public final class Limits {
 
   static String tooMuchMemory(long bytes) {
     // Each run prepares this sentence, and a format would cost more than a short run.
-    return "the peers take up more than " + (bytes >> 20) + " MB of memory";
+    return "the run takes up more than " + (bytes >> 20) + " MB of memory";
   }
 }

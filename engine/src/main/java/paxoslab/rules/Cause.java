@@ -200,7 +200,9 @@ public enum Cause {
       "What would have to change for this loop or call to end, and which code could change it?"),
   VALUE_TOO_LONG("Which part of this value does the receiver still need?"),
   TOO_MANY_WAIT("Which of the waiting tasks at {p} could end, or never be started?"),
-  MEMORY_FILLED("Which data does {p} keep in memory after it is no longer needed?"),
+  MEMORY_FILLED(
+      "Does a node keep data that it no longer needs, or send so many messages that their record"
+          + " fills the memory?"),
   JDK_LOCK("Could this task wait before that call, or after it?");
 
   private final String question;

@@ -335,7 +335,7 @@ public class StageTest {
                 Effect.Fault fault = (Effect.Fault) effect;
                 assertThat(fault.rule()).isEqualTo("run-limits");
                 // Which of the two limits it reaches first depends on the machine.
-                assertThat(fault.text()).startsWith("the peers take up more than ");
+                assertThat(fault.text()).startsWith("the run takes up more than ");
                 assertThat(fault.where()).endsWith(PeerSource.here(code));
                 assertThat(Cause.question(Rules.find(fault.rule()), fault.cause()))
                     .contains("keep");

@@ -35,7 +35,7 @@ class FilledMemoryTest {
       LessonRunner runner = new LessonRunner(PeerSource.peer(FILLS), pool);
       for (int lesson = 0; lesson < 5; lesson++) {
         Finding full = play(runner).failure().orElseThrow();
-        assertThat(full.text()).startsWith("the peers take up more than");
+        assertThat(full.text()).startsWith("the run takes up more than");
         assertThat(full.where()).endsWith(PeerSource.here(FILLS));
       }
 

@@ -120,7 +120,7 @@ class HostilePeersTest {
         start(
             "fullHeapIsTold",
             "run-limits",
-            "the peers take up more than ",
+            "the run takes up more than ",
             "List<byte[]> all = new ArrayList<>(); while (true) all.add(new byte[1 << 20]);"),
         start(
             "fullHeapThatIsCaughtIsKilled",
