@@ -24,6 +24,9 @@ import paxoslab.wire.Messages;
 /**
  * Several proposers of one peer for one instance: each start begins another, and they outbid each
  * other. A request belongs to the start from which its causes descend.
+ *
+ * <p>A trace shows causes, not tasks: one proposer that each start wakes can leave the same chains.
+ * So the sentence gives the observation, and the number of proposers only as its likely reading.
  */
 public final class RivalProposers {
   /** The requests for votes that descend from one start. */
@@ -127,12 +130,13 @@ public final class RivalProposers {
             .distinct()
             .toList();
     String text =
-        "%s runs %d proposers for instance %d at the same time%s"
+        ("%s seems to run %d proposers for instance %d: the requests that follow from %2$d calls"
+                + " of start%s overlap in time")
             .formatted(
                 name,
                 together.size(),
                 latest.start.seq(),
-                lines.isEmpty() ? ", one for each start" : ", started at " + Names.listed(lines));
+                lines.isEmpty() ? "" : " at " + Names.listed(lines));
     return Diagnosis.of(
         Cause.RIVAL_PROPOSERS,
         text,
