@@ -1,0 +1,158 @@
+package paxoslab.localize;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static paxoslab.trace.TraceEvent.NONE;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import paxoslab.api.AppendArgs;
+import paxoslab.api.Fate;
+import paxoslab.api.GetArgs;
+import paxoslab.api.GetReply;
+import paxoslab.api.KvResult;
+import paxoslab.api.Request;
+import paxoslab.check.TraceBuilder;
+import paxoslab.host.Effect;
+import paxoslab.host.LonePeer;
+import paxoslab.host.Stimulus;
+import paxoslab.rules.Cause;
+import paxoslab.rules.Rules;
+import paxoslab.sim.RecordedStimulus;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Value;
+
+/** Instances 0 and 1 choose c0's append, 2 chooses c1's, and 3 a get that returns too much. */
+class MisappliedOperationTest {
+  private static final String READS = "Server.java:10";
+  private static final String WRITES = "Server.java:12";
+
+  private final List<TraceEvent> events = new ArrayList<>();
+
+  @Test
+  void serverThatAppliesARepeatIsBlamedAtItsWrite() {
+    Finding found = locate("a", "b", List.of("a", "aa", "aab", "aab")).orElseThrow();
+
+    assertThat(found.cause()).isEqualTo(Cause.APPLIED_AGAIN.id());
+    assertThat(found.where()).isEqualTo(WRITES);
+  }
+
+  @Test
+  void serverThatWasRightAfterARepeatIsNotSaidToHaveAppliedIt() {
+    assertThat(locate("a", "a", List.of("a", "a", "aaa", "aaa"))).isEmpty();
+  }
+
+  private Optional<Finding> locate(String first, String second, List<String> held) {
+    call(1, "append", first, new AppendArgs("k", first, "c0", 1));
+    call(2, "append", second, new AppendArgs("k", second, "c1", 1));
+    int asked = call(3, "get", "", new GetArgs("k", "c2", 1));
+    List<RecordedStimulus> heard = new ArrayList<>();
+    heard.add(new RecordedStimulus(0, 0, new Stimulus.Created(), NONE));
+    List<String> clients = List.of("c0", "c0", "c1", "c2");
+    for (int seq = 0; seq < clients.size(); seq++) {
+      heard.add(new RecordedStimulus(0, 0, new Stimulus.TimerFired(seq), events.size()));
+      Value chosen = operation(clients.get(seq));
+      events.add(TraceEvent.Result.status(events.size(), 0, 0, seq, Fate.CHOSEN, chosen, NONE));
+    }
+    int id = events.size();
+    String value = held.get(held.size() - 1);
+    GetReply reply = new GetReply(KvResult.DONE, value);
+    events.add(new TraceEvent.Deliver(id, 0, asked, 3, 0, asked));
+    events.add(new TraceEvent.Reply(id + 1, 0, asked, 0, 3, reply, id, null));
+    events.add(new TraceEvent.DeliverReply(id + 2, 0, asked, 0, 3, id + 1));
+    events.add(
+        new TraceEvent.Result(
+            id + 3, 0, 3, "get", 0, null, new Value.Text(value), 0, id + 2, null));
+    Trace trace = new Trace(TraceBuilder.peers(4).trace().header(), List.of(), events, List.of());
+    Finding wrong = Finding.of(Rules.LESSON, "c2 read too much.").at(id + 3, 3);
+    return MisappliedOperation.locate(
+        new FailedRun(new Server(heard, held), trace, wrong, new RepairSearch()));
+  }
+
+  private int call(int client, String op, String text, Request<?> request) {
+    int id = events.size();
+    events.add(new TraceEvent.Call(id, 0, client, op, 0, new Value.Text(text), "k", NONE));
+    events.add(new TraceEvent.Send(id + 1, 0, id + 1, client, 0, request, id, null));
+    return id + 1;
+  }
+
+  private static Value operation(String client) {
+    return new Value.Struct(
+        "Op",
+        List.of(
+            new Value.Field("key", new Value.Text("k")),
+            new Value.Field("client", new Value.Text(client)),
+            new Value.Field("number", new Value.Scalar(1L))));
+  }
+
+  /**
+   * A server that reads one decision whenever a timer fires.
+   *
+   * @param held by instance: its value of the key afterwards
+   */
+  private record Server(List<RecordedStimulus> heard, List<String> held)
+      implements ReplayableTest, ReplayableRun {
+    @Override
+    public List<List<Effect>> playAlone(
+        int node, Function<List<List<Effect>>, Iterator<LonePeer.Turn>> world) {
+      List<List<Effect>> all = new ArrayList<>();
+      String value = "";
+      int stop = PeerReplay.ALL;
+      for (Iterator<LonePeer.Turn> turns = world.apply(all); turns.hasNext(); ) {
+        Stimulus stimulus = turns.next().stimulus();
+        List<Effect> effects = new ArrayList<>();
+        if (stimulus instanceof Stimulus.StopAfter after) {
+          stop = after.lines();
+        } else if (stimulus instanceof Stimulus.Deliver get) {
+          effects.add(
+              new Effect.SendReply(get.delivery(), new GetReply(KvResult.DONE, value), null));
+        } else if (stimulus instanceof Stimulus.TimerFired fired) {
+          int seq = fired.timer();
+          value = held.get(seq);
+          effects.add(new Effect.PeerCalled("status", seq, new Value.Text("CHOSEN"), READS));
+          List<String> lines = seq < held.size() - 1 ? List.of(READS, WRITES) : List.of(READS);
+          if (stop < lines.size()) {
+            effects.add(new Effect.Stopped(lines.get(stop)));
+          }
+        }
+        all.add(effects);
+      }
+      return all;
+    }
+
+    @Override
+    public List<RecordedStimulus> record(int node) {
+      return heard;
+    }
+
+    @Override
+    public ReplayableRun recorded(Trace trace) {
+      return this;
+    }
+
+    @Override
+    public ReplayableRun seeded() {
+      return this;
+    }
+
+    @Override
+    public int peers() {
+      return 1;
+    }
+
+    @Override
+    public Outcome mutated(int step, int mostEvents) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<ReplayableTest> siblings() {
+      return List.of();
+    }
+  }
+}
