@@ -124,8 +124,8 @@ class OneProposerLessons {
     cluster.expect(
         often <= 4 * once,
         Rules.RPC_BUDGET.id(),
-        ("p0 made %d calls in the 5 s after it had started instance 2, and %d in the next 5 s, in"
-                + " which start was called for that instance 50 more times")
+        ("the peers made %d calls to each other in the 5 s after p0 had started instance 2, and %d"
+                + " in the next 5 s, in which start was called for that instance 50 more times")
             .formatted(once, often));
     cluster.heal();
     cluster.awaitDecided(2, 3);

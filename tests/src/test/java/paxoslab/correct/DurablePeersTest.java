@@ -96,7 +96,8 @@ class DurablePeersTest {
       Finding failure = run.failure().orElseThrow();
       assertThat(failure.rule()).isEqualTo("promise-honest");
       assertThat(failure.text())
-          .endsWith("In between, p1 crashed. It had replied without a new write to its disk.");
+          .endsWith(
+              "In between, p1 crashed. It had written nothing new to its disk before it replied.");
       assertThat(failure.where()).startsWith("PaxosPeer.java:");
     }
   }

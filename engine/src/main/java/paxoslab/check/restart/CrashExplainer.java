@@ -153,7 +153,7 @@ public final class CrashExplainer {
     }
     if (own.stream().noneMatch(write -> write.id() < said.id())) {
       String text =
-          " %s, %s crashed. It had %s without a new write to its disk."
+          " %s, %s crashed. It had written nothing new to its disk before it %s."
               .formatted(when(finding, crash), who, spoke(said));
       Finding unwritten = finding.because(Cause.UNWRITTEN.id());
       List<Step> steps =
@@ -215,8 +215,8 @@ public final class CrashExplainer {
   }
 
   /** A missed deadline shows at its last evidence, which may come before the crash. */
-  private static String when(Finding finding, int crash) {
-    return crash < finding.at() ? "In between" : "Later";
+  private static String when(Finding finding, int event) {
+    return event < finding.at() ? "In between" : "Later";
   }
 
   private static String spoke(TraceEvent said) {
@@ -267,7 +267,7 @@ public final class CrashExplainer {
 
   private Finding deleted(
       Finding finding, String who, TraceEvent said, Disk deletion, List<Disk> since, Restart back) {
-    String text = " %s later deleted %s from its disk, and crashed%s.";
+    String text = " %s, %s deleted %s from its disk, and crashed%s.";
     Optional<Disk> late =
         since.stream()
             .filter(write -> write.id() > deletion.id() && lost.containsKey(write.id()))
@@ -276,7 +276,7 @@ public final class CrashExplainer {
     String more = late.map(w -> ", losing its later write of " + w.name()).orElse("");
     return with(
         finding.because(Cause.DELETED_EARLY.id()),
-        text.formatted(who, deletion.name(), more),
+        text.formatted(when(finding, deletion.id()), who, deletion.name(), more),
         List.of(
             new Step(deletion.id(), who + " deleted " + deletion.name()),
             new Step(crashBefore(back), who + " crashed" + more)),

@@ -50,7 +50,7 @@ class CrashExplainerTest {
 
     assertThat(found.text())
         .endsWith(
-            "p1 later deleted vote/0 from its disk, and crashed, losing its later write of"
+            "In between, p1 deleted vote/0 from its disk, and crashed, losing its later write of"
                 + " vote/0.");
     assertThat(found.cause()).isEqualTo(Cause.DELETED_EARLY.id());
   }
@@ -172,7 +172,8 @@ class CrashExplainerTest {
     Finding found = forgotten(run);
 
     assertThat(found.text())
-        .endsWith("In between, p1 crashed. It had replied without a new write to its disk.");
+        .endsWith(
+            "In between, p1 crashed. It had written nothing new to its disk before it replied.");
     assertThat(found.cause()).isEqualTo(Cause.UNWRITTEN.id());
   }
 
