@@ -121,7 +121,9 @@ public final class StoreText {
 
   /** An application's call of a client: {@code append(k, "a")}. */
   public static String call(Call call) {
-    String key = call.key() == null ? "" : call.key();
+    // A call stores its first text as a key, but alone that may be a value: write("a").
+    boolean hasKey = call.arguments().size() > 1 || call.op().equals("get");
+    String key = hasKey && call.key() != null ? call.key() : "";
     return Stream.concat(
             Stream.of(key).filter(text -> !text.isEmpty()).map(StoreText::brief),
             call.arguments().stream().skip(key.isEmpty() ? 0 : 1).map(Brief::of))

@@ -304,11 +304,11 @@ final class LostState {
         .flatMap(loss -> Optional.ofNullable(loss.line()))
         .map(run::at)
         .filter(found -> !Objects.equals(found.where(), finding.where()))
-        .map(this::changedAt);
+        .map(found -> changedAt(found, ((Result) run.shows).op()));
   }
 
-  private Finding changedAt(Finding found) {
-    String changed = " Its answer changed at %s.".formatted(found.where());
+  private Finding changedAt(Finding found, String method) {
+    String changed = " The result of %s() changed at %s.".formatted(method, found.where());
     return found
         .saying(finding.text().replaceFirst("(?<!\\.)$", ".") + changed, finding.steps())
         .withAside(changed);

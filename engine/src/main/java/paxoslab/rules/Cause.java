@@ -99,8 +99,8 @@ public enum Cause {
 
   // Why min() does not rise; rule min-progress.
   DONE_UNCALLED(
-      "Which code of {p} applies decisions and calls done, and does it also run while {p} receives"
-          + " no client requests?"),
+      "Where should {p} call done, and would that code also run while {p} receives no client"
+          + " requests?"),
   DONE_UNSENT("When does {p} send its done number, and to which peers?"),
   DONE_BLOCKED(
       "Which peer does {p} send to first, and does it still send to the others while that peer"

@@ -201,8 +201,8 @@ public final class Rules {
   public static final RuleEntry FORGOTTEN_STAYS =
       rule(HARD, FORGETTING, "forgotten-stays", "A forgotten instance stays forgotten")
           .says(
-              "An instance is FORGOTTEN exactly when it is below min(); it is not started or voted"
-                  + " on again.")
+              "An instance is FORGOTTEN exactly when it is below min(); a peer never again starts"
+                  + " it, promises in it or accepts in it.")
           .asks(
               "Is instance {i} below min() at {p}, and does {p} check that before it uses the"
                   + " instance?");

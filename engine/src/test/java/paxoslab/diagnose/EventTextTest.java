@@ -140,6 +140,9 @@ class EventTextTest {
     Value others = new Value.Sequence(List.of(new Value.Text("a"), new Value.Scalar(5)));
     assertThat(alone(new TraceEvent.Call(0, 0, 1, "swap", 0, others, "k", -1)))
         .isEqualTo("the application calls swap(k, \"a\", 5) at p1");
+    assertThat(alone(new TraceEvent.Call(0, 0, 1, "write", 0, null, "a0", -1)))
+        .contains("write(\"a0\")");
+    assertThat(alone(new TraceEvent.Call(0, 0, 1, "get", 0, null, "k", -1))).contains("get(k)");
   }
 
   @Test

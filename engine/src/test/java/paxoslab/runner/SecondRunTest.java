@@ -122,7 +122,7 @@ class SecondRunTest {
         .isEqualTo(once.trace().findings());
     assertThat(shown.failure().orElseThrow().text())
         .startsWith(once.failure().orElseThrow().text())
-        .contains(" Its answer changed at PaxosPeer.java:");
+        .contains("() changed at PaxosPeer.java:");
     assertThat(shown.failure().orElseThrow().where())
         .isEqualTo("PaxosPeer.java:" + lineOf("chosen = v;", 0));
     assertThat(TraceHash.of(shown.trace())).isEqualTo(TraceHash.of(once.trace()));

@@ -100,8 +100,8 @@ public final class DonePropagation {
             .flatMap(one -> run.request(one).stream())
             .allMatch(send -> Messages.seq(send.msg()) == seq);
     String text =
-        "every other peer has told %s that it is done up to %d%s, the last one at event %d"
-            .formatted(name, seq, exactly ? "" : " or beyond", last.id());
+        "by event %d, %s had received a done number of %s%d from every other peer"
+            .formatted(last.id(), name, exactly ? "" : "at least ", seq);
     return Diagnosis.of(Cause.DONE_UNUSED, text, peer, answeredAt(last), heard.stream());
   }
 

@@ -147,7 +147,7 @@ public final class FailedRounds {
             refusal -> {
               BallotAttempt lost = rounds.get(rounds.size() - 2);
               String text =
-                  "%s rejected %s's ballot %d and reported %d, although it had replied ok to"
+                  "%s rejected %s's ballot %d with n = %d, although it had replied ok to"
                       + " ballot %d";
               int refuser = refusal.send().to();
               return diagnosis(
@@ -168,7 +168,7 @@ public final class FailedRounds {
     BallotAttempt lost = rounds.get(rounds.size() - 2);
     BallotAttempt latest = rounds.get(rounds.size() - 1);
     String text =
-        "%1$s repeatedly chose a ballot that was too low: %2$s rejected ballot %3$d and reported"
+        "%1$s repeatedly chose a ballot that was too low: %2$s rejected ballot %3$d with n ="
             + " %4$d, but %1$s's next ballot was %5$d (handout §4.1)";
     return inEachRound(
             (round, refusal) -> {

@@ -151,7 +151,7 @@ class InstanceLogTest {
 
     expect(
         Cause.REFUSAL_UNCLEAR,
-        "p2 rejected p0's ballot 9 and reported 9, although it had replied ok to ballot 3001");
+        "p2 rejected p0's ballot 9 with n = 9, although it had replied ok to ballot 3001");
     assertThat(diagnosis().orElseThrow().peer()).isEqualTo(2);
     assertThat(diagnosis().orElseThrow().where()).isEqualTo("PaxosPeer.java:80");
   }
@@ -181,7 +181,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.REFUSAL_UNHEEDED,
-        "p0 repeatedly chose a ballot that was too low: p2 rejected ballot 9 and reported 3001, but"
+        "p0 repeatedly chose a ballot that was too low: p2 rejected ballot 9 with n = 3001, but"
             + " p0's next ballot was 12 (handout §4.1)");
 
     refuse(0, 2, 3003, 3001);
@@ -354,7 +354,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.REFUSAL_UNHEEDED,
-        "p0 repeatedly chose a ballot that was too low: p2 rejected ballot 9 and reported 3001, but"
+        "p0 repeatedly chose a ballot that was too low: p2 rejected ballot 9 with n = 3001, but"
             + " p0's next ballot was 12 (handout §4.1)");
   }
 
