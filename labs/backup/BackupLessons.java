@@ -47,7 +47,7 @@ class BackupLessons {
     settle(bank);
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.await();
-    bank.kill(bank.node(view(bank).backup()));
+    bank.kill(backupOf(bank));
     bank.client(1).ask(c -> c.deposit("ada", 1));
     bank.await();
   }
@@ -95,7 +95,7 @@ class BackupLessons {
     bank.await();
     // For a while the view service hears only the third server, which has no accounts.
     bank.rule(requests(PingArgs.class).from(primaryOf(bank)).lost());
-    bank.rule(requests(PingArgs.class).from(bank.node(view(bank).backup())).lost());
+    bank.rule(requests(PingArgs.class).from(backupOf(bank)).lost());
     bank.run(seconds(4));
     bank.clearRules();
     bank.run(seconds(3));
@@ -150,7 +150,7 @@ class BackupLessons {
   private static void becomesTheBackupUnawares(Service<Teller> bank) {
     settle(bank);
     int old = primaryOf(bank);
-    int next = bank.node(view(bank).backup());
+    int next = backupOf(bank);
     bank.client(0).ask(c -> c.deposit("bob", 1));
     bank.await();
     bank.rule(requests(PingArgs.class).from(old).lost());
@@ -264,7 +264,7 @@ class BackupLessons {
     settle(bank);
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.await();
-    View view = view(bank);
+    View view = viewWithBackup(bank);
     bank.partition("%s | v0 %s c0 c1".formatted(view.primary(), view.backup()));
     bank.run(seconds(3));
     bank.client(1).ask(c -> c.deposit("ada", 1));
@@ -308,21 +308,35 @@ class BackupLessons {
   /** Until there is a primary with a backup that has all accounts. */
   private static void settle(Service<Teller> bank) {
     bank.run(seconds(3));
+    viewWithBackup(bank);
+  }
+
+  /** The latest view, at a time when a second server has been up and connected for 3 s. */
+  private static View viewWithBackup(Service<Teller> bank) {
     View view = view(bank);
     boolean ready =
         bank.latest(
                 PingArgs.class,
                 ping -> ping.server().equals(view.primary()) && ping.ready() == view.number())
             .isPresent();
-    bank.expect(
-        ready || !view.backup().isEmpty(),
-        "%s, the primary of view %d, has not reported that it is ready, so it can't get a backup"
-            .formatted(view.primary(), view.number()),
-        "When does a primary put the number of its view into its pings?");
+    // The view may have begun just now, and without need: then its primary is not to blame.
+    String before =
+        bank.latest(PingReply.class, reply -> reply.view().number() < view.number())
+            .map(PingReply::view)
+            .filter(old -> !old.backup().isEmpty())
+            .map(
+                old ->
+                    ". Before it, view %d had the primary %s and the backup %s"
+                        .formatted(old.number(), old.primary(), old.backup()))
+            .orElse("");
     bank.expect(
         !view.backup().isEmpty(),
-        "%s, the primary of view %d, has no backup, although another server has been up and connected for 3 s"
-            .formatted(view.primary(), view.number()));
+        "%s, the primary of view %d, has no backup, although another server has been up and connected for 3 s. %1$s has %s that it is ready for that view%s."
+            .formatted(view.primary(), view.number(), ready ? "reported" : "not reported", before),
+        ready
+            ? "When does the view service make an idle server the backup?"
+            : "Why did the view service start this view, and when does its primary report that it is ready?");
+    return view;
   }
 
   /** The view in the view service's latest reply to a ping. */
@@ -339,6 +353,10 @@ class BackupLessons {
 
   private static int primaryOf(Service<Teller> bank) {
     return bank.node(view(bank).primary());
+  }
+
+  private static int backupOf(Service<Teller> bank) {
+    return bank.node(viewWithBackup(bank).backup());
   }
 
   private static void depositAll(Service<Teller> bank) {

@@ -14,6 +14,7 @@ import paxoslab.lab.Role;
 import shards.api.Config;
 import shards.api.FetchArgs;
 import shards.api.GiveArgs;
+import shards.api.GiveReply;
 import shards.api.MasterService;
 import shards.api.ShardService;
 import shards.api.ShardedStore;
@@ -53,6 +54,14 @@ public final class ShardsLab implements Lab {
         GiveArgs.class, "g{from} hands shard {shards.number} to g{to}",
         FetchArgs.class, "g{to} fetches shard {shards} from g{from}",
         Config.class, "configuration {number}");
+  }
+
+  @Override
+  public Map<Class<? extends Record>, String> reportWords() {
+    return Map.of(
+        GiveArgs.class, "hand over shard {shards.number}",
+        GiveReply.class, "acknowledged",
+        FetchArgs.class, "fetch shard {shards}");
   }
 
   @Override

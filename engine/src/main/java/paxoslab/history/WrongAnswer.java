@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.trace.VirtualTime;
@@ -98,7 +99,15 @@ final class WrongAnswer {
         // write.
         .filter(write -> shows || !fitsWithoutResult(write))
         .max(Call.BY_COMPLETION)
-        .map(write -> completed(write) + fromIt(write) + witness(write));
+        .map(write -> completed(write) + fromIt(write) + witness(write) + since(write));
+  }
+
+  /** The proof's later writes: without a swap, say, a write to another key explains nothing. */
+  private String since(Call write) {
+    return writes(others)
+        .filter(later -> !shows && write.precedes(later) && later.precedes(misfit))
+        .map(later -> ", and " + completed(later))
+        .collect(Collectors.joining());
   }
 
   private boolean fitsWithoutResult(Call other) {

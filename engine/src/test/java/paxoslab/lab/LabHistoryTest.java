@@ -65,6 +65,24 @@ class LabHistoryTest {
     assertThat(failure.subHistory()).containsExactly(all.get(0), all.get(41));
   }
 
+  @Test
+  void writeToAnotherKeyIsNamedWithTheSwapThatMovedIt() {
+    List<Value> keys = List.of(new Value.Text("a"), new Value.Text("b"));
+    List<Value> write = List.of(new Value.Text("b"), new Value.Text("2"));
+    List<Operation> all =
+        List.of(
+            new Operation(0, "put", "", List.of(keys.get(0), new Value.Text("1")), null, 0, 5),
+            new Operation(1, "put", "", write, null, 0, 5),
+            new Operation(0, "swap", "", keys, null, 10, 15),
+            ofKv("get", "", "a", null, 3));
+    Model model = Labs.find("shards", ProjectRoot.ofProcess()).model();
+
+    assertThat(findings(new History(model, all)))
+        .singleElement()
+        .asString()
+        .contains("put(", "swap(");
+  }
+
   private static Operation ofKv(
       String op, String result, String key, @Nullable String value, int turn) {
     List<Value> arguments =

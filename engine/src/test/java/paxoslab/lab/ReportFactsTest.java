@@ -152,6 +152,16 @@ class ReportFactsTest {
   }
 
   @Test
+  void viewThatDropsALiveServerIsShownWithTheOneBefore() throws IOException {
+    String silent = "} else if (ready && !isAlive(view.backup())) {";
+    String early =
+        "} else if (ready && (view.backup().isEmpty() || env.now().toMillis() > 2_900)) {";
+    SeedRun run = mutated("backup", "ViewServer.java", silent, early, "V03");
+
+    assertThat(run.failure().orElseThrow().text()).contains("view 3", "view 2");
+  }
+
+  @Test
   void resultThatWasWrongBeforeAnyRetryIsNoRepeat() throws IOException {
     SeedRun run = mutated("counter", "CounterServer.java", "int sum;", "int sum = 1;", "Z06");
 

@@ -35,6 +35,8 @@ public final class LastAttempts {
     ANSWERED("answered in time"),
     REJECTED("rejected"),
     LATE("answered after the timeout"),
+    REJECTED_LATE("rejected after the timeout"),
+    REJECTION_LOST("rejected with a reply that didn't arrive"),
     REPLY_LOST("answered with a reply that didn't arrive"),
     UNANSWERED("delivered but not answered"),
     UNDELIVERED("not delivered");
@@ -51,8 +53,8 @@ public final class LastAttempts {
   /** By call; of a request and its duplicates, the first outcome in the enum counts. */
   private final Map<Integer, Outcome> outcomes = new LinkedHashMap<>();
 
-  /** The calls of the replies that aren't rejections, by the reply's id. */
-  private final Map<Integer, Integer> accepting = new HashMap<>();
+  /** The replies to the client, by their ids. */
+  private final Map<Integer, Reply> replies = new HashMap<>();
 
   /** The calls that have ended, in order: one still in flight has no outcome yet. */
   private final List<Integer> ended = new ArrayList<>();
@@ -84,21 +86,27 @@ public final class LastAttempts {
     } else if (event instanceof Deliver request) {
       reach(request.rpc(), Outcome.UNANSWERED);
     } else if (event instanceof Reply reply && requests.containsKey(reply.rpc())) {
-      boolean rejects = StoreText.isRefusal(reply.msg());
-      if (!rejects) {
-        accepting.put(reply.id(), reply.rpc());
-      }
-      Outcome unheard = ended.contains(reply.rpc()) ? Outcome.LATE : Outcome.REPLY_LOST;
-      reach(reply.rpc(), rejects ? Outcome.REJECTED : unheard);
+      replies.put(reply.id(), reply);
+      Outcome lost = rejects(reply) ? Outcome.REJECTION_LOST : Outcome.REPLY_LOST;
+      reach(reply.rpc(), ended.contains(reply.rpc()) ? late(reply) : lost);
     } else if (event instanceof Drop drop && drop.why() == Why.LATE) {
-      Optional.ofNullable(accepting.get(drop.send())).ifPresent(rpc -> reach(rpc, Outcome.LATE));
+      Optional.ofNullable(replies.get(drop.send())).ifPresent(it -> reach(it.rpc(), late(it)));
     } else if (event instanceof DeliverReply reply && requests.containsKey(reply.rpc())) {
-      boolean accepts = accepting.containsKey(reply.send());
-      outcomes.put(reply.rpc(), accepts ? Outcome.ANSWERED : Outcome.REJECTED);
+      Reply sent = replies.get(reply.send());
+      boolean rejects = sent != null && rejects(sent);
+      outcomes.put(reply.rpc(), rejects ? Outcome.REJECTED : Outcome.ANSWERED);
       ended.add(reply.rpc());
     } else if (event instanceof Timeout timeout && requests.containsKey(timeout.rpc())) {
       ended.add(timeout.rpc());
     }
+  }
+
+  private static boolean rejects(Reply reply) {
+    return StoreText.isRefusal(reply.msg());
+  }
+
+  private static Outcome late(Reply reply) {
+    return rejects(reply) ? Outcome.REJECTED_LATE : Outcome.LATE;
   }
 
   private void reach(int rpc, Outcome outcome) {

@@ -76,6 +76,22 @@ class LabDiagnosisTest {
   }
 
   @Test
+  void lastAttemptsTellRejectionsThatTheClientNeverGot() {
+    calls(CLIENT, "get", 0);
+    int late = next();
+    asks(0, false);
+    events.add(new TraceEvent.Timeout(next(), next(), late, CLIENT, late));
+    events.add(new TraceEvent.Drop(next(), next(), late + 1, TraceEvent.Why.LATE));
+    int lost = next();
+    asks(0, false);
+    events.add(new TraceEvent.Drop(next(), next(), lost + 1, TraceEvent.Why.LOSS));
+    events.add(new TraceEvent.Timeout(next(), next(), lost, CLIENT, lost));
+
+    assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow())
+        .contains("after the timeout", "didn't arrive");
+  }
+
+  @Test
   void serverThatRefusesIsNamedWithItsLine() {
     calls(CLIENT, "get", 0);
     asks(0, false);
