@@ -24,7 +24,7 @@ final class WonElections {
     private @Nullable Moment won;
     private @Nullable Moment toItself;
     private boolean leads;
-    private boolean rejectedItself;
+    private @Nullable Moment rejectedItself;
 
     /** It has gone on leading after its first heartbeat to itself. */
     private boolean wentOn;
@@ -64,8 +64,8 @@ final class WonElections {
     WonElections all = new WonElections();
     return Law.of(
             "leads-on",
-            "A candidate with the votes of a majority sends heartbeats immediately, and continues until it sees a higher term.")
-        .from("Raft, figure 2, Leaders rule 1")
+            "A candidate votes for itself. With the votes of a majority, it sends heartbeats immediately, and continues until it sees a higher term.")
+        .from("Raft, figure 2, Candidates, and Leaders rule 1")
         .asks(
             "What does {p} do when a vote arrives, what starts its heartbeats, and what makes it stop leading?")
         .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term()))
@@ -89,7 +89,7 @@ final class WonElections {
                 its.votes.add(now.node());
                 its.won = its.won == null && its.votes.size() >= now.majority() ? now : its.won;
               } else if (its != null && vote.term() == its.term && now.other().equals(now.node())) {
-                its.rejectedItself = true;
+                its.rejectedItself = now;
               }
             })
         .sends(
@@ -125,21 +125,30 @@ final class WonElections {
 
   private static void silent(Moment now, Election its) {
     Moment won = its.won;
-    if (won != null && !its.leads && now.time().minus(won.time()).compareTo(TO_BEGIN) > 0) {
-      won.cause(
-              "{p} needs no more votes from other servers, but sends no heartbeat in term %d",
-              its.term)
-          .label("has enough votes")
-          .at(".ok()")
-          .breaks(
-              "%s sent no heartbeat in term %d, although it had received enough votes: with its own vote, it had a majority for %d ms.%s"
-                  .formatted(
-                      won.node(),
-                      its.term,
-                      now.millisSince(won),
-                      its.rejectedItself ? " It had rejected its own vote request." : ""),
-              won.sent().step("{p} starts an election in term %d", its.term));
+    if (won == null || its.leads || now.time().minus(won.time()).compareTo(TO_BEGIN) <= 0) {
+      return;
     }
+    Moment began = won.sent().step("{p} starts an election in term %d", its.term);
+    if (its.rejectedItself != null && its.votes.size() == won.majority()) {
+      won.step("{p} lacks only its own vote, and sends no heartbeat in term %d", its.term)
+          .label("lacks its own vote")
+          .asks("What makes {p} reject a vote request, and can that hold for its own?")
+          .breaks(
+              "%s rejected its own vote request in term %d: with that vote it would have had a majority, but it sent no heartbeat."
+                  .formatted(won.node(), its.term),
+              began,
+              its.rejectedItself.step("{p} gets its own rejection").label("rejected by itself"));
+      return;
+    }
+    won.cause(
+            "{p} needs no more votes from other servers, but sends no heartbeat in term %d",
+            its.term)
+        .label("has enough votes")
+        .at(".ok()")
+        .breaks(
+            "%s sent no heartbeat in term %d, although it had received enough votes: with its own vote, it had a majority for %d ms."
+                .formatted(won.node(), its.term, now.millisSince(won)),
+            began);
   }
 
   private void stands(Moment now, VoteArgs vote) {

@@ -56,7 +56,8 @@ class CauseFirstTest {
     String free = "    boolean free = votedFor.isEmpty() || votedFor.equals(args.candidateId());";
 
     assertThat(ofRaft(free, "    boolean free = false;", "T25"))
-        .contains("rejected its own vote request");
+        .contains("rejected its own vote request")
+        .doesNotContain("enough votes");
   }
 
   @Nightly
