@@ -234,6 +234,8 @@ public final class Verdict {
         .filter(event -> event instanceof Result && event.peer() != wrong.peer())
         .reduce((earlier, later) -> later)
         .map(Result.class::cast)
+        // "After" suggests that a read should have seen that operation.
+        .filter(before -> !wrong.op().equals("get") || key(before, index).equals(key(wrong, index)))
         .flatMap(before -> did(before, finding, index))
         .map(
             did ->
@@ -243,6 +245,15 @@ public final class Verdict {
                         wrong.op().equals("get") ? "read" : "got",
                         words(answer),
                         did));
+  }
+
+  private static Optional<String> key(Result result, TraceIndex index) {
+    return index
+        .before(result.id(), TraceEvent.Call.class)
+        .filter(
+            call -> call.peer() == result.peer() && call.seq() == result.seq() && call.isStores())
+        .reduce((earlier, later) -> later)
+        .map(TraceEvent.Call::key);
   }
 
   /** The other client's operation, such as {@code c1 had got 6}. */

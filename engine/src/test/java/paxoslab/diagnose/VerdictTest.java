@@ -46,6 +46,24 @@ class VerdictTest {
     assertThat(verdict(fault + ": that must reset its timer.")).isEqualTo(fault);
   }
 
+  @ParameterizedTest
+  @CsvSource({"a, true", "b, false"})
+  void aReadIsContrastedOnlyWithAWriteOfItsKey(String written, boolean contrasted) {
+    int none = TraceEvent.NONE;
+    List<TraceEvent> events =
+        List.of(
+            new TraceEvent.Call(0, 0, 1, "put", 0, TraceBuilder.text("new"), written, none),
+            TraceEvent.Result.ofStore(1, 0, 1, "put", 0, null, none),
+            new TraceEvent.Call(2, 0, 0, "get", 0, null, "a", none),
+            TraceEvent.Result.ofStore(3, 0, 0, "get", 0, TraceBuilder.text(""), none));
+    Finding wrong =
+        new Finding("linearizable", Severity.HARD, 3, 0, "Wrong.", List.of(0, 1, 2, 3), null);
+
+    String verdict = Verdict.of(wrong, new Trace(TRACE.header(), List.of(), events, List.of()));
+
+    assertThat(verdict.contains("new")).as(verdict).isEqualTo(contrasted);
+  }
+
   @Test
   void aValueIsNotTakenApart() {
     assertThat(verdict("s1 lost \"a: b, and c\"; s2 still has it."))
