@@ -26,7 +26,7 @@ import paxoslab.wire.Messages;
  * other. A request belongs to the start from which its causes descend.
  *
  * <p>A trace shows causes, not tasks: one proposer that each start wakes can leave the same chains.
- * So the sentence gives the observation, and the number of proposers only as its likely reading.
+ * So the sentence gives the observation, and several proposers only as its likely reading.
  */
 public final class RivalProposers {
   /** The requests for votes that descend from one start. */
@@ -130,8 +130,8 @@ public final class RivalProposers {
             .distinct()
             .toList();
     String text =
-        ("%s seems to run %d proposers for instance %d: the requests that follow from %2$d calls"
-                + " of start%s overlap in time")
+        ("%s seems to run several proposers for instance %3$d: the requests that follow from %2$d"
+                + " calls of start%4$s overlap in time")
             .formatted(
                 name,
                 together.size(),

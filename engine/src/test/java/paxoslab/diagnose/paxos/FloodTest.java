@@ -68,8 +68,8 @@ class FloodTest {
     Diagnosis why = Flood.in(events, 0, send -> true, peer -> "s" + peer).orElseThrow();
     assertThat(why.text())
         .isEqualTo(
-            "s0 seems to run 3 proposers for instance 4: the requests that follow from 3 calls of"
-                + " start at KvServer.java:77 overlap in time");
+            "s0 seems to run several proposers for instance 4: the requests that follow from 3"
+                + " calls of start at KvServer.java:77 overlap in time");
     assertThat(why.cause()).isEqualTo(Cause.RIVAL_PROPOSERS);
     assertThat(why.where()).isEqualTo("KvServer.java:77");
   }
@@ -89,7 +89,7 @@ class FloodTest {
     }
 
     assertThat(Flood.in(events, 0, send -> true, peer -> "s" + peer).orElseThrow().text())
-        .startsWith("s0 seems to run 2 proposers for instance 4");
+        .contains("follow from 2 calls of start");
   }
 
   private TraceEvent disk(TraceEvent.DiskOp op, int cause) {
