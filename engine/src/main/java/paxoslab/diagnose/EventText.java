@@ -110,7 +110,7 @@ public final class EventText {
           ? "%s's %s %s".formatted(who, r.op(), answer(r))
           : "%s returns %s = %s".formatted(who, asked(r), answer(r));
     } else if (event instanceof TraceEvent.Timer) {
-      return inReport ? "a sleep or timeout ends at " + who : who + "'s timer ends";
+      return inReport ? "a timer fires on " + who : who + "'s timer ends";
     } else if (event instanceof TraceEvent.Partition cut) {
       return (inReport ? "the network is partitioned: " : "the network is cut: ")
           + index.groups(cut.groups());

@@ -62,7 +62,7 @@ record FailureBlock(RunAgain again, Hints hints) {
     }
     return result.shortest() != null
         ? Explanation.length(mistake.told(), events, seeds)
-        : "%s (not shortened%s)"
+        : "%s (the original run%s)"
             .formatted(PricedMistake.counted(events, "event"), seeds.isEmpty() ? "" : "; " + seeds);
   }
 }

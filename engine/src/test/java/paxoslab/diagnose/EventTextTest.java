@@ -193,7 +193,7 @@ class EventTextTest {
         .isEqualTo("the application calls done(4) at p1");
     assertThat(alone(TraceEvent.Result.number(0, 0, 1, "min", 5, -1)))
         .isEqualTo("p1 returns min() = 5");
-    assertThat(alone(new TraceEvent.Timer(0, 0, 1, -1))).isEqualTo("a sleep or timeout ends at p1");
+    assertThat(alone(new TraceEvent.Timer(0, 0, 1, -1))).isEqualTo("a timer fires on p1");
     assertThat(alone(new TraceEvent.Partition(0, 0, "0 | 1 2")))
         .isEqualTo("the network is partitioned: p0 | p1 p2");
     assertThat(alone(new TraceEvent.Partition(0, 0, " | 0 1 | 2")))

@@ -55,7 +55,7 @@ class SecondRunTest {
 
     assertThat(failure.rule()).isEqualTo("deterministic");
     assertThat(failure.text())
-        .containsPattern("ends at p0, at [\\d.]+ ms\", now \"a sleep or timeout ends at p0");
+        .containsPattern("fires on p0, at [\\d.]+ ms\", now \"a timer fires on p0");
     assertThat(failure.where()).isEqualTo("PaxosPeer.java:" + lineOf(PROPOSE, 0));
   }
 
