@@ -329,13 +329,16 @@ class BackupLessons {
                     ". Before it, view %d had the primary %s and the backup %s"
                         .formatted(old.number(), old.primary(), old.backup()))
             .orElse("");
+    String alone =
+        "%s, the primary of view %d, has no backup, although another server has been up and connected for 3 s"
+            .formatted(view.primary(), view.number());
     bank.expect(
-        !view.backup().isEmpty(),
-        "%s, the primary of view %d, has no backup, although another server has been up and connected for 3 s. %1$s has %s that it is ready for that view%s."
-            .formatted(view.primary(), view.number(), ready ? "reported" : "not reported", before),
-        ready
-            ? "When does the view service make an idle server the backup?"
-            : "Why did the view service start this view, and when does its primary report that it is ready?");
+        ready || !view.backup().isEmpty(),
+        "%s. %s has not reported that it is ready for that view%s."
+            .formatted(alone, view.primary(), before),
+        "Why did the view service start this view, and when does its primary report that it is ready?");
+    // Without a question of the test's own, the law view-ends may explain it.
+    bank.expect(!view.backup().isEmpty(), alone + before);
     return view;
   }
 
