@@ -312,6 +312,7 @@ final class StoppedRun {
         ? ""
         : lines.stream()
             .map(line -> "%d at %s".formatted(line.getValue(), line.getKey()))
-            .collect(Collectors.joining(" and ", "; waiting tasks of " + name(who) + ": ", ""));
+            .collect(
+                Collectors.joining(" and ", "; " + name(who) + "'s waiting tasks include ", ""));
   }
 }
