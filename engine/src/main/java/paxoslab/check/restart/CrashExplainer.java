@@ -300,7 +300,7 @@ public final class CrashExplainer {
         .findFirst();
   }
 
-  /** What was written is still there: it says too little, or isn't read. */
+  /** The record is still there: it says too little, or isn't read. */
   private Finding kept(
       Finding finding, String who, TraceEvent said, List<Disk> since, int crash, Restart back) {
     Disk last =
@@ -325,9 +325,16 @@ public final class CrashExplainer {
                 spoke,
                 alone ? "its disk" : last.name(),
                 Brief.parts(last.value()));
+    // The restart reads the record's last version, which may lack what the first one held.
+    Optional<Disk> newer =
+        writes(said.peer(), said.id(), back).stream()
+            .filter(write -> write.op() == DiskOp.WRITE && !lost.containsKey(write.id()))
+            .filter(write -> Objects.equals(write.name(), last.name()))
+            .reduce((earlier, later) -> later);
+    String overwritten = " Its last write of that record before the crash was at event %d (%s).";
     return with(
         finding.because(Cause.WRITTEN_WRONG.id()),
-        text,
+        text + newer.map(w -> overwritten.formatted(w.id(), Brief.parts(w.value()))).orElse(""),
         List.of(
             new Step(
                 last.id(),
@@ -336,6 +343,7 @@ public final class CrashExplainer {
             new Step(crash, who + " crashed")),
         last.at(),
         last.id(),
+        newer.map(Disk::id).orElse(TraceEvent.NONE),
         said.id(),
         crash,
         back.id());

@@ -131,6 +131,19 @@ class CrashExplainerTest {
   }
 
   @Test
+  void versionOfARecordThatTheRestartFindsIsEvidence() {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
+    int accept = run.sendAccept(0, 1, 3, "a");
+    int handled = run.deliver(accept).last();
+    run.disk(1, DiskOp.WRITE, "state", handled).accepted(accept);
+    int other = run.tick(1).last();
+    int overwrite = run.disk(1, DiskOp.WRITE, "state", other).last();
+    run.kill(1).restart(1).prepare(2, 1, 5);
+
+    assertThat(forgotten(run).evidence()).contains(overwrite);
+  }
+
+  @Test
   void laterWriteOfAnotherTaskIsNotWhatTheReplyShouldHaveAwaited() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     int other = run.accept(0, 1, 3, "a").tick(1).last();
