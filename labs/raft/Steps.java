@@ -36,7 +36,7 @@ public final class Steps {
         raft.latest(VoteArgs.class, vote -> vote.term() > term).map(VoteArgs::term).orElse(0);
     raft.expect(
         raft.requests() > 0,
-        "no server has started an election; which task of RaftServer watches the election timeout?");
+        "no server has requested a vote; which task of RaftServer does that after the election timeout?");
     String votes =
         raft.latest(VoteReply.class, reply -> reply.ok() && reply.term() > term)
             .map(reply -> "the last vote was granted in term " + reply.term())
@@ -48,7 +48,7 @@ public final class Steps {
                 term == 0 && newest(raft).isEmpty() ? "" : " in a term above " + term,
                 stood > term
                     ? "the last vote request was for term %d, and %s".formatted(stood, votes)
-                    : "no server has started an election in a term above " + term));
+                    : "no server has requested a vote in a term above " + term));
     return leader(raft);
   }
 

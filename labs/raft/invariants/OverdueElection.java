@@ -74,7 +74,7 @@ final class OverdueElection {
             "A server that doesn't hear from a leader starts an election. Its timer is reset only when it hears from the current leader, grants a vote or starts an election.")
         .from("Raft, figure 2, Followers rule 2 and Candidates rule 4")
         .asks(
-            "Which messages reset {p}'s election timer, and does the timer run in both the follower and the candidate state?")
+            "Which messages reset {p}'s election timer, and what does {p} send when it expires, as a follower and as a candidate?")
         .sends(VoteArgs.class, (now, own) -> all.stands(now, own.term()))
         .sends(
             EntriesArgs.class,
@@ -180,7 +180,7 @@ final class OverdueElection {
                   .label("rejects"));
       Moment late =
           now.step(
-                  "For %d ms, {p} has neither heard from a current leader nor started an election",
+                  "For %d ms, {p} has neither heard from a current leader nor requested a vote",
                   now.millisSince(timer.reset))
               .label("still waits after %d ms", now.millisSince(timer.reset));
       timer.breach = () -> late.breaks(text, proof);
@@ -196,7 +196,7 @@ final class OverdueElection {
   }
 
   private static String overdue(String server, long millis, String context) {
-    return "%s started no election for %d ms, although it heard from no current leader in that time. %s"
+    return "%s requested no vote for %d ms, although it heard from no current leader in that time. %s"
         .formatted(server, millis, context)
         .strip();
   }
@@ -220,8 +220,10 @@ final class OverdueElection {
       // Only refusals that follow each other within a timeout can keep a timer from running out.
       boolean often = timer.refused * 600L > end.millisSince(due);
       String led = timer.led > 0 ? "It had led term %d.".formatted(timer.led) : "";
-      due.breaksByItself(
-          overdue(server, end.millisSince(due), often ? DENIED : lost(timer).orElse(led)));
+      due.step("After this, {p} requests no vote for %d ms", end.millisSince(due))
+          .label("then requests no vote")
+          .breaksByItself(
+              overdue(server, end.millisSince(due), often ? DENIED : lost(timer).orElse(led)));
     }
   }
 }
