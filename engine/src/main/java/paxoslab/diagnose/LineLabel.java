@@ -4,6 +4,7 @@ import java.util.stream.Stream;
 import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
 
 /** The words before a violation's line, which say how certain it is. */
 public enum LineLabel {
@@ -31,8 +32,11 @@ public enum LineLabel {
     boolean ofTask =
         finding.law() == null
             && HostRules.ALL.stream().anyMatch(rule -> rule.id().equals(finding.rule()));
+    // A deadline passes at no line, and an arrival is not where its handler later returns.
     boolean ofEvent =
-        finding.evidence().contains(finding.at())
+        finding.facts().waited() == 0
+            && !(run.event(finding.at()).orElse(null) instanceof TraceEvent.Deliver)
+            && finding.evidence().contains(finding.at())
             && run.eventOfLine(finding) == finding.at()
             && Stream.concat(run.event(finding.at()).stream(), run.answer(finding.at()).stream())
                 .flatMap(event -> Stream.ofNullable(event.at()))

@@ -12,6 +12,7 @@ import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
 
 /** A report's rows and labels claim no more than the trace shows. */
 class ReportRowsTest {
@@ -58,6 +59,22 @@ class ReportRowsTest {
       assertThat(told.story()).singleElement().matches(row -> row.outcome().contains("ended"));
       assertThat(told.withWholeStory().story()).extracting(Step::id).containsExactly(reply);
     }
+  }
+
+  @Test
+  void neitherADeadlineNorAnArrivalIsDetectedAtAReplysLine() {
+    int prepare = run.sendPrepare(0, 1, 3);
+    int arrival = run.deliver(prepare).last();
+    int reply = run.promise(prepare, -1, null).last();
+    RunIndex index = new RunIndex(run.trace().events());
+    String line = index.event(reply).orElseThrow().at();
+    Finding broken = Finding.of(Rules.LESSON, "Broken.").shownBy(List.of(arrival, reply), line);
+    Finding atReply = broken.at(reply, 1);
+
+    assertThat(LineLabel.of(atReply, index)).isEqualTo(LineLabel.DETECTED);
+    assertThat(LineLabel.of(broken.at(arrival, 1), index)).isEqualTo(LineLabel.RELATED);
+    assertThat(LineLabel.of(atReply.with(atReply.facts().withWaited(1)), index))
+        .isEqualTo(LineLabel.RELATED);
   }
 
   @Test
