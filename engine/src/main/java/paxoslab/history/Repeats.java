@@ -43,7 +43,7 @@ final class Repeats {
   /** The operation whose further effects, alone or with those of others, explain the result. */
   Optional<Finding> find() {
     Map<ClientOperation, Integer> again = new LinkedHashMap<>(checks.mayRepeat(misfit));
-    String returned = "returned " + Brief.of(misfit.result().value());
+    String returned = "returned " + OperationText.value(misfit.result().value());
     for (Map.Entry<ClientOperation, Integer> one : again.entrySet()) {
       if (fits(Map.ofEntries(one))) {
         return Optional.of(of(one.getKey(), returned));

@@ -162,6 +162,13 @@ class ReportFactsTest {
   }
 
   @Test
+  void viewWithOneServerInBothRolesIsReportedWhenItBegins() throws IOException {
+    SeedRun run = FaultyRun.of("backup", "view-service-makes-the-primary-its-own-backup", "V12", 1);
+
+    assertThat(run.failure().orElseThrow().rule()).isEqualTo("one-role");
+  }
+
+  @Test
   void resultThatWasWrongBeforeAnyRetryIsNoRepeat() throws IOException {
     SeedRun run = mutated("counter", "CounterServer.java", "int sum;", "int sum = 1;", "Z06");
 
