@@ -81,6 +81,10 @@ record Route(Arrow arrow, List<Point> points) {
     int heals = cut(arrow, run).filter(any -> arrow.isLost()).map(Cut::end).orElse(run.size());
     double last = heals == run.size() ? end : view.x(heals) - SHORTEST * view.scale();
     end = Math.min(end, Math.max(last, start.x() + 0.3 * column));
+    if (arrow.isLost() && arrow.end() >= 0 && run.column(arrow.end()) > run.column(arrow.start())) {
+      // A partition that began while it was in flight has stopped it.
+      end = Math.max(end, view.x(arrow.end()));
+    }
     return new Route(arrow, List.of(start, new Point(end, start.y() + way * share)));
   }
 

@@ -233,6 +233,10 @@ public final class Selection {
     events.forEach(index -> kept.set(timeline.firstOfStep(index), index + 1));
     Arrows sent = timeline.arrows();
     kept.or(sent.events(a -> events.contains(a.start()) || (a.isHeard() && kept.get(a.end()))));
+    // Without its crash, a server's ribbon would look unbroken.
+    BitSet crashes = timeline.where(e -> !timeline.isPaxos() && Origins.isCrash(e));
+    int first = kept.nextSetBit(0);
+    crashes.get(0, kept.length()).stream().filter(i -> i > first).forEach(kept::set);
     return complete(kept);
   }
 

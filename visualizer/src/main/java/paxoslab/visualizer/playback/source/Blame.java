@@ -50,7 +50,7 @@ public record Blame(
     Blame single =
         new Blame(
             cause,
-            LineLabel.of(finding, run.run()) == LineLabel.RELATED,
+            !cause && LineLabel.of(finding, run.run()) != LineLabel.DETECTED,
             changed,
             place + (changed ? " (edited since this run)" : ""),
             ran,
