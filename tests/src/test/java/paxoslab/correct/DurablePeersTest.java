@@ -96,8 +96,7 @@ class DurablePeersTest {
       Finding failure = run.failure().orElseThrow();
       assertThat(failure.rule()).isEqualTo("promise-honest");
       assertThat(failure.text())
-          .endsWith(
-              "In between, p1 crashed. It had written nothing new to its disk before it replied.");
+          .contains("In between, p1 crashed. It had not written to its disk between");
       assertThat(failure.where()).startsWith("PaxosPeer.java:");
     }
   }

@@ -152,9 +152,12 @@ public final class CrashExplainer {
       }
     }
     if (own.stream().noneMatch(write -> write.id() < said.id())) {
-      String text =
-          " %s, %s crashed. It had written nothing new to its disk before it %s."
-              .formatted(when(finding, crash), who, spoke(said));
+      String deed =
+          said instanceof Reply
+              ? "not written to its disk between receiving the request and replying at event "
+                  + said.id()
+              : spoke(said) + " without a new write to its disk";
+      String text = " %s, %s crashed. It had %s.".formatted(when(finding, crash), who, deed);
       Finding unwritten = finding.because(Cause.UNWRITTEN.id());
       List<Step> steps =
           List.of(

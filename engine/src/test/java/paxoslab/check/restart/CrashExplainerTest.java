@@ -185,8 +185,7 @@ class CrashExplainerTest {
     Finding found = forgotten(run);
 
     assertThat(found.text())
-        .endsWith(
-            "In between, p1 crashed. It had written nothing new to its disk before it replied.");
+        .contains("In between, p1 crashed. It had not written to its disk between");
     assertThat(found.cause()).isEqualTo(Cause.UNWRITTEN.id());
   }
 
