@@ -243,7 +243,7 @@ public final class Debugger {
       notices.add(
           new Notice(
               Notice.Kind.NO_CODE,
-              own.isEmpty()
+              own.isEmpty() || end < 0
                   ? "The test acts as %s, so none of your code runs there.".formatted(name)
                   : "From event %d on, the test acts as %s, so your code no longer runs there."
                       .formatted(end, name)));

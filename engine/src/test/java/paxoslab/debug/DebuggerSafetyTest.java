@@ -6,6 +6,7 @@ import static paxoslab.debug.DebuggedRun.named;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.diagnose.Hints;
+import paxoslab.junit.Nightly;
 import paxoslab.trace.TraceEvent;
 
 /** Looking changes nothing, and whatever can't be shown gets a notice. */
@@ -46,6 +47,14 @@ class DebuggerSafetyTest {
 
   private static Notice.Kind noticeOf(Variable variable) {
     return variable.notice().orElseThrow().kind();
+  }
+
+  @Nightly
+  @Test
+  void serverThatIsScriptedFromTheStartIsNotDatedToAnEvent() throws DebugException {
+    Recording scripted = DebuggedRun.of("multipaxos", "H19").debugger().record(2);
+
+    assertThat(scripted.notices()).singleElement().matches(one -> !one.text().contains("event"));
   }
 
   @Test
