@@ -303,7 +303,7 @@ final class ElectionLaws {
                                 .label("rejects its leader")
                                 .decidedAt()
                                 .breaksByItself(
-                                    "{p} rejected %s, the leader of its term, although prevLogIndex was 0, which every log matches."
+                                    "{p} rejected AppendEntries from %s, the leader of its term, although prevLogIndex was 0, which every log matches."
                                         .formatted(last.other()))));
   }
 

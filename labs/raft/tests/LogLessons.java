@@ -51,7 +51,7 @@ class LogLessons {
     long took = raft.now().minus(began).toMillis();
     raft.expect(
         took < 1_500,
-        "20 writes took %d ms, %d ms on average; the limit is 1,500 ms. A message takes 1 ms, and heartbeats are due every 100 ms"
+        "20 writes took %d ms, %d ms on average; the limit for all 20 is 1,500 ms. A message takes 1 ms, and heartbeats are due every 100 ms"
             .formatted(took, took / 20));
   }
 

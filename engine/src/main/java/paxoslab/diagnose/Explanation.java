@@ -204,14 +204,18 @@ public final class Explanation {
   }
 
   /**
-   * A line that was searched for may have run in an earlier turn of the task that sent a message.
+   * A line that was searched for may have run in an earlier turn of the task that sent or wrote.
    * For an arrival, it is among those that handled it.
    */
   private boolean leadsTo(int event, String line) {
     return finding.blamed().map(Finding.Step::line).isPresent()
         && index
             .event(event)
-            .filter(sent -> sent instanceof Send || sent instanceof Reply)
+            .filter(
+                sent ->
+                    sent instanceof Send
+                        || sent instanceof Reply
+                        || sent instanceof TraceEvent.Disk)
             .filter(sent -> sent.at() == null || !line.endsWith(sent.at()))
             .isPresent();
   }

@@ -63,7 +63,7 @@ public final class PeerDisks {
             String.format(
                 Locale.ROOT,
                 "%s's disk still holds values of %,d characters, although their instances are"
-                    + " forgotten, such as %s",
+                    + " forgotten, for example under the name \"%s\"",
                 supervisor.name(peer),
                 held,
                 write.name());
