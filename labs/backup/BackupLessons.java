@@ -351,6 +351,11 @@ class BackupLessons {
         !view.primary().isEmpty(),
         "the view service's latest reply to a ping names no primary",
         "When does the view service start a view, and which server does it make the primary?");
+    // The invariant one-role compares a view with its predecessor, so it misses the first one.
+    bank.expect(
+        !view.primary().equals(view.backup()),
+        "%s is both the primary and the backup of view %d"
+            .formatted(view.primary(), view.number()));
     return view;
   }
 

@@ -60,7 +60,10 @@ final class StuckView {
     if (ping.server().equals(view.primary())) {
       ready |= ping.ready() == view.number();
       unready = now.sent();
-    } else if (ready && idle == null && view.backup().isEmpty()) {
+    } else if (ready
+        && idle == null
+        && view.backup().isEmpty()
+        && ping.server().equals(now.other())) {
       idle = now;
     }
   }
