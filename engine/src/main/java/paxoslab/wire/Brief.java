@@ -1,6 +1,7 @@
 package paxoslab.wire;
 
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** Values in a sentence: readable, and short though the value is long. */
 public final class Brief {
   private static final int LONGEST = 24;
+
+  /** Three lines of a report. */
+  private static final int LONGEST_RECORD = 180;
 
   /** So many parts of a record still make a sentence. */
   private static final int FEW = 4;
@@ -60,18 +64,40 @@ public final class Brief {
    */
   public static String parts(@Nullable Value value) {
     return value instanceof Value.Struct struct && struct.fields().size() <= FEW
-        ? struct.fields().stream().map(Brief::part).collect(Collectors.joining(", "))
+        ? parts(struct, Brief::of)
         : of(value);
   }
 
-  private static String part(Value.Field part) {
+  /** The same with the lists and records in it spelled out, for a sentence about what it lacks. */
+  public static String allParts(@Nullable Value value) {
+    return value instanceof Value.Struct struct
+        ? fit(parts(struct, Brief::spelledOut), LONGEST_RECORD)
+        : of(value);
+  }
+
+  private static String spelledOut(Value value) {
+    if (value instanceof Value.Sequence list) {
+      return list.items().stream()
+          .map(Brief::spelledOut)
+          .collect(Collectors.joining(", ", "[", "]"));
+    }
+    return value instanceof Value.Struct struct && Words.of(struct).isEmpty()
+        ? "{" + parts(struct, Brief::spelledOut) + "}"
+        : of(value);
+  }
+
+  private static String parts(Value.Struct struct, Function<Value, String> text) {
+    return struct.fields().stream().map(it -> part(it, text)).collect(Collectors.joining(", "));
+  }
+
+  private static String part(Value.Field part, Function<Value, String> shown) {
     String name =
         part.name().replaceAll("(?<=[a-z])(?=[A-Z])", " ").toLowerCase(java.util.Locale.ROOT);
     boolean empty =
         part.value() instanceof Value.Nil
             || (part.value() instanceof Value.Text text && text.text().isEmpty())
             || (part.value() instanceof Value.Sequence list && list.items().isEmpty());
-    String value = of(part.value()).replaceAll("^\"(\\w+)\"$", "$1");
+    String value = shown.apply(part.value()).replaceAll("^\"(\\w+)\"$", "$1");
     // A label such as "snapshot up to 5" already names its field.
     return !empty
         ? (value.startsWith(name + " ") || value.equals("no " + name) ? value : name + " " + value)

@@ -327,7 +327,7 @@ public final class CrashExplainer {
                 who,
                 spoke,
                 alone ? "its disk" : last.name(),
-                Brief.parts(last.value()));
+                Brief.allParts(last.value()));
     // The restart reads the record's last version, which may lack what the first one held.
     Optional<Disk> newer =
         writes(said.peer(), said.id(), back).stream()
@@ -337,7 +337,7 @@ public final class CrashExplainer {
     String overwritten = " Its last write of that record before the crash was at event %d (%s).";
     return with(
         finding.because(Cause.WRITTEN_WRONG.id()),
-        text + newer.map(w -> overwritten.formatted(w.id(), Brief.parts(w.value()))).orElse(""),
+        text + newer.map(w -> overwritten.formatted(w.id(), Brief.allParts(w.value()))).orElse(""),
         List.of(
             new Step(
                 last.id(),

@@ -1,0 +1,21 @@
+package paxoslab.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class BriefTest {
+  private static Value.Field number(String name, int value) {
+    return new Value.Field(name, new Value.Scalar(value));
+  }
+
+  @Test
+  void allPartsReachTheFieldsOfRecordsInLists() {
+    Value saved = new Value.Struct("Peer$Saved", List.of(number("seq", 0), number("promised", 17)));
+    Value.Field all = new Value.Field("memories", new Value.Sequence(List.of(saved)));
+
+    assertThat(Brief.allParts(new Value.Struct("Peer$State", List.of(number("rounds", 3), all))))
+        .isEqualTo("rounds 3, memories [{seq 0, promised 17}]");
+  }
+}
