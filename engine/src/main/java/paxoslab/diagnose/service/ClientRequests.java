@@ -12,6 +12,7 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Drop;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
@@ -157,8 +158,15 @@ final class ClientRequests {
     String text = "%snone of %s %d requests arrived".formatted(only, whose, asked.size());
     return arrivedSince(operation.call)
         ? Optional.empty()
-        : operation.diagnosis(
-            Cause.REQUESTS_LOST, text, operation.client, asked.get(asked.size() - 1));
+        : dropped(text, asked.get(asked.size() - 1));
+  }
+
+  /** Requests that didn't arrive: the drop of the first one tells why. */
+  private Optional<Diagnosis> dropped(String text, Send first) {
+    Stream<TraceEvent> proof =
+        Stream.concat(Stream.of(operation.call, first), operation.run.about(first, Drop.class));
+    return Optional.of(Diagnosis.of(Cause.REQUESTS_LOST, text, operation.client, first.at(), proof))
+        .filter(any -> operation.isOld(first));
   }
 
   private Optional<Diagnosis> lost() {
@@ -168,11 +176,9 @@ final class ClientRequests {
     String text = "%s has asked only %s since %s; none of these %d requests arrived";
     return arrivedSince(first)
         ? Optional.empty()
-        : operation.diagnosis(
-            Cause.REQUESTS_LOST,
+        : dropped(
             text.formatted(
                 who, operation.name(last.to()), VirtualTime.of(first.t()), latest.size()),
-            operation.client,
             first);
   }
 

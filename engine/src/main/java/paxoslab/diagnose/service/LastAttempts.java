@@ -142,10 +142,16 @@ public final class LastAttempts {
     List<Integer> asked =
         last.stream().map(rpc -> requireNonNull(requests.get(rpc)).to()).distinct().toList();
     String only = asked.size() == 1 ? " all to %s,".formatted(name.apply(asked.get(0))) : "";
-    return last.size() < 2
-        ? Optional.empty()
-        : Optional.of(
-            "Of %s's last %d finished RPCs,%s %s."
-                .formatted(name.apply(client), last.size(), only, Names.listed(parts)));
+    if (last.size() < 2) {
+      return Optional.empty();
+    }
+    String whose = "%s's last %d finished RPCs".formatted(name.apply(client), last.size());
+    if (parts.size() > 1) {
+      return Optional.of("Of %s,%s %s.".formatted(whose, only, Names.listed(parts)));
+    }
+    String type = counts.keySet().iterator().next();
+    String outcome = requireNonNull(outcomes.get(last.get(0))).words;
+    String to = asked.size() == 1 ? " to " + name.apply(asked.get(0)) : "";
+    return Optional.of("%s (%s%s) were %s.".formatted(whose, type, to, outcome));
   }
 }

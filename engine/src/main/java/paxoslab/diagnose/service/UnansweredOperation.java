@@ -77,7 +77,7 @@ final class UnansweredOperation {
       return Optional.empty();
     }
     String text =
-        "%s has known since %s that instance %d chose the operation, but "
+        "%s's peer has known since %s that instance %d chose the operation, but %1$s "
             .formatted(operation.name(server), VirtualTime.of(since.t()), chosenIn);
     return Retries.since(since, server, operation)
         .map(

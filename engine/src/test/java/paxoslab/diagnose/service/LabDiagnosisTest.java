@@ -76,6 +76,18 @@ class LabDiagnosisTest {
   }
 
   @Test
+  void lastAttemptsThatAreAllAlikeAreCountedOnce() {
+    calls(CLIENT, "get", 0);
+    for (int i = 0; i < 7; i++) {
+      int rpc = next();
+      asks(0, false);
+      events.add(new TraceEvent.DeliverReply(next(), next(), rpc, 0, CLIENT, rpc + 1));
+    }
+
+    assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow()).containsOnlyOnce("7");
+  }
+
+  @Test
   void lastAttemptsTellRejectionsThatTheClientNeverGot() {
     calls(CLIENT, "get", 0);
     int late = next();

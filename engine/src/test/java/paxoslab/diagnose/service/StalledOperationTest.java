@@ -113,7 +113,7 @@ class StalledOperationTest {
     asks(0);
     expect(
         Cause.SERVER_STOPPED,
-        "s1 has known the decision of instance 4, the last one that it started, since 5.2 s");
+        "s1's peer has known the decision of instance 4, the last one that it started, since 5.2 s");
   }
 
   @Test
@@ -140,6 +140,23 @@ class StalledOperationTest {
             why ->
                 assertThat(why.where()).as("the client's line").isEqualTo("KvStoreClient.java:40"));
     expect(Cause.REQUESTS_LOST, "c0 asks only s1; none of its 3 requests arrived");
+  }
+
+  @Test
+  void requestsThatNeverArriveHaveTheirDropAsEvidence() {
+    calls();
+    int drop = NONE;
+    for (int i = 0; i < 3; i++) {
+      int send = id();
+      add(
+          new TraceEvent.Send(
+              send, now, send, C0, 1, new AppendArgs("k", "a", "c0", 1), NONE, null));
+      drop = i == 0 ? id() : drop;
+      add(new TraceEvent.Drop(id(), now, send, TraceEvent.Why.PARTITION));
+      after(600);
+    }
+
+    assertThat(diagnosis().orElseThrow().evidence()).contains(drop);
   }
 
   @Test
@@ -259,7 +276,7 @@ class StalledOperationTest {
 
     expect(
         Cause.ANSWERED_RETRY,
-        "s0 has known since 20 ms that instance 0 chose the operation, but has replied RETRY 3"
+        "s0's peer has known since 20 ms that instance 0 chose the operation, but s0 has replied RETRY 3"
             + " times to later requests, without waiting");
     assertThat(diagnosis())
         .hasValueSatisfying(why -> assertThat(why.where()).isEqualTo("KvServer.java:80"));
@@ -309,7 +326,7 @@ class StalledOperationTest {
     asks(1);
     expect(
         Cause.UNANSWERED,
-        "s0 has known since 20 ms that instance 1 chose the operation, but has not replied to the"
+        "s0's peer has known since 20 ms that instance 1 chose the operation, but s0 has not replied to the"
             + " request that arrived at 0 s");
 
     start(1, 0, "append k b c1 7");
