@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -65,9 +66,14 @@ final class OperationMarks extends Marks {
   }
 
   private boolean isShown(ClientOperation one) {
-    boolean called = !plan.isHidden(one.call()) && plan.isKept(one.call());
     int end = one.isPending() ? plan.present() : one.result();
-    return called && !view.isFolded(one.client()) && view.shows(one.call(), end);
+    if (plan.isHidden(one.call()) || view.isFolded(one.client()) || !view.shows(one.call(), end)) {
+      return false;
+    }
+    // Without its bar, a client would seem idle at an event of its operation.
+    return plan.isKept(one.call())
+        || IntStream.rangeClosed(one.call(), end)
+            .anyMatch(i -> plan.isKept(i) && timeline.lane(i) == one.client());
   }
 
   private boolean isAnswered(ClientOperation one) {
@@ -82,7 +88,7 @@ final class OperationMarks extends Marks {
   }
 
   private Box box(ClientOperation one) {
-    double left = view.clamp(view.x(one.call()) - sketch.px(OVER));
+    double left = view.clamp(plan.left(one.call()) - sketch.px(OVER));
     // The place of the end is kept free from the beginning on.
     double end = view.area().right();
     double right = one.isPending() ? end : view.clamp(view.x(one.result()) + sketch.px(OVER));

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Outcome;
 import paxoslab.visualizer.playback.Cut;
@@ -33,6 +34,8 @@ record Route(Arrow arrow, List<Point> points) {
 
   /** A message that leaves so many columns before the run's end shows to whom it goes. */
   private static final double LATE = 2.2;
+
+  private static final double BEFORE_SIGN = 16;
 
   private static final int LOOP_PIECES = 12;
 
@@ -86,6 +89,23 @@ record Route(Arrow arrow, List<Point> points) {
       end = Math.max(end, view.x(arrow.end()));
     }
     return new Route(arrow, List.of(start, new Point(end, start.y() + way * share)));
+  }
+
+  /**
+   * A stump stops short of the sign of a pause that its message doesn't outlast.
+   *
+   * @param ends the index of the event at which it arrives or is lost, drawn or not; -1 for none
+   */
+  Route beforePause(int ends, Viewport view) {
+    for (Pause pause : view.axis().pauses()) {
+      double sign = (view.x(pause.before()) + view.x(pause.after())) / 2;
+      double last = Math.max(sign - BEFORE_SIGN * view.scale(), (start().x() + sign) / 2);
+      boolean over = ends >= 0 && ends < pause.after() && start().x() < sign && end().x() > last;
+      if (over && isLoose() && points.size() == 2) {
+        return new Route(arrow, List.of(start(), new Point(last, end().y())));
+      }
+    }
+    return this;
   }
 
   /**

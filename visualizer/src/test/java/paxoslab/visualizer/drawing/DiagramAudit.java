@@ -26,10 +26,12 @@ import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.state.Operations;
 
 /**
  * Reads a diagram as a student would, from its marks and their places, and lists what the trace
@@ -43,6 +45,7 @@ final class DiagramAudit {
   private static final Pattern LEADS =
       Pattern.compile("(?:leads|(?:leader|primary) of) (?:term|view|ballot) (\\d+)");
   private static final Pattern OPERATION = Pattern.compile("\\b(\\w+)\\(([^()]*)\\)");
+  private static final Pattern ENCODED = Pattern.compile("\\d+\\.\\d+\\.\\d+ \\w");
 
   /** In pixels: marks this close are in one place. */
   private static final double SAME = 1;
@@ -96,6 +99,7 @@ final class DiagramAudit {
     marks(Mark.Words.class).filter(words -> !isOfLabel(words)).forEach(this::checkWords);
     marks(Mark.Path.class).forEach(this::checkLeaderFrame);
     checkPartitions();
+    checkOpenOperation();
     return problems;
   }
 
@@ -119,6 +123,16 @@ final class DiagramAudit {
         route.arrow().end() >= 0 || endsNow || facts.isInFlight(sent, present),
         "message: %s is drawn in flight after its end",
         name(sent));
+    for (Pause pause : view.axis().pauses()) {
+      double sign = (view.x(pause.before()) + view.x(pause.after())) / 2;
+      require(
+          route.arrow().isHeard()
+              || route.start().x() >= sign
+              || route.end().x() <= sign
+              || facts.isInFlight(sent, pause.after() - 1),
+          "message: %s is drawn beyond a pause in which it ends",
+          name(sent));
+    }
     int request = event instanceof TraceEvent.Reply ? facts.request(sent) : -1;
     if (request >= 0 && view.shows(sent)) {
       boolean drawn = layout.routes().stream().anyMatch(other -> other.arrow().start() == request);
@@ -155,6 +169,7 @@ final class DiagramAudit {
   /** A label belongs to a message if it points at one, and else to the nearest lane. */
   private void checkLabel(Labels.Written label) {
     String text = label.text();
+    require(!ENCODED.matcher(text).find(), "value: '%s' shows a command's encoding", text);
     int node = nodeAt(label.meant().y());
     boolean onLane = node >= 0 && Math.abs(view.y(node) - label.meant().y()) < SAME;
     List<Route> meant =
@@ -414,6 +429,20 @@ final class DiagramAudit {
                 argument.contains("…")
                     ? TraceFacts.isMadeOf(argument, own)
                     : own.contains(argument));
+  }
+
+  /** A client that acts at the present event has the bar of its operation, however old. */
+  private void checkOpenOperation() {
+    int lane = run.lane(present);
+    if (run.isClient(lane) && !view.isFolded(lane) && !view.dense() && view.shows(present)) {
+      indexes()
+          .filter(i -> i <= present && run.lane(i) == lane)
+          .filter(i -> Operations.isAskedOrDone(run.event(i)))
+          .max()
+          .stream()
+          .filter(i -> run.event(i) instanceof TraceEvent.Call)
+          .forEach(i -> require(isCallDrawn(i), "bar: the call at %s has none", name(i)));
+    }
   }
 
   /** A call is a box on its lane: a client's bar, or the sign of start or done. */

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
@@ -29,6 +30,7 @@ import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.sample.TraceBuilder;
 
 /**
  * A diagram shows only what its trace shows, and all that its cards name. A usual build checks the
@@ -39,6 +41,7 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 class DiagramsMatchTracesTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final DrawingOptions FRAME = new DrawingOptions(1280, 560, Theme.DARK, 1);
+  private static final DrawingOptions LARGE = new DrawingOptions(1600, 900, Theme.LIGHT, 1);
   private static final TextMeasure MEASURE = (text, font) -> text.length() * font.size() * 0.55;
 
   /** Bugs whose diagrams have been wrong. */
@@ -87,6 +90,16 @@ class DiagramsMatchTracesTest {
     assertThat(problems(run)).as("%s", file).isEmpty();
   }
 
+  @Test
+  void anOperationThatBeganBeforeTheDiagramHasItsBar() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
+    int asked = b.asks(1, "put", 0, "k", "v");
+    int timer = b.after(50_000).timer(1, asked);
+    b.finding("exception-escaped", timer, 1, "An exception escaped.", List.of(timer));
+
+    assertThat(problems(new Timeline(b.build()))).isEmpty();
+  }
+
   /** What is wrong in the proof, in the whole run at some events, and at each stop of a lecture. */
   static List<String> problems(Timeline run) {
     List<String> problems = new ArrayList<>();
@@ -107,6 +120,11 @@ class DiagramsMatchTracesTest {
       views.check("whole run", present, ViewFilter.ofProof(false), List.of());
     }
     views.check("export", end, ViewFilter.ALL, List.of());
+    // A report's command opens the violating event, which may lie long before a missed deadline.
+    Findings.main(run.trace())
+        .map(finding -> run.indexOf(finding.at()))
+        .filter(at -> at >= 0)
+        .ifPresent(at -> views.check("large export", at, ViewFilter.ALL, List.of(), LARGE));
     views.checkState(end);
     views.checkObject();
     views.checkMoves();
@@ -168,9 +186,14 @@ class DiagramsMatchTracesTest {
     }
 
     void check(String view, int present, ViewFilter filter, List<ProofPoint> cards) {
-      DiagramLayout layout = diagram.layOut(FRAME, present, filter);
+      check(view, present, filter, cards, FRAME);
+    }
+
+    void check(
+        String view, int present, ViewFilter filter, List<ProofPoint> cards, DrawingOptions frame) {
+      DiagramLayout layout = diagram.layOut(frame, present, filter);
       DiagramAudit audit =
-          new DiagramAudit(run, facts, layout, FRAME.theme(), present, filter.endsNow());
+          new DiagramAudit(run, facts, layout, frame.theme(), present, filter.endsNow());
       audit.ofMarks();
       audit
           .ofCards(cards)

@@ -88,7 +88,7 @@ class LabPictureTest {
             "votes for s2",
             "also votes for s0",
             "vote in term 1?",
-            "s2 leads term 1, with 2 of 3 votes");
+            "s2 leads term 1, with votes from s1, s2");
   }
 
   @Test

@@ -158,7 +158,7 @@ class RunExporterTest {
     Trace trace = TraceFile.open(run).trace();
     new RunExporter(new Timeline(trace, Notes.of(run)), options)
         .write(Code.NONE, ExportKind.SVG, file, percent -> {});
-    assertThat(file).content().contains("leads term 2, with 3 of 5 votes");
+    assertThat(file).content().contains("leads term 2, with votes from ");
   }
 
   private static String attribute(ImageReader reader, int frame, String node, String name)

@@ -19,6 +19,7 @@ import paxoslab.api.PrepareReply;
 import paxoslab.api.PutArgs;
 import paxoslab.api.PutReply;
 import paxoslab.api.SeqArgs;
+import paxoslab.diagnose.ShownMessage;
 import paxoslab.diagnose.StoreText;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -108,7 +109,8 @@ public record MessageLabel(
   }
 
   private static MessageLabel inFlight(Arrow arrow, Timeline run) {
-    MessageLabel label = of(Objects.requireNonNull(run.carries(arrow.start())), run);
+    Record sent = Objects.requireNonNull(run.carries(arrow.start()));
+    MessageLabel label = of(ShownMessage.of(run.event(arrow.start()), run.run()).orElse(sent), run);
     if (run.event(arrow.start()) instanceof TraceEvent.Reply reply) {
       boolean outbid =
           arrow.rejected()

@@ -42,6 +42,11 @@ public record ClientOperation(
     return op.equals("get");
   }
 
+  /** The same with another kind of write, or another text. */
+  ClientOperation writing(String kind, String text) {
+    return new ClientOperation(client, kind, key, objects, text, read, call, result, words);
+  }
+
   /** The value that a put or an append leaves at its key. */
   String after(String before) {
     return (op.equals("put") ? "" : before) + written;

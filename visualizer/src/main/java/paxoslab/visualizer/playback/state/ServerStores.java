@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import paxoslab.rules.StoreRules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Timeline;
@@ -27,7 +28,12 @@ public final class ServerStores {
   private final Set<ClientOperation> repeated = new HashSet<>();
 
   /** The operations chosen in an instance, and the event at which a server knows of them. */
-  private record Known(int lane, int instance, List<RequestedOperation> operations, int at) {}
+  private record Known(
+      int lane,
+      int instance,
+      @Nullable Object value,
+      List<RequestedOperation> operations,
+      int at) {}
 
   public static ServerStores of(Timeline timeline) {
     return timeline.cached(ServerStores.class, () -> new ServerStores(timeline));
@@ -46,7 +52,9 @@ public final class ServerStores {
       Learned fact = Learned.at(timeline, i).orElse(null);
       if (fact != null && known.add(List.of(fact.lane(), fact.instance()))) {
         List<RequestedOperation> operations = Operations.of(timeline).ofValue(fact.value());
-        learned.add(new Known(fact.lane(), fact.instance(), operations, fact.since(timeline, i)));
+        learned.add(
+            new Known(
+                fact.lane(), fact.instance(), fact.value(), operations, fact.since(timeline, i)));
       }
     }
     learned.sort(Comparator.comparingInt(Known::instance));
@@ -110,7 +118,7 @@ public final class ServerStores {
         next++;
         known.operations().stream()
             .filter(asked -> done.add(asked) || repeated.contains(asked.operation()))
-            .map(RequestedOperation::operation)
+            .map(asked -> asked.asProposedIn(known.value()))
             .filter(one -> !one.isRead())
             .forEach(one -> store.put(one.key(), one.after(store.getOrDefault(one.key(), ""))));
       }

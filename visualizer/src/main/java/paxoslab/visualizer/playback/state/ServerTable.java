@@ -262,34 +262,28 @@ public final class ServerTable {
   }
 
   /**
-   * The votes with which a server took charge, such as {@code 3 of 5 votes}: its own, and each yes
-   * to its request to be the one that a column names; "" if it never asked for this term.
+   * The votes that a server had received when it took charge, such as {@code votes from s0, s1}; ""
+   * if it never asked for this term. No event shows its own vote, unless it asks itself.
    */
   public String votes(int index, int lane) {
-    return timeline.cached(List.of(ServerTable.class, index, lane), () -> countVotes(index, lane));
+    return timeline.cached(List.of(ServerTable.class, index, lane), () -> voters(index, lane));
   }
 
-  private String countVotes(int index, int lane) {
+  private String voters(int index, int lane) {
     int term = Roles.of(timeline).at(index, lane).number();
-    Set<Integer> voters = new HashSet<>();
     Predicate<TraceEvent> asks =
         event -> event instanceof TraceEvent.Send && asksForVote(timeline.indexOf(event.id()));
     if (timeline.last(index, lane, asks).orElse(null) instanceof TraceEvent.Send asked
         && Roles.of(timeline).at(timeline.indexOf(asked.id()), lane).number() == term) {
-      // A server that asks itself by message has its own vote only if it says yes.
-      if (timeline.last(index, lane, asksItself(asked)).isEmpty()) {
-        voters.add(lane);
-      }
-      Round.yes(asked, index, timeline, List.of()).forEach(vote -> voters.add(vote.from()));
-      int servers =
-          timeline.group(lane).map(its -> its.nodes().size()).orElse(timeline.peerLanes().size());
-      return "%d of %d votes".formatted(voters.size(), servers);
+      List<String> names =
+          Round.yes(asked, index, timeline, List.of()).stream()
+              .map(vote -> timeline.laneName(vote.from()))
+              .sorted()
+              .toList();
+      String from = names.size() == 1 ? "a vote from " : "votes from ";
+      return names.isEmpty() ? "no vote from others" : from + String.join(", ", names);
     }
     return "";
-  }
-
-  private static Predicate<TraceEvent> asksItself(TraceEvent.Send like) {
-    return e -> e instanceof TraceEvent.Send s && s.to() == s.from() && s.msg().equals(like.msg());
   }
 
   private boolean hasVotes() {

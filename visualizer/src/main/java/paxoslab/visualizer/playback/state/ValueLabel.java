@@ -26,13 +26,15 @@ public final class ValueLabel {
           ? Wording.quoted(ServerStores.of(timeline).telling(text.text()), limit)
           : Wording.value(value, limit);
     }
-    ClientOperation first = asked.get(0).operation();
+    ClientOperation first = asked.get(0).asProposedIn(value);
     String client = timeline.laneName(first.client());
     String more = asked.size() == 1 ? "" : " +" + (asked.size() - 1);
     if (limit < 20 || !first.words().isEmpty()) {
       String brief = first.isRead() ? "get" : '"' + Brief.fit(first.written(), 8) + '"';
       return client + " " + (first.words().isEmpty() ? brief : first.words()) + more;
     }
-    return client + "'s " + first.text(Math.max(8, limit - 20)) + more;
+    String text = first.text(Math.max(8, limit - 20));
+    boolean own = first.equals(asked.get(0).operation());
+    return (own ? client + "'s " + text : text + " for " + client) + more;
   }
 }

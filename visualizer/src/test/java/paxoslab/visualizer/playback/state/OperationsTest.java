@@ -75,6 +75,26 @@ class OperationsTest {
 
   private record Put(String clientId, int opId, String key, String value) {}
 
+  private enum Kind {
+    PUT
+  }
+
+  private record Op(Kind kind, String key, String value, String clientId, int opId) {}
+
+  @Test
+  void aProposalThatDiffersFromItsOperationIsShownAsProposed() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
+    int ask = b.asks(1, "append", 0, "k", "b");
+    int got = b.deliver(b.send(1, 0, new AppendArgs("k", "b", "c0", 1), ask));
+    Value value = Encoder.encode(new Op(Kind.PUT, "k", "ab", "c0", 1));
+    b.knows(0, 0, value, b.proposes(0, 0, value, got));
+    Timeline timeline = new Timeline(b.build());
+
+    assertThat(ValueLabel.of(value, 40, timeline)).contains("put(k, \"ab\")");
+    assertThat(ValueLabel.of(value, 12, timeline)).contains("\"ab\"");
+    assertThat(ServerStores.of(timeline).at(timeline.size() - 1, 0)).isEqualTo(Map.of("k", "ab"));
+  }
+
   @Test
   void aValueThatNamesNobodyIsWhatTheServerHandledWhenItProposed() {
     TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
