@@ -120,7 +120,7 @@ public final class HonestRaft implements HonestServer {
 
   private boolean follows(EntriesArgs args) {
     int before = args.prevLogIndex();
-    if (before > log.size() || place(before).term() != args.prevLogTerm()) {
+    if (before < 0 || before > log.size() || place(before).term() != args.prevLogTerm()) {
       return false;
     }
     List<Entry> leaders = new ArrayList<>(log.subList(0, before));

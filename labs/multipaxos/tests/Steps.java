@@ -5,6 +5,7 @@ import static paxoslab.graded.Durations.seconds;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import multipaxos.api.Appender;
@@ -38,10 +39,20 @@ final class Steps {
         "no server sent a heartbeat within 10 s",
         "Which task starts phase 1, and how many promises does it wait for?");
     int ballot = ballot(paxos);
-    return paxos
-        .latest(HeartbeatArgs.class, heartbeat -> heartbeat.ballot() == ballot)
-        .map(heartbeat -> paxos.node(heartbeat.leader()))
-        .orElse(0);
+    String named =
+        paxos
+            .latest(HeartbeatArgs.class, heartbeat -> heartbeat.ballot() == ballot)
+            .map(HeartbeatArgs::leader)
+            .orElse(null);
+    OptionalInt leader =
+        IntStream.range(0, paxos.servers())
+            .filter(server -> paxos.name(server).equals(named))
+            .findFirst();
+    paxos.expect(
+        leader.isPresent(),
+        "a heartbeat names \"%s\" as its leader, which is not a server's address".formatted(named),
+        "Which element of the list of servers is this server's own address?");
+    return leader.orElse(0);
   }
 
   /** The highest ballot of any heartbeat, or -1. */

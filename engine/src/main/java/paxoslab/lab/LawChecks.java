@@ -19,7 +19,6 @@ import paxoslab.lab.Law.Clause;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
-import paxoslab.solution.SolutionException;
 import paxoslab.trace.DiskRecords;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -79,6 +78,9 @@ final class LawChecks {
   private final List<Restart> restarts = new ArrayList<>();
   private final Set<Integer> down = new HashSet<>();
 
+  /** True after a null was reported: the laws have read only a part of that event. */
+  private boolean unreadable;
+
   /**
    * Checks for one run.
    *
@@ -117,6 +119,9 @@ final class LawChecks {
   }
 
   void on(TraceEvent event) {
+    if (unreadable) {
+      return;
+    }
     suspicions.on(event);
     if (TraceEvent.PLAYED.equals(event.at())) {
       played.add(event.peer());
@@ -164,7 +169,8 @@ final class LawChecks {
           part.clause.judge(new Moment(part.law, at), request, answer);
         }
       } catch (RuntimeException e) {
-        throw defect(part.law, e);
+        reportUnreadable(new FailedLaw(part.law, e).nullIn(send, reply, this));
+        return;
       }
     }
   }
@@ -200,7 +206,12 @@ final class LawChecks {
         added.put(type, disks.added(write, type).stream().map(decoder::record).toList());
       }
       for (Object record : added.get(type)) {
-        judging(part.law, () -> part.clause.judge(moment(part.law, write), record, null));
+        try {
+          part.clause.judge(moment(part.law, write), record, null);
+        } catch (RuntimeException e) {
+          reportUnreadable(new FailedLaw(part.law, e).nullIn(Encoder.encode(record), write, this));
+          return;
+        }
       }
     }
   }
@@ -243,24 +254,13 @@ final class LawChecks {
     try {
       judge.run();
     } catch (RuntimeException e) {
-      throw defect(law, e);
+      throw new FailedLaw(law, e).defect();
     }
   }
 
-  /** A law that throws is no student's fault. */
-  private static SolutionException defect(Law law, RuntimeException e) {
-    return new SolutionException(
-        "the lab's invariant %s ended with %s (%s); tell your staff"
-            .formatted(law.rule().id(), e, lineOf(e)));
-  }
-
-  /** The lab's own line. */
-  private static String lineOf(RuntimeException e) {
-    return Stream.of(e.getStackTrace())
-        .filter(frame -> !frame.getClassName().matches("(java|jdk|paxoslab)\\..*"))
-        .findFirst()
-        .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
-        .orElse("in no file of the lab");
+  private void reportUnreadable(Finding finding) {
+    unreadable = true;
+    sink.accept(finding);
   }
 
   LawMemory memory(Law law) {

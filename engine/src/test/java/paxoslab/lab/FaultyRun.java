@@ -1,5 +1,7 @@
 package paxoslab.lab;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import paxoslab.config.ProjectRoot;
@@ -28,6 +30,27 @@ public final class FaultyRun {
     try (CarrierPool pool = new CarrierPool()) {
       return new LessonRunner(wrong, pool).run(lesson(lab, lesson), seed);
     }
+  }
+
+  /** A run with seed 1 in which one line of the reference solution is replaced. */
+  static SeedRun mutated(
+      Path folder, String lab, String file, String code, String replacement, String test)
+      throws IOException {
+    String fault =
+        """
+        title: One line is changed
+        rule: lesson
+        severity: hard
+        lesson: %s
+        file: %s
+        --- find
+        %s
+        --- replace
+        %s
+        --- end
+        """
+            .formatted(test, file, code, replacement);
+    return of(lab, Files.writeString(folder.resolve("own.fault"), fault), test, 1);
   }
 
   static LessonMethod lesson(InstalledLab lab, String id) {

@@ -24,21 +24,7 @@ class ReportFactsTest {
 
   private SeedRun mutated(String lab, String file, String code, String replacement, String test)
       throws IOException {
-    String fault =
-        """
-        title: One line is changed
-        rule: lesson
-        severity: hard
-        lesson: %s
-        file: %s
-        --- find
-        %s
-        --- replace
-        %s
-        --- end
-        """
-            .formatted(test, file, code, replacement);
-    return FaultyRun.of(lab, Files.writeString(folder.resolve("own.fault"), fault), test, 1);
+    return FaultyRun.mutated(folder, lab, file, code, replacement, test);
   }
 
   @Nightly

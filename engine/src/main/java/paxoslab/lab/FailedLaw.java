@@ -1,0 +1,78 @@
+package paxoslab.lab;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.rules.HostRules;
+import paxoslab.solution.SolutionException;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+import paxoslab.wire.LabReply;
+import paxoslab.wire.LabRequest;
+import paxoslab.wire.Value;
+
+/** A law has thrown. That is the lab's defect, unless the solution gave it a null to read. */
+record FailedLaw(Law law, RuntimeException thrown) {
+  SolutionException defect() {
+    return new SolutionException(
+        "the lab's invariant %s ended with %s (%s); tell your staff"
+            .formatted(law.rule().id(), thrown, line()));
+  }
+
+  /** The lab's own line. */
+  private String line() {
+    return Stream.of(thrown.getStackTrace())
+        .filter(frame -> !frame.getClassName().matches("(java|jdk|paxoslab)\\..*"))
+        .findFirst()
+        .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+        .orElse("in no file of the lab");
+  }
+
+  /** The violation of a request or its reply that has a null. A null that no law reads is fine. */
+  Finding nullIn(TraceEvent.Send send, TraceEvent.@Nullable Reply reply, LawChecks run) {
+    if (reply != null && reply.msg() instanceof LabReply answer && hasNull(answer.body())) {
+      return nullIn(answer.body(), reply, run);
+    } else if (send.msg() instanceof LabRequest request) {
+      return nullIn(request.body(), send, run);
+    }
+    throw defect();
+  }
+
+  /** The same for a record that a node sent or wrote in this event. */
+  Finding nullIn(Value value, TraceEvent source, LawChecks run) {
+    if (!(thrown instanceof NullPointerException)
+        || !(value instanceof Value.Struct record)
+        || !hasNull(record)
+        || run.isPlayed(source.peer())) {
+      throw defect();
+    }
+    String text =
+        "%s %s %s with null in %s."
+            .formatted(
+                run.name(source.peer()),
+                source instanceof TraceEvent.Disk ? "wrote" : "sent",
+                Value.shortType(record.type()),
+                nulls("", record).distinct().collect(joining(" and ")));
+    return Finding.of(HostRules.UNSENDABLE_VALUE, text)
+        .at(source.id(), source.peer())
+        .by(HostRules.UNSENDABLE_VALUE.asks("Where does {p} get that null from?"))
+        .shownBy(List.of(source.id()), source.at());
+  }
+
+  private static boolean hasNull(Value value) {
+    return nulls("", value).findAny().isPresent();
+  }
+
+  /** Such as {@code entries.word}. */
+  private static Stream<String> nulls(String path, Value value) {
+    if (value instanceof Value.Struct struct) {
+      String prefix = path.isEmpty() ? "" : path + ".";
+      return struct.fields().stream().flatMap(field -> nulls(prefix + field.name(), field.value()));
+    } else if (value instanceof Value.Sequence list) {
+      return list.items().stream().flatMap(item -> nulls(path, item));
+    }
+    return value instanceof Value.Nil ? Stream.of(path) : Stream.empty();
+  }
+}

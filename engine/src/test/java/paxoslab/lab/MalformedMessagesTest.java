@@ -1,0 +1,64 @@
+package paxoslab.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import paxoslab.rules.HostRules;
+import paxoslab.trace.Finding;
+
+/** A message that a test or an invariant can't read is the solution's bug, and not the lab's. */
+class MalformedMessagesTest {
+  @TempDir private Path folder;
+
+  private Finding failure(String lab, String file, String code, String replacement, String test)
+      throws IOException {
+    return FaultyRun.mutated(folder, lab, file, code, replacement, test).failure().orElseThrow();
+  }
+
+  @Test
+  void nullInARequestIsReportedWithItsFieldAndLine() throws IOException {
+    String entries = "List<Entry> entries = List.copyOf(log.subList(prev, log.size()));";
+    Finding failure =
+        failure("raft", "RaftServer.java", entries, "List<Entry> entries = null;", "T01");
+
+    assertThat(failure.rule()).isEqualTo(HostRules.UNSENDABLE_VALUE.id());
+    assertThat(failure.text()).contains("EntriesArgs", "entries");
+    assertThat(failure.line()).contains("RaftServer.java");
+  }
+
+  @Test
+  void nullInAReplyIsReportedWithItsField() throws IOException {
+    String reply = "? new WriteReply(true, text.answer(args.clientId()))";
+    Finding failure =
+        failure("raft", "RaftServer.java", reply, "? new WriteReply(true, null)", "T09");
+
+    assertThat(failure.rule()).isEqualTo(HostRules.UNSENDABLE_VALUE.id());
+    assertThat(failure.text()).contains("WriteReply", "text");
+  }
+
+  @Test
+  void heartbeatThatNamesNoServerFailsAnExpectation() throws IOException {
+    String call = "env.call(server, new HeartbeatArgs(ballot, me, missing))";
+    Finding failure =
+        failure("multipaxos", "Leader.java", call, call.replace(" me,", " \"me\","), "H01");
+
+    assertThat(failure.text()).contains("\"me\"").doesNotContain("Exception");
+  }
+
+  @Test
+  void scriptedFollowerRejectsANegativeIndex() throws IOException {
+    String args =
+        "EntriesArgs args = new EntriesArgs(currentTerm, me, prev, termAt(prev), entries, commitIndex);";
+    String negative = "EntriesArgs args = new EntriesArgs(currentTerm, me, -1, 0, List.of(), 0);";
+
+    assertThat(
+            FaultyRun.mutated(folder, "raft", "RaftServer.java", args, negative, "T19")
+                .failure()
+                .map(Finding::text)
+                .orElse(""))
+        .doesNotContain("Exception");
+  }
+}
