@@ -288,7 +288,7 @@ final class ElectionLaws {
                     .label("rejects its leader")
                     .decidedAt()
                     .breaks(
-                        "%s rejected %s, the leader of term %d, although prevLogIndex was 0. %1$s had been a candidate in that term."
+                        "%s rejected AppendEntries from %s, the leader of term %d, although prevLogIndex was 0. %1$s had been a candidate in that term."
                             .formatted(now.node(), now.other(), args.term()),
                         own.step("{p} starts an election in term %d", args.term()));
               }

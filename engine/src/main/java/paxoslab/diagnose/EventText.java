@@ -77,7 +77,7 @@ public final class EventText {
     } else if (event instanceof TraceEvent.Duplicate) {
       return "the network makes a duplicate of " + route(event);
     } else if (event instanceof TraceEvent.Timeout) {
-      return who + " stops waiting for the reply to " + route(event);
+      return who + "'s call times out: " + route(event);
     }
     return local(event, who);
   }

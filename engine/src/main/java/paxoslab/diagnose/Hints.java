@@ -23,7 +23,8 @@ public enum Hints {
 
   /** A place in the student's code, with or without its method. */
   private static final Pattern LINE =
-      Pattern.compile("(?:[\\w$]+\\.[\\w$<>]+, )?[\\w$]+\\.java:\\d+");
+      Pattern.compile(
+          "(?:(?:[\\w$]+\\.[\\w$<>]+|the \\w+(?: \\w+)? of [\\w$.]+), )?[\\w$]+\\.java:\\d+");
 
   /** The level of this name, such as {@code rule}. */
   public static Optional<Hints> named(String name) {

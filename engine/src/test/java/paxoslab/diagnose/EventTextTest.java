@@ -108,7 +108,7 @@ class EventTextTest {
     assertThat(words.sentence(new TraceEvent.Duplicate(9, 0, 0)))
         .isEqualTo("the network makes a duplicate of prepare 3 from p0 to p1");
     assertThat(words.sentence(new TraceEvent.Timeout(9, 0, 0, 0, 0)))
-        .isEqualTo("p0 stops waiting for the reply to prepare 3 from p0 to p1");
+        .isEqualTo("p0's call times out: prepare 3 from p0 to p1");
   }
 
   @Test

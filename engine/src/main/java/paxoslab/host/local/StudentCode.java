@@ -123,19 +123,19 @@ record StudentCode(String own, String below) {
     String type = frame.getClassName();
     type = type.substring(type.lastIndexOf('.') + 1);
     type = type.replaceAll("\\$\\d+(?=\\$|$)", "").replaceAll("\\$\\d+", ".");
-    return type.replace('$', '.') + "." + methodName(frame.getMethodName()) + ", " + line(frame);
+    return method(type.replace('$', '.'), frame.getMethodName()) + ", " + line(frame);
   }
 
   /**
    * The method in the source: {@code lambda$start$0} stands in {@code start}. Eclipse's compiler
    * calls it {@code lambda$0}, and doesn't tell where it stands.
    */
-  private static String methodName(String name) {
+  private static String method(String type, String name) {
     String enclosing = name.replaceFirst("^lambda\\$(.+)\\$\\d+$", "$1");
     return switch (enclosing) {
-      case "<init>", "new" -> "constructor";
-      case "<clinit>", "static" -> "static initializer";
-      default -> enclosing;
+      case "<init>", "new" -> "the constructor of " + type;
+      case "<clinit>", "static" -> "the static initializer of " + type;
+      default -> type + "." + enclosing;
     };
   }
 }

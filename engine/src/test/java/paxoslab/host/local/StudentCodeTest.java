@@ -9,19 +9,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StudentCodeTest {
   @ParameterizedTest
   @CsvSource({
-    "start, start",
-    "lambda$start$0, start",
-    "<init>, constructor",
-    "lambda$new$12, constructor",
-    "<clinit>, static initializer",
-    "lambda$static$0, static initializer",
-    "lambda$0, lambda$0", // Eclipse's compiler doesn't tell the method.
+    "start, PaxosPeer.Slot.start",
+    "lambda$start$0, PaxosPeer.Slot.start",
+    "<init>, the constructor of PaxosPeer.Slot",
+    "lambda$new$12, the constructor of PaxosPeer.Slot",
+    "<clinit>, the static initializer of PaxosPeer.Slot",
+    "lambda$static$0, the static initializer of PaxosPeer.Slot",
+    "lambda$0, PaxosPeer.Slot.lambda$0", // Eclipse's compiler doesn't tell the method.
   })
   void methodIsTheOneInTheSource(String compiled, String shown) {
     StackTraceElement frame =
         new StackTraceElement("paxoslab.student.PaxosPeer$Slot", compiled, "PaxosPeer.java", 41);
-    assertThat(StudentCode.describe(frame))
-        .isEqualTo("PaxosPeer.Slot." + shown + ", PaxosPeer.java:41");
+    assertThat(StudentCode.describe(frame)).isEqualTo(shown + ", PaxosPeer.java:41");
   }
 
   @ParameterizedTest
