@@ -215,9 +215,21 @@ public final class ServerTable {
         .filter(place -> !at(index, lane, place).equals(at(index - 1, lane, place)))
         .mapToObj(place -> told(index, lane, place))
         .findFirst()
-        .or(() -> Optional.of(log.update(index, lane).words()).filter(words -> !words.isEmpty()))
+        .or(() -> Optional.of(logged(index, lane)).filter(words -> !words.isEmpty()))
         .or(() -> Optional.of(answered(index)).filter(words -> !words.isEmpty()))
         .orElseGet(() -> Operations.of(timeline).told(index));
+  }
+
+  /** If a message is the first sign of an entry of an earlier term, its sender had it before. */
+  private String logged(int index, int lane) {
+    ServerLog.Update update = log.update(index, lane);
+    boolean earlier =
+        update.action() == ServerLog.Action.ADDS
+            && !log.hasSlots()
+            && timeline.event(index) instanceof TraceEvent.Send
+            && log.at(index, lane).get(log.at(index - 1, lane).size()).number()
+                < Roles.of(timeline).at(index, lane).number();
+    return earlier ? "sends \"" + update.entry() + '"' : update.words();
   }
 
   private String told(int index, int lane, int place) {

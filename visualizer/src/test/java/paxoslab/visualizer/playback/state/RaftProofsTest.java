@@ -199,6 +199,16 @@ class RaftProofsTest {
   }
 
   @Test
+  void aScriptedLeaderIsNotSaidToAddAnEntryOfAnEarlierTerm(@TempDir Path folder)
+      throws IOException {
+    playEdited(
+        folder, "termAt(onMajority) == currentTerm", "termAt(onMajority) != currentTerm", "T19");
+
+    var sends = run.where(TraceEvent.Send.class::isInstance).stream();
+    assertThat(sends.mapToObj(ServerTable.of(run)::told)).contains("sends \"d0\"");
+  }
+
+  @Test
   void aProofAboutAMajorityKeepsAllServers() {
     play("half-is-a-majority", "T04", 1);
 
