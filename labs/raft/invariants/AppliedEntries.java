@@ -216,7 +216,7 @@ final class AppliedEntries {
   }
 
   private Moment added(Place place) {
-    return sent(place).step("{p} adds %s as entry %d", Commands.at(place, entries), place.index());
+    return sent(place).step("{p} has %s as entry %d", Commands.at(place, entries), place.index());
   }
 
   private void countedTwice(Moment now, Twice its) {
@@ -229,8 +229,8 @@ final class AppliedEntries {
             .findFirst();
     Moment again =
         sent(its.again())
-            .step("{p} adds \"%s\" again, as entry %d", entry.word(), its.again().index())
-            .label("adds \"%s\" again", entry.word());
+            .step("{p} has \"%s\" again, as entry %d", entry.word(), its.again().index())
+            .label("has \"%s\" again", entry.word());
     String between =
         next.isPresent() ? "; another operation of the same client lies between them" : "";
     now.cause("{p}'s reply has \"%s\" twice", entry.word())

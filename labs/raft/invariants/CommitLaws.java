@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,9 +88,8 @@ final class CommitLaws {
                               .label("keeps the earlier entry")
                               .decidedAt(),
                           requireNonNull(logs.entriesOf(RaftLaws.operation(write)).get(place))
-                              .step(
-                                  "{p} adds %s's %s as %s", now.other(), Commands.of(write), place)
-                              .label("adds entry %d", place.index()));
+                              .step("{p} has %s's %s as %s", now.other(), Commands.of(write), place)
+                              .label("has entry %d", place.index()));
                 }
               }
             });
@@ -144,7 +144,7 @@ final class CommitLaws {
                                     .breaks(
                                         text,
                                         sent.step(
-                                            "{p} adds %s's %s as entry %d",
+                                            "{p} has %s's %s as entry %d",
                                             now.other(), Commands.of(write), place.index()),
                                         since.step(
                                             "{p} gets %s from the later leader {other}", other)));
@@ -155,6 +155,7 @@ final class CommitLaws {
   static Law ownTerm(ServerLogs<List<Integer>> logs, MatchIndex matches) {
     Map<Place, Entry> entries = new HashMap<>();
     Map<Place, Moment> first = new HashMap<>();
+    Set<Place> sentLater = new HashSet<>(); // first sent in a later term than its own
     Map<String, Integer> told = new HashMap<>();
     return Law.of(
             "own-term",
@@ -169,7 +170,11 @@ final class CommitLaws {
             EntriesArgs.class,
             (now, args) -> {
               read(args, entries);
-              RaftLaws.piece(args).places().forEach(at -> first.putIfAbsent(at, now));
+              for (Place at : RaftLaws.piece(args).places()) {
+                if (first.putIfAbsent(at, now) == null && at.term() < args.term()) {
+                  sentLater.add(at);
+                }
+              }
               int index = args.leaderCommit();
               // Each commit is judged once, at the leader that first tells of it.
               if (index > told.getOrDefault(now.node(), 0)
@@ -198,8 +203,11 @@ final class CommitLaws {
                         its ->
                             requireNonNull(first.get(its))
                                 .step(
-                                    "{p} adds %s in term %d",
-                                    Commands.at(its, entries), its.term()))
+                                    sentLater.contains(its)
+                                        ? "{p} sends %s, an entry of term %d"
+                                        : "{p} adds %s in term %d",
+                                    Commands.at(its, entries),
+                                    its.term()))
                     .forEach(proof::add);
                 now.step(
                         "{p} announces the commit, although it has no majority for an entry of term %d",

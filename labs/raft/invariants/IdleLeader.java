@@ -171,7 +171,7 @@ final class IdleLeader {
           .breaks(
               "%s doesn't reply ok to %s, although it has announced that command's entry %d as committed."
                   .formatted(now.node(), word, index),
-              sent.step("{p} adds %s as entry %d", word, index),
+              sent.step("{p} has %s as entry %d", word, index),
               asked.last().step("{other} retries"));
     } else if (have >= now.majority() && held.get().term() == term) {
       now.breaks(
@@ -183,7 +183,7 @@ final class IdleLeader {
           .breaks(
               "%s has %s as entry %d of term %d, but sends no entry of its own term %d: without such an entry it can commit nothing."
                   .formatted(now.node(), word, index, held.get().term(), term),
-              sent.step("{p} adds %s as %s", word, held.get()));
+              sent.step("{p} has %s as %s", word, held.get()));
     }
   }
 

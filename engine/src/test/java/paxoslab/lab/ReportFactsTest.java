@@ -167,4 +167,14 @@ class ReportFactsTest {
 
     assertThat(run.failure().orElseThrow().text()).contains("ready").doesNotContain("idle");
   }
+
+  @Test
+  void entryThatIsFirstSentInALaterTermIsNotSaidToBeAddedThen() throws IOException {
+    String own = "if (termAt(onMajority) == currentTerm) {";
+    SeedRun run = mutated("raft", "RaftServer.java", own, own.replace("==", "!="), "T19");
+    Finding failure = run.failure().orElseThrow();
+
+    assertThat(failure.rule()).isEqualTo("own-term");
+    assertThat(failure.steps()).noneMatch(step -> step.text().contains("adds"));
+  }
 }
