@@ -88,6 +88,7 @@ final class LogColumns {
       }
     } else if (event instanceof TraceEvent.Deliver got) {
       receive(index, got);
+      install(index, got);
     } else if (event instanceof TraceEvent.Reply reply && Replies.isOk(reply.msg())) {
       Value.Struct asked = Records.body((Record) timeline.matter().asked(index));
       if (asked != null && timeline.isClient(reply.to())) {
@@ -118,6 +119,18 @@ final class LogColumns {
       // The server's entries beyond those of the request may be stale.
       sent.committed()
           .ifPresent(count -> log.commit(index, got.to(), Math.min(count, sent.end()), false));
+    }
+  }
+
+  /** A scripted server writes nothing, but takes a longer snapshot unless its sender is stale. */
+  private void install(int index, TraceEvent.Deliver got) {
+    int sent = timeline.sent(index);
+    if (scripted.contains(timeline.laneName(got.to())) && sent >= 0) {
+      Roles roles = Roles.of(timeline);
+      boolean stale = roles.at(sent, got.from()).number() < roles.at(index, got.to()).number();
+      inSnapshot(Records.body(timeline.carries(sent)))
+          .filter(count -> !stale && count > log.at(index, got.to()).size())
+          .ifPresent(count -> log.snapshot(index, got.to(), count));
     }
   }
 

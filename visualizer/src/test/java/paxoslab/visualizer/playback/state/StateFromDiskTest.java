@@ -8,9 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
+import paxoslab.host.CarrierPool;
+import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Severity;
+import paxoslab.runner.LessonMethod;
+import paxoslab.runner.LessonRunner;
+import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -91,6 +96,41 @@ class StateFromDiskTest {
     assertThat(diagram.marks(Mark.Words.class))
         .extracting(Mark.Words::text)
         .containsSequence("wrote", "no log");
+  }
+
+  @Test
+  void aScriptedServerHasTheEntriesOfASnapshotThatItAccepts() {
+    Path root = ProjectRoot.ofProcess();
+    Labs.use("snapshots", root);
+    InstalledLab lab = Labs.find("snapshots", root);
+    LessonMethod test =
+        LessonMethod.of(lab).stream()
+            .filter(one -> one.id().equals("U09"))
+            .findFirst()
+            .orElseThrow();
+    Timeline run;
+    try (CarrierPool pool = new CarrierPool()) {
+      run =
+          new Timeline(
+              new LessonRunner(SolutionCompiler.compile(lab.referenceAsStudents(root)), pool)
+                  .run(test, 1)
+                  .trace());
+    }
+    ServerTable table = ServerTable.of(run);
+    int accepted = 0;
+    for (int i : run.where(TraceEvent.Reply.class::isInstance).stream().toArray()) {
+      Value.Struct asked = Records.body((Record) run.matter().asked(i));
+      if (Records.part(asked, "snapshot") instanceof Value.Struct snapshot
+          && !table.isLogFromDisk(run.lane(i))
+          && Records.number(asked, "term")
+              .equals(Records.number(Records.body(run.carries(i)), "term"))) {
+        accepted++;
+        assertThat(table.log().at(i, run.lane(i)))
+            .hasSizeGreaterThanOrEqualTo(
+                Records.number(snapshot, "lastIncludedIndex").orElseThrow());
+      }
+    }
+    assertThat(accepted).isPositive();
   }
 
   private static Value withoutLog(Value kept) {
