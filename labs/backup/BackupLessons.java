@@ -359,8 +359,9 @@ class BackupLessons {
     return view;
   }
 
+  /** Tests crash the primary or cut it off, which no service survives without a backup. */
   private static int primaryOf(Service<Teller> bank) {
-    return bank.node(view(bank).primary());
+    return bank.node(viewWithBackup(bank).primary());
   }
 
   private static int backupOf(Service<Teller> bank) {

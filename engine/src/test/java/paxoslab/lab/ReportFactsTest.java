@@ -39,6 +39,16 @@ class ReportFactsTest {
   }
 
   @Test
+  void clientIsNotBlamedForTheCrashOfAPrimaryWithoutABackup() throws IOException {
+    String heard = "Duration last = heard.get(server);";
+    String ignored =
+        "Duration last = server.equals(\"b1\") && env.now().toMillis() > 3100 ? null : heard.get(server);";
+    SeedRun run = mutated("backup", "ViewServer.java", heard, ignored, "V05");
+
+    assertThat(run.failure().orElseThrow().rule()).isEqualTo("lesson");
+  }
+
+  @Test
   void followerThatRejectsPrevLogIndexZeroIsBlamedInsteadOfItsLeader() throws IOException {
     String check = "ok = hasEntry(args.prevLogIndex(), args.prevLogTerm());";
     SeedRun run = mutated("raft", "RaftServer.java", check, "{}", "T09");
