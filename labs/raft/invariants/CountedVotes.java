@@ -97,7 +97,8 @@ final class CountedVotes {
         voters == 1
             ? "no other server's vote"
             : "votes from only %d of the other servers".formatted(voters - 1);
-    String leads = "leads term %d without a majority: it had received %s".formatted(term, got);
+    String leads =
+        "leads term %d without a majority: for that term, it had received %s".formatted(term, got);
     List<Moment> proof = new ArrayList<>();
     Moment began = stood.get(List.of(now.node(), term));
     if (began != null && !now.crashedSince(began)) {
