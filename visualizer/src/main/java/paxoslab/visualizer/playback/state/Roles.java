@@ -83,6 +83,8 @@ public final class Roles {
         }
       } else if (timeline.event(i) instanceof TraceEvent.Kill) {
         roles.set(i, lane, Role.NONE);
+      } else if (writesNext(timeline, i, nextOwn[i])) {
+        roles.set(i, lane, Role.follower(at(i, lane).time(), nextOwn[i]));
       }
     }
     Stream<String> times = roles.keys().stream().map(lane -> at(Integer.MAX_VALUE, lane).time());
@@ -100,6 +102,19 @@ public final class Roles {
     }
     Disks disks = Disks.of(timeline);
     return disks.areUsed() && !disks.writes(arrival, new Value.Scalar(number));
+  }
+
+  /** True if a timer makes a server write the higher number that its next message states. */
+  private boolean writesNext(Timeline timeline, int index, int nextOwn) {
+    int cause = timeline.cause(index);
+    return timeline.event(index) instanceof TraceEvent.Disk write
+        && write.op() == TraceEvent.DiskOp.WRITE
+        && cause >= 0
+        && timeline.event(cause) instanceof TraceEvent.Timer
+        && at(index, write.peer()).number() >= 0
+        && nextOwn > at(index, write.peer()).number()
+        && write.value() instanceof Value.Struct saved
+        && saved.fields().stream().anyMatch(it -> it.value().equals(new Value.Scalar(nextOwn)));
   }
 
   /**

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
@@ -131,6 +132,24 @@ class StateFromDiskTest {
       }
     }
     assertThat(accepted).isPositive();
+  }
+
+  @Test
+  void aTermBeginsWhereItIsWrittenIfALaterStepFirstSendsIt() throws IOException {
+    Timeline whole = recorded("raft", "figure-8");
+    int asks =
+        IntStream.range(0, whole.size())
+            .filter(ServerTable.of(whole)::asksForVote)
+            .filter(i -> Roles.of(whole).at(i, whole.lane(i)).number() == 2)
+            .findFirst()
+            .orElseThrow();
+    int synced = whole.cause(asks);
+    TraceEvent old = whole.event(synced);
+    List<TraceEvent> events = new ArrayList<>(whole.trace().events().subList(0, asks + 1));
+    events.set(synced, new TraceEvent.Timer(old.id(), old.t(), old.peer(), TraceEvent.NONE));
+
+    assertThat(Roles.of(failsAfter(whole, events)).at(synced - 1, old.peer()).number())
+        .isEqualTo(2);
   }
 
   private static Value withoutLog(Value kept) {
