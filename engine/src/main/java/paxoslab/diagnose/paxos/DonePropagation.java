@@ -102,7 +102,7 @@ public final class DonePropagation {
     String text =
         "by event %d, %s had received a done number of %s%d from every other peer"
             .formatted(last.id(), name, exactly ? "" : "at least ", seq);
-    return Diagnosis.of(Cause.DONE_UNUSED, text, peer, answeredAt(last), heard.stream());
+    return Diagnosis.of(Cause.DONE_UNUSED, text, peer, handledAt(last), heard.stream());
   }
 
   /** Older news came after the newer: a peer that lets the last count has lost the newer. */
@@ -130,7 +130,7 @@ public final class DonePropagation {
                 Cause.DONE_OVERWRITTEN,
                 text,
                 peer,
-                answeredAt(one.event),
+                handledAt(one.event),
                 Stream.of(before.event, one.event)));
       }
     }
@@ -252,8 +252,13 @@ public final class DonePropagation {
         .filter(call -> call.peer() == peer && call.op().equals("done"));
   }
 
-  /** The line at which a peer answered this news. */
-  private @Nullable String answeredAt(Deliver arrival) {
-    return run.answer(arrival.id()).map(TraceEvent.Reply::at).orElse(null);
+  /** The line at which the handler of this news replied, or began to wait for its disk. */
+  private @Nullable String handledAt(Deliver arrival) {
+    return events.stream()
+        .filter(event -> event instanceof TraceEvent.Reply || event instanceof TraceEvent.Disk)
+        .filter(event -> event.cause() == arrival.id() && event.t() == arrival.t())
+        .reduce((earlier, later) -> later)
+        .map(TraceEvent::at)
+        .orElse(null);
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.GetArgs;
 import paxoslab.api.SeqArgs;
+import paxoslab.api.SeqReply;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent;
@@ -14,6 +15,21 @@ import paxoslab.trace.TraceEvent;
 /** Who tells its done too seldom is told from who tells it in vain. */
 class DonePropagationTest {
   private final List<TraceEvent> events = new ArrayList<>();
+
+  @Test
+  void lineOfAHandlerThatWaitsForItsDiskIsOneThatRanAtTheArrival() {
+    List<TraceEvent> waits =
+        List.of(
+            new TraceEvent.Call(0, 0, 0, "done", 0, null),
+            new TraceEvent.Send(1, 0, 0, 1, 0, new SeqArgs(1, 0), TraceEvent.NONE, null),
+            new TraceEvent.Deliver(2, 1, 0, 1, 0, 1),
+            new TraceEvent.Disk(3, 1, 0, TraceEvent.DiskOp.SYNC, null, null, 2, "Peer.java:7"),
+            new TraceEvent.Disk(4, 3, 0, TraceEvent.DiskOp.SYNCED, null, null, 3, null),
+            new TraceEvent.Reply(5, 3, 0, 0, 1, new SeqReply(true), 2, "Peer.java:8"));
+
+    assertThat(new DonePropagation(waits, List.of("p0", "p1"), 9).missingAt(0, 0).where())
+        .isEqualTo("Peer.java:7");
+  }
 
   @Test
   void longPauseAfterTheLastTryIsNamed() {
