@@ -85,6 +85,11 @@ final class LogColumns {
       if (sent != null && !timeline.isClient(send.from())) {
         claim(index, send.from(), send.from(), sent);
         sent.committed().ifPresent(count -> log.commit(index, send.from(), count, true));
+      } else if (scripted.contains(timeline.laneName(send.from()))) {
+        // A receiver's snapshot takes its entries from a server that had it first.
+        inSnapshot(Records.body((Record) send.msg()))
+            .filter(count -> count > log.inSnapshot(index, send.from()))
+            .ifPresent(count -> log.snapshot(index, send.from(), count));
       }
     } else if (event instanceof TraceEvent.Deliver got) {
       receive(index, got);

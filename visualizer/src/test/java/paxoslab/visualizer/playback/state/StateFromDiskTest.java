@@ -100,7 +100,7 @@ class StateFromDiskTest {
   }
 
   @Test
-  void aScriptedServerHasTheEntriesOfASnapshotThatItAccepts() {
+  void aServerHasTheEntriesOfASnapshotThatItAccepts() {
     Path root = ProjectRoot.ofProcess();
     Labs.use("snapshots", root);
     InstalledLab lab = Labs.find("snapshots", root);
@@ -122,10 +122,13 @@ class StateFromDiskTest {
     for (int i : run.where(TraceEvent.Reply.class::isInstance).stream().toArray()) {
       Value.Struct asked = Records.body((Record) run.matter().asked(i));
       if (Records.part(asked, "snapshot") instanceof Value.Struct snapshot
-          && !table.isLogFromDisk(run.lane(i))
           && Records.number(asked, "term")
               .equals(Records.number(Records.body(run.carries(i)), "term"))) {
         accepted++;
+        int sent = run.matter().sentAt(i);
+        assertThat(table.log().inSnapshot(sent, run.lane(sent)))
+            .as("the sender's snapshot, from which the receiver's entries are known")
+            .isGreaterThanOrEqualTo(Records.number(snapshot, "lastIncludedIndex").orElseThrow());
         assertThat(table.log().at(i, run.lane(i)))
             .hasSizeGreaterThanOrEqualTo(
                 Records.number(snapshot, "lastIncludedIndex").orElseThrow());
