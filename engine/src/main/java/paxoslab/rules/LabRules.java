@@ -36,7 +36,8 @@ public final class LabRules {
           .says(
               "An operation completes in bounded virtual time once its client can reach the servers"
                   + " that it needs.")
-          .asks("To which server does the client send its requests, and what happens to them?");
+          .asks(
+              "Which server does the client ask, what happens to its requests, and what does it do with a reply?");
 
   /** Not the student's fault, and no pass either. */
   public static final RuleEntry UNDECIDED =
