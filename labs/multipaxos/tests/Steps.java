@@ -37,7 +37,7 @@ final class Steps {
     paxos.expect(
         runUntil(paxos, ELECTION, () -> ballot(paxos) >= 0),
         "no server sent a heartbeat within 10 s",
-        "Which task starts phase 1, and how many promises does it wait for?");
+        "Which task starts phase 1, how many promises does it wait for, and what then starts the heartbeats?");
     int ballot = ballot(paxos);
     String named =
         paxos
