@@ -96,15 +96,18 @@ public final class OperationMatcher {
 
   /** Orders the operations of a value that holds several; -1 if it has none with these parts. */
   public int place(Collection<?> parts) {
-    for (int i = 0; i < records.size(); i++) {
-      if (records.get(i).containsAll(parts)) {
-        return i;
-      }
+    int record = firstWith(parts, records);
+    if (record >= 0 || lines.isEmpty()) {
+      return record;
     }
-    List<String> words = lines.isEmpty() ? List.of() : parts.stream().map(String::valueOf).toList();
-    for (int i = 0; i < lines.size(); i++) {
-      if (lines.get(i).containsAll(words)) {
-        return records.size() + i;
+    int line = firstWith(parts.stream().map(String::valueOf).toList(), lines);
+    return line < 0 ? line : records.size() + line;
+  }
+
+  private static int firstWith(Collection<?> parts, List<? extends Collection<?>> candidates) {
+    for (int place = 0; place < candidates.size(); place++) {
+      if (candidates.get(place).containsAll(parts)) {
+        return place;
       }
     }
     return -1;
