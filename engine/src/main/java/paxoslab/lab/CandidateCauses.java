@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
@@ -33,12 +34,12 @@ final class CandidateCauses {
   private final Map<Integer, Call> operations = new HashMap<>();
 
   /** A breach, and the reply that it explains; null if its law gave another moment. */
-  private record Explained(@Nullable Reply reply, Finding breach) {}
+  private record Explained(@Nullable Reply reply, Supplier<Finding> breach) {}
 
   private final Map<Call, List<Explained>> breaches = new HashMap<>();
 
   /** Why a node may use an index that doesn't exist, until it has sent to the other one again. */
-  private record WrongIndex(int node, int other, Finding breach) {}
+  private record WrongIndex(int node, int other, Supplier<Finding> breach) {}
 
   private final List<WrongIndex> indexes = new ArrayList<>();
 
@@ -71,8 +72,8 @@ final class CandidateCauses {
         .orElse("");
   }
 
-  /** Keeps a breach that explains an answer. */
-  void add(TraceEvent answer, int other, Finding breach) {
+  /** Keeps a node's breach that explains an answer. A flood may add thousands; few are reported. */
+  void add(TraceEvent answer, int node, int other, Supplier<Finding> breach) {
     operation(answer)
         .ifPresentOrElse(
             call ->
@@ -80,8 +81,9 @@ final class CandidateCauses {
                     .computeIfAbsent(call, any -> new ArrayList<>())
                     .add(
                         new Explained(
-                            run.reply(answer).orElse(null), breach.at(answer.id(), breach.peer()))),
-            () -> indexes.add(new WrongIndex(breach.peer(), other, breach)));
+                            run.reply(answer).orElse(null),
+                            () -> breach.get().at(answer.id(), node))),
+            () -> indexes.add(new WrongIndex(node, other, breach)));
   }
 
   /**
@@ -92,8 +94,8 @@ final class CandidateCauses {
     Finding deed =
         indexes.stream()
             .filter(its -> its.node() == finding.peer())
-            .map(WrongIndex::breach)
             .findFirst()
+            .map(its -> its.breach().get())
             .orElse(null);
     if (deed != null && Cause.BAD_INDEX.id().equals(finding.cause())) {
       // The trace shows only that the exception came later, not that it came from that reply.
@@ -119,7 +121,7 @@ final class CandidateCauses {
         .flatMap(call -> breaches.getOrDefault(call, List.of()).stream())
         .filter(its -> its.reply() == null || leadsTo(its.reply(), shows))
         .reduce((earlier, later) -> later)
-        .map(Explained::breach)
+        .map(its -> its.breach().get())
         .map(breach -> explained(breach, Math.max(shown, breach.at()), finding.severity()))
         .orElse(finding);
   }

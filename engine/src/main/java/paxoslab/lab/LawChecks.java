@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.check.restart.CrashExplainer;
@@ -280,7 +281,7 @@ final class LawChecks {
   void broken(Law law, Moment now, String sentence, List<Moment> others) {
     if (!played.contains(now.event().peer()) && broken.add(law)) {
       // The cause before the symptom: an earlier deed may have led to this.
-      Finding finding = suspicions.explained(finding(law, now, sentence, others));
+      Finding finding = suspicions.explained(finding(law, now, sentence, others).get());
       sink.accept(
           restarts.isEmpty() || !ownsDisk()
               ? finding
@@ -297,7 +298,8 @@ final class LawChecks {
                     event instanceof Disk its && String.valueOf(its.name()).startsWith("server/"));
   }
 
-  private Finding finding(Law law, Moment deed, String sentence, List<Moment> others) {
+  /** Takes what the run shows now, and leaves the costly adapter to whoever reports it. */
+  private Supplier<Finding> finding(Law law, Moment deed, String sentence, List<Moment> others) {
     TraceEvent shows = deed.event();
     List<Integer> evidence =
         Stream.concat(others.stream(), Stream.of(deed))
@@ -322,8 +324,11 @@ final class LawChecks {
             .flatMap(step -> index.event(step.event()))
             .map(cause -> line(cause instanceof DeliverReply ? request(cause) : cause))
             .orElseGet(() -> line(shows));
-    Finding adapted =
-        TextOnlyFindings.adapt(told.shownBy(evidence, line).marking(evidence), header, index);
+    return () -> adapted(told.shownBy(evidence, line).marking(evidence), deed, others);
+  }
+
+  private Finding adapted(Finding finding, Moment deed, List<Moment> others) {
+    Finding adapted = TextOnlyFindings.adapt(finding, header, index);
     return Stream.concat(Stream.of(deed), others.stream())
         .flatMap(moment -> Stream.ofNullable(moment.bug))
         .findFirst()
@@ -350,10 +355,16 @@ final class LawChecks {
   void explains(
       Law law, Moment deed, int other, Moment answer, String sentence, List<Moment> others) {
     if (!played.contains(deed.event().peer())) {
-      Finding breach = finding(law, deed, sentence, others);
-      Optional<Finding> answered =
-          answer.asStep().map(step -> breach.extended(breach.text(), step));
-      suspicions.add(answer.event(), other, answered.orElse(breach));
+      Supplier<Finding> found = finding(law, deed, sentence, others);
+      Optional<Finding.Step> answered = answer.asStep();
+      suspicions.add(
+          answer.event(),
+          deed.event().peer(),
+          other,
+          () -> {
+            Finding breach = found.get();
+            return answered.map(step -> breach.extended(breach.text(), step)).orElse(breach);
+          });
     }
   }
 

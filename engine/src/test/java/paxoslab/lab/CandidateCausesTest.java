@@ -49,7 +49,7 @@ class CandidateCausesTest {
   }
 
   private void explain(TraceEvent reply) {
-    causes.add(reply, CLIENT, violation(EXPLAINED, reply));
+    causes.add(reply, SERVER, CLIENT, () -> violation(EXPLAINED, reply));
   }
 
   private static Finding violation(String rule, TraceEvent at) {
@@ -94,7 +94,7 @@ class CandidateCausesTest {
   @Test
   void exceptionAfterAnExplainedReplyShowsAtItsOwnEvent() {
     TraceEvent earlier = add(new TraceEvent.Timer(events.size(), 0, SERVER, NONE));
-    causes.add(earlier, CLIENT, violation(EXPLAINED, earlier));
+    causes.add(earlier, SERVER, CLIENT, () -> violation(EXPLAINED, earlier));
     TraceEvent later = add(new TraceEvent.Timer(events.size(), 0, SERVER, NONE));
 
     Finding told = causes.explained(violation("exception", later).because(Cause.BAD_INDEX.id()));
