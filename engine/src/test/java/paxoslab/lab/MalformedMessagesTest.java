@@ -52,7 +52,11 @@ class MalformedMessagesTest {
   void scriptedFollowerRejectsANegativeIndex() throws IOException {
     String args =
         "EntriesArgs args = new EntriesArgs(currentTerm, me, prev, termAt(prev), entries, commitIndex);";
-    String negative = "EntriesArgs args = new EntriesArgs(currentTerm, me, -1, 0, List.of(), 0);";
+    // With a limit, because the leader retries each rejected request immediately.
+    String negative =
+        """
+        EntriesArgs args = new EntriesArgs(currentTerm, me, -1, 0, List.of(), 0);
+        if (env.random().nextBoolean()) return;""";
 
     assertThat(
             FaultyRun.mutated(folder, "raft", "RaftServer.java", args, negative, "T19")

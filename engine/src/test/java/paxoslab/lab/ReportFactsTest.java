@@ -50,8 +50,26 @@ class ReportFactsTest {
 
   @Test
   void followerThatRejectsPrevLogIndexZeroIsBlamedInsteadOfItsLeader() throws IOException {
-    String check = "ok = hasEntry(args.prevLogIndex(), args.prevLogTerm());";
-    SeedRun run = mutated("raft", "RaftServer.java", check, "{}", "T09");
+    String fault =
+        """
+        title: Followers reject everything, and the leader retries only with its heartbeats
+        rule: follows-leader
+        severity: hard
+        lesson: T09
+        file: RaftServer.java
+        --- find
+        ok = hasEntry(args.prevLogIndex(), args.prevLogTerm());
+        --- replace
+        {}
+        --- end
+        --- find
+        nextIndex.put(follower, Math.max(matchIndex.get(follower) + 1, prev));
+        --- replace
+        if (!reply.ok()) return;
+        --- end
+        """;
+    SeedRun run =
+        FaultyRun.of("raft", Files.writeString(folder.resolve("own.fault"), fault), "T09", 1);
 
     assertThat(run.failure().orElseThrow().rule()).isEqualTo("follows-leader");
   }
