@@ -5,7 +5,7 @@
  * <p>Imports {@code diagnose}, {@code rules}, {@code trace}, {@code wire}.
  *
  * <pre>{@code
- * Optional<Diagnosis> why = Duel.in(events, instance, names::get);
+ * Optional<Diagnosis> why = Duel.in(events, instance, now, names::get);
  * }</pre>
  */
 package paxoslab.diagnose.paxos;
