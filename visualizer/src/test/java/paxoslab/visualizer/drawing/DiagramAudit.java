@@ -171,9 +171,13 @@ final class DiagramAudit {
     String text = label.text();
     require(!ENCODED.matcher(text).find(), "value: '%s' shows a command's encoding", text);
     int node = nodeAt(label.meant().y());
-    boolean onLane = node >= 0 && Math.abs(view.y(node) - label.meant().y()) < SAME;
     List<Route> meant =
         layout.routes().stream().filter(route -> route.distance(label.meant()) < SAME).toList();
+    // The middle of an arrow may lie on a lane that it only crosses.
+    boolean crosses =
+        !meant.isEmpty()
+            && meant.stream().map(Route::arrow).allMatch(a -> a.from() != node && a.to() != node);
+    boolean onLane = !crosses && node >= 0 && Math.abs(view.y(node) - label.meant().y()) < SAME;
     if (!onLane && !meant.isEmpty()) {
       // A message may name an operation by its id, so its sender has to know the value.
       checkValues(
