@@ -13,8 +13,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.check.restart.CrashExplainer;
 import paxoslab.lab.Law.Clause;
 import paxoslab.rules.LabRules;
@@ -24,7 +22,6 @@ import paxoslab.trace.DiskRecords;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
-import paxoslab.trace.TextOnlyFindings;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
@@ -65,6 +62,7 @@ final class LawChecks {
   private final RunIndex index;
   private final DiskRecords disks;
   private final ChosenRecords chosen;
+  private final LawViolations violations;
   private Consumer<Finding> sink;
   private final Map<Law, LawMemory> memories = new HashMap<>();
   private final Set<Law> broken = new HashSet<>();
@@ -106,6 +104,7 @@ final class LawChecks {
     this.disks = new DiskRecords(run);
     this.chosen = new ChosenRecords(run);
     this.suspicions = new CandidateCauses(index);
+    this.violations = new LawViolations(header, index);
     this.sink = sink;
     this.parts =
         laws.stream()
@@ -281,7 +280,7 @@ final class LawChecks {
   void broken(Law law, Moment now, String sentence, List<Moment> others) {
     if (!played.contains(now.event().peer()) && broken.add(law)) {
       // The cause before the symptom: an earlier deed may have led to this.
-      Finding finding = suspicions.explained(finding(law, now, sentence, others).get());
+      Finding finding = suspicions.explained(violations.of(law, now, sentence, others).get());
       sink.accept(
           restarts.isEmpty() || !ownsDisk()
               ? finding
@@ -298,64 +297,10 @@ final class LawChecks {
                     event instanceof Disk its && String.valueOf(its.name()).startsWith("server/"));
   }
 
-  /** Takes what the run shows now, and leaves the costly adapter to whoever reports it. */
-  private Supplier<Finding> finding(Law law, Moment deed, String sentence, List<Moment> others) {
-    TraceEvent shows = deed.event();
-    List<Integer> evidence =
-        Stream.concat(others.stream(), Stream.of(deed))
-            .map(moment -> moment.event().id())
-            .sorted()
-            .distinct()
-            .toList();
-    String text = sentence.replace("{p}", name(shows.peer()));
-    List<Finding.Step> steps =
-        Stream.concat(others.stream(), Stream.of(deed))
-            .flatMap(one -> one.asStep().stream())
-            .toList();
-    Finding plain =
-        Finding.of(law.rule(), text).at(shows.id(), shows.peer()).by(law.asking(deed.question));
-    // A proof never lacks the deed: without words of its own, that has the sentence.
-    Finding told =
-        deed.asStep().isPresent() || steps.isEmpty()
-            ? plain.saying(text, steps)
-            : plain.extended(text, steps.toArray(Finding.Step[]::new));
-    String line =
-        told.blamed()
-            .flatMap(step -> index.event(step.event()))
-            .map(cause -> line(cause instanceof DeliverReply ? request(cause) : cause))
-            .orElseGet(() -> line(shows));
-    return () -> adapted(told.shownBy(evidence, line).marking(evidence), deed, others);
-  }
-
-  private Finding adapted(Finding finding, Moment deed, List<Moment> others) {
-    Finding adapted = TextOnlyFindings.adapt(finding, header, index);
-    return Stream.concat(Stream.of(deed), others.stream())
-        .flatMap(moment -> Stream.ofNullable(moment.bug))
-        .findFirst()
-        .map(bug -> adapted.with(adapted.facts().withKey(bug)))
-        .orElse(adapted);
-  }
-
-  /** A request that isn't answered yet has the line that last answered one of its kind. */
-  private @Nullable String line(TraceEvent shows) {
-    String own = index.answer(shows.id()).map(Reply::at).orElse(shows.at());
-    if (own != null || !(shows instanceof Deliver)) {
-      return own;
-    }
-    String kind = Messages.name(request(shows).msg());
-    return index
-        .before(shows.id(), Reply.class)
-        .filter(reply -> reply.peer() == shows.peer())
-        .filter(reply -> Messages.name(request(reply).msg()).equals(kind))
-        .reduce((earlier, later) -> later)
-        .map(Reply::at)
-        .orElse(null);
-  }
-
   void explains(
       Law law, Moment deed, int other, Moment answer, String sentence, List<Moment> others) {
     if (!played.contains(deed.event().peer())) {
-      Supplier<Finding> found = finding(law, deed, sentence, others);
+      Supplier<Finding> found = violations.of(law, deed, sentence, others);
       Optional<Finding.Step> answered = answer.asStep();
       suspicions.add(
           answer.event(),

@@ -1,0 +1,77 @@
+package paxoslab.lab;
+
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TextOnlyFindings;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Deliver;
+import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Messages;
+
+/** Builds the violation of a law from the moments that prove it. */
+record LawViolations(Header header, RunIndex index) {
+  /** Takes what the run shows now, and leaves the costly adapter to whoever reports it. */
+  Supplier<Finding> of(Law law, Moment deed, String sentence, List<Moment> others) {
+    TraceEvent shows = deed.event();
+    List<Integer> evidence =
+        Stream.concat(others.stream(), Stream.of(deed))
+            .map(moment -> moment.event().id())
+            .sorted()
+            .distinct()
+            .toList();
+    String text = sentence.replace("{p}", header.nodes().get(shows.peer()).name());
+    List<Finding.Step> steps =
+        Stream.concat(others.stream(), Stream.of(deed))
+            .flatMap(one -> one.asStep().stream())
+            .toList();
+    Finding plain =
+        Finding.of(law.rule(), text).at(shows.id(), shows.peer()).by(law.asking(deed.question));
+    // A proof never lacks the deed: without words of its own, that has the sentence.
+    Finding told =
+        deed.asStep().isPresent() || steps.isEmpty()
+            ? plain.saying(text, steps)
+            : plain.extended(text, steps.toArray(Finding.Step[]::new));
+    String line =
+        told.blamed()
+            .flatMap(step -> index.event(step.event()))
+            .map(cause -> line(cause instanceof DeliverReply ? request(cause) : cause))
+            .orElseGet(() -> line(shows));
+    return () -> adapted(told.shownBy(evidence, line).marking(evidence), deed, others);
+  }
+
+  private Finding adapted(Finding finding, Moment deed, List<Moment> others) {
+    Finding adapted = TextOnlyFindings.adapt(finding, header, index);
+    return Stream.concat(Stream.of(deed), others.stream())
+        .flatMap(moment -> Stream.ofNullable(moment.bug))
+        .findFirst()
+        .map(bug -> adapted.with(adapted.facts().withKey(bug)))
+        .orElse(adapted);
+  }
+
+  /** A request that isn't answered yet has the line that last answered one of its kind. */
+  private @Nullable String line(TraceEvent shows) {
+    String own = index.answer(shows.id()).map(Reply::at).orElse(shows.at());
+    if (own != null || !(shows instanceof Deliver)) {
+      return own;
+    }
+    String kind = Messages.name(request(shows).msg());
+    return index
+        .before(shows.id(), Reply.class)
+        .filter(reply -> reply.peer() == shows.peer())
+        .filter(reply -> Messages.name(request(reply).msg()).equals(kind))
+        .reduce((earlier, later) -> later)
+        .map(Reply::at)
+        .orElse(null);
+  }
+
+  private Send request(TraceEvent event) {
+    return index.request(event).orElseThrow();
+  }
+}
