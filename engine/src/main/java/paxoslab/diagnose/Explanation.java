@@ -4,13 +4,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import paxoslab.api.Request;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.rules.Cause;
-import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
@@ -165,6 +163,10 @@ public final class Explanation {
 
   /** True if only a test's own assertion failed, so that there is no rule to cite. */
   boolean isAssertion() {
+    return isAssertion(finding);
+  }
+
+  static boolean isAssertion(Finding finding) {
     return finding.kind() == Finding.Kind.EXPECTATION && finding.cause() == null;
   }
 
@@ -179,110 +181,13 @@ public final class Explanation {
 
   /** The student's line and the event, or empty. */
   public String where() {
-    String line = finding.line();
-    // The trace of a run that hit its limits ends long before the run did.
-    boolean cutOff = finding.law() == null && finding.rule().equals(HostRules.RUN_LIMITS.id());
-    if (finding.at() == TraceEvent.NONE || cutOff) {
-      return Objects.requireNonNullElse(line, "");
-    } else if (line == null) {
-      String check = isAssertion() ? "the test," : "the check";
-      return (isEvidence() ? "event " : check + " after event ") + finding.at();
-    }
-    int ran = eventOfLine(line);
-    String where =
-        line
-            + (ran < finding.at() ? when(ran, line) : elsewhere())
-            + relation(ran < finding.at(), line)
-            + finding.at();
-    return finding.origin().proved()
-        ? where + ". In a replay, skipping or changing this code avoids the violation."
-        : where;
-  }
-
-  private String when(int event, String line) {
-    return (leadsTo(event, line) ? " (leading to event %d)" : " (event %d)").formatted(event);
-  }
-
-  /**
-   * A line that was searched for may have run in an earlier turn of the task that sent or wrote.
-   * For an arrival, it is among those that handled it.
-   */
-  private boolean leadsTo(int event, String line) {
-    return finding.blamed().map(Finding.Step::line).isPresent()
-        && index
-            .event(event)
-            .filter(
-                sent ->
-                    sent instanceof Send
-                        || sent instanceof Reply
-                        || sent instanceof TraceEvent.Disk)
-            .filter(sent -> sent.at() == null || !line.endsWith(sent.at()))
-            .isPresent();
-  }
-
-  /**
-   * How the line relates to the violation's event, which is the latest one if it is no evidence.
-   */
-  private String relation(boolean ranEarlier, String line) {
-    if (!ranEarlier && !isEvidence()) {
-      return ", after event ";
-    }
-    boolean otherLine =
-        !finding.origin().proved()
-            && finding.blamed().isEmpty()
-            && index
-                .event(finding.at())
-                .map(TraceEvent::at)
-                .filter(at -> !line.endsWith(at))
-                .isPresent();
-    if (otherLine && !ranEarlier && finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id())) {
-      return ", after event "; // An exception is no event.
-    }
-    if (ranEarlier || otherLine) {
-      return "; the violation shows at event ";
-    }
-    return leadsTo(finding.at(), line) ? ", leading to event " : ", at event ";
-  }
-
-  private boolean isEvidence() {
-    return finding.evidence().contains(finding.at());
-  }
-
-  /** A client's wrong result shows at the client, but has the line of a server's reply. */
-  private int eventOfLine(String line) {
-    int ran = index.eventOfLine(finding);
-    return ran < finding.at()
-        ? ran
-        : evidence.stream()
-            .filter(event -> line.equals(event.at()))
-            .mapToInt(TraceEvent::id)
-            .max()
-            .orElse(ran);
-  }
-
-  /** Names the line's node if the violation shows at another one, such as a client. */
-  private String elsewhere() {
-    int shows = index.event(finding.at()).map(TraceEvent::peer).orElse(TraceEvent.NONE);
-    boolean apart =
-        finding.peer() != TraceEvent.NONE && shows != TraceEvent.NONE && shows != finding.peer();
-    return apart ? ", in " + index.name(finding.peer()) : "";
-  }
-
-  /** The event at which the peer lost what its answer lacks, or NONE. */
-  private int lostAt() {
-    // The request whose answer is wrong is marked, too.
-    Optional<TraceEvent> answer = index.event(finding.at()).filter(Reply.class::isInstance);
-    int asked = answer.map(TraceEvent::cause).orElse(TraceEvent.NONE);
-    return finding.marks().stream()
-        .filter(id -> Cause.STATE_LOST.id().equals(finding.cause()))
-        .filter(id -> id < finding.at() && id != asked)
-        .reduce((earlier, later) -> later)
-        .orElse(TraceEvent.NONE);
+    return new LineText(finding, index).text();
   }
 
   /** The whole run, or the events that prove the finding, in order; the last is where it shows. */
   public List<Step> story() {
-    int lost = lostAt();
+    boolean isLost = Cause.STATE_LOST.id().equals(finding.cause());
+    int lost = isLost ? finding.origin().event() : TraceEvent.NONE;
     String line = finding.where();
     List<Step> steps = withSharedArrows();
     return lost == TraceEvent.NONE || line == null
@@ -329,7 +234,9 @@ public final class Explanation {
   String numbers() {
     Request<?> asked =
         index.event(finding.at()).flatMap(index::request).map(Send::msg).orElse(null);
-    if (finding.law() == null || !isEvidence() || !(asked instanceof LabRequest lab)) {
+    if (finding.law() == null
+        || !finding.evidence().contains(finding.at())
+        || !(asked instanceof LabRequest lab)) {
       return "";
     }
     List<String> numbers =

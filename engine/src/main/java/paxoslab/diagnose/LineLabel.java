@@ -29,9 +29,6 @@ public enum LineLabel {
     } else if (finding.origin().proved()) {
       return CAUSE;
     }
-    boolean ofTask =
-        finding.law() == null
-            && HostRules.ALL.stream().anyMatch(rule -> rule.id().equals(finding.rule()));
     // A deadline passes at no line, and an arrival is not where its handler later returns.
     boolean ofEvent =
         finding.facts().waited() == 0
@@ -41,7 +38,13 @@ public enum LineLabel {
             && Stream.concat(run.event(finding.at()).stream(), run.answer(finding.at()).stream())
                 .flatMap(event -> Stream.ofNullable(event.at()))
                 .anyMatch(line::endsWith);
-    return ofTask || ofEvent ? DETECTED : RELATED;
+    return isOfTask(finding) || ofEvent ? DETECTED : RELATED;
+  }
+
+  /** True if a task failed or waits at the line. */
+  static boolean isOfTask(Finding finding) {
+    return finding.law() == null
+        && HostRules.ALL.stream().anyMatch(rule -> rule.id().equals(finding.rule()));
   }
 
   /** Such as {@code Detected at PaxosPeer.java:41}. */

@@ -352,12 +352,21 @@ final class LostState {
                 loss.line() == null ? finding.where() : loss.line())
             .marking(FailedRun.with(marks, event))
             .because(cause.id());
-    told = cause == Cause.STATE_EXPIRED ? told : told.lineRanAt(event);
+    if (cause != Cause.STATE_EXPIRED) {
+      // Without a line of the loss, the finding keeps that of the wrong answer.
+      told =
+          loss.line() == null
+              ? told.withAside(" (event %d)".formatted(event))
+              : told.lineRanAt(event);
+    }
     return loss.proved() ? told.proved() : told;
   }
 
-  /** The reply that ended a handler: in a story a request and its answer are one step. */
+  /** The reply of a handler that didn't wait: in a story, a request and its reply are one step. */
   private Optional<Integer> answerTo(int delivery) {
-    return index.answer(delivery).map(TraceEvent::id).filter(id -> id < finding.at());
+    return index
+        .answer(delivery)
+        .map(TraceEvent::id)
+        .filter(id -> id < finding.at() && peer.turnBefore(id) == peer.turn(delivery));
   }
 }

@@ -268,7 +268,7 @@ public record Finding(
     change.accept(it);
     Finding edited = it.finding();
     if (!Objects.equals(edited.line(), line())) {
-      it.origin = new Origin(false, origin.event(), null);
+      it.origin = Origin.DETECTED;
       return it.finding();
     }
     return edited;

@@ -317,6 +317,23 @@ class ExplanationTest {
     assertThat(searched(broken, arrival, trace)).contains("(event " + arrival.event() + ")");
   }
 
+  @Test
+  void lineIsNotDatedUnlessItIsKnownWhenItRan() {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").start(2, "b");
+    Trace trace =
+        run.prepare(0, 0, 3).prepare(0, 1, 3).prepare(2, 1, 5).accept(0, 1, 3, "a").trace();
+    Finding broken = first(trace);
+    int arrival = broken.marks().get(0) - 1;
+    Finding atArrival = broken.at(arrival, 1).shownBy(List.of(arrival), "Log.java:5");
+    Finding replaced = broken.lineRanAt(arrival).shownBy(broken.evidence(), "Log.java:5").proved();
+    Finding.Step step = new Finding.Step(arrival, "is asked").blamed(true);
+    Finding unsearched = broken.saying(broken.text(), List.of(step));
+
+    assertThat(Explanation.of(atArrival, trace, A07).where()).doesNotContain(", at event");
+    assertThat(Explanation.of(replaced, trace, A07).where()).doesNotContain(", at event", "(event");
+    assertThat(Explanation.of(unsearched, trace, A07).where()).doesNotContain("(event");
+  }
+
   private static String searched(Finding finding, Finding.Step blamed, Trace trace) {
     Finding found = finding.saying(finding.text(), List.of(blamed)).blaming("Log.java:5");
     return Explanation.of(found, trace, A07).where();

@@ -87,7 +87,7 @@ class ReportTest {
         .contains("1 of 2 seeds")
         .contains("  What broke      p0 says 1, p1 says 2.\n")
         .contains("  The rule        No two peers report different values as chosen")
-        .contains("  Related code    PaxosPeer.java:88, after event 1\n")
+        .contains("  Related code    PaxosPeer.java:88; the violation shows after event 1\n")
         .contains("  Shortest run    90 events (the original run; 1 of 2 seeds fails)\n")
         .contains("  Watch it        ./lab view target/lab/A01-2.jsonl --at 1\n")
         .contains("  Debug it        ./lab replay target/lab/A01-2.jsonl --debug\n")

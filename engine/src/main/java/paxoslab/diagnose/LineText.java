@@ -1,0 +1,132 @@
+package paxoslab.diagnose;
+
+import java.util.Objects;
+import java.util.Optional;
+import paxoslab.rules.HostRules;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.trace.TraceEvent.Send;
+
+/**
+ * A violation's line with its event, such as {@code Peer.java:41, at event 39}.
+ *
+ * <p>A line is dated only if the trace or a replay has recorded when it ran. Many lines come from a
+ * search or from a waiting task, and ran long before the violation, or after it.
+ */
+record LineText(Finding finding, TraceIndex index) {
+  /** How a line relates to an event. */
+  private enum Link {
+    RAN("event"),
+    LEADS("leading to event"),
+    /** The line belongs to the same request or operation, but it is unknown when it ran. */
+    CONCERNS("see event");
+
+    final String words;
+
+    Link(String words) {
+      this.words = words;
+    }
+  }
+
+  private record Anchor(Link link, int event) {}
+
+  /** Empty if the violation has neither a line nor an event. */
+  String text() {
+    String line = finding.line();
+    // The trace of a run that hit its limits ends long before the run did.
+    boolean cutOff = finding.law() == null && finding.rule().equals(HostRules.RUN_LIMITS.id());
+    if (finding.at() == TraceEvent.NONE || cutOff) {
+      return Objects.requireNonNullElse(line, "");
+    } else if (line == null) {
+      String check = Explanation.isAssertion(finding) ? "the test," : "the check";
+      return (isEvidence() ? "event " : check + " after event ") + finding.at();
+    }
+    String text = line + anchor(line).map(this::dated).orElseGet(this::undated) + finding.at();
+    return finding.origin().proved()
+        ? text + ". In a replay, skipping or changing this code avoids the violation."
+        : text;
+  }
+
+  private Optional<Anchor> anchor(String line) {
+    int event = index.eventOfLine(finding);
+    if (finding.blamed().isPresent()) {
+      return Optional.of(new Anchor(link(finding.blamed().get(), line), event));
+    } else if (hasLine(event, line) || isReplayed(event)) {
+      return Optional.of(new Anchor(Link.RAN, event));
+    }
+    // A client's wrong result shows at the client, but has the line of a server's reply.
+    return finding.evidence().stream()
+        .filter(id -> hasLine(id, line))
+        .max(Integer::compare)
+        .map(id -> new Anchor(Link.RAN, id));
+  }
+
+  /**
+   * A step has its own line only if a replay ran that line. For a message or a write, that may have
+   * been in an earlier turn of its task; an arrival has just one turn.
+   */
+  private Link link(Finding.Step blamed, String line) {
+    if (hasLine(blamed.event(), line)) {
+      return Link.RAN;
+    } else if (blamed.line() == null) {
+      return Link.CONCERNS;
+    }
+    return isOutput(blamed.event()) ? Link.LEADS : Link.RAN;
+  }
+
+  /** A lab's violation takes that event from its text, so only the others have it from a replay. */
+  private boolean isReplayed(int event) {
+    return finding.law() == null && finding.origin().event() == event;
+  }
+
+  /** The words between the line and the number of the violation's event. */
+  private String dated(Anchor anchor) {
+    if (anchor.event != finding.at()) {
+      return " (%s %d)%s".formatted(anchor.link.words, anchor.event, shows());
+    } else if (anchor.link == Link.CONCERNS || !isEvidence()) {
+      return undated();
+    }
+    return anchor.link == Link.RAN ? ", at event " : ", leading to event ";
+  }
+
+  private String undated() {
+    if (LineLabel.isOfTask(finding)) {
+      // A task fails at no event of its own, so the violation has the run's latest one.
+      boolean thrown = finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
+      boolean handling = thrown && isEvidence() && !isElsewhere() && !isOutput(finding.at());
+      return handling ? ", at event " : ", after event ";
+    } else if (!isEvidence()) {
+      return shows();
+    }
+    String node = isElsewhere() ? ", in " + index.name(finding.peer()) : "";
+    return node + (finding.origin().proved() ? ", leading to event " : shows());
+  }
+
+  /** A violation's event is merely the latest one if it is no evidence. */
+  private String shows() {
+    return "; the violation shows " + (isEvidence() ? "at" : "after") + " event ";
+  }
+
+  private boolean isEvidence() {
+    return finding.evidence().contains(finding.at());
+  }
+
+  /** True if the violation shows at another node than the accused one, such as a client. */
+  private boolean isElsewhere() {
+    int shows = index.event(finding.at()).map(TraceEvent::peer).orElse(TraceEvent.NONE);
+    return finding.peer() != TraceEvent.NONE && shows != TraceEvent.NONE && shows != finding.peer();
+  }
+
+  private boolean hasLine(int event, String line) {
+    return index.event(event).map(TraceEvent::at).filter(line::endsWith).isPresent();
+  }
+
+  /** True for what the student's code did, as opposed to what made it run. */
+  private boolean isOutput(int event) {
+    return index
+        .event(event)
+        .filter(one -> one.at() != null || one instanceof Send || one instanceof Reply)
+        .isPresent();
+  }
+}
