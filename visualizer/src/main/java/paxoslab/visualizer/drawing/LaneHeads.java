@@ -173,12 +173,11 @@ final class LaneHeads extends Marks {
     Font font = sketch.font(14, false);
     // Near the upper edge they stand closer to their columns.
     double baseline = Math.max(font.size(), wanted);
-    Predicate<Integer> worded =
-        lane -> instance >= 0 && !holdings.forgetting() && rowWords(lane).isPresent();
+    Predicate<Integer> worded = lane -> holdings.hasBallots() && rowWords(lane).isPresent();
     if (baseline > wanted + font.size() || view.lanes().stream().allMatch(worded)) {
       return; // There is no room above so many lanes, or no row has ballots.
     }
-    if (instance >= 0 && !holdings.forgetting() && Acceptors.of(timeline).manyInstances()) {
+    if (holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {
       sketch.words(sketch.px(Sizes.INSET), baseline, "#" + instance, font, theme.second());
     }
     for (int i = 0; i < columns; i++) {
@@ -191,7 +190,10 @@ final class LaneHeads extends Marks {
     // A trace has no server's memory, so the columns say where their contents come from.
     double above = baseline - sketch.px(LINE);
     if (above - font.size() >= view.area().y() - sketch.px(Sizes.STRIP / 4) && !look.isForClass()) {
-      sketch.fitted(firstColumn, above, logs - firstColumn, holdings.source(), font, theme.muted());
+      // The legend says it too, so a cut phrase would add nothing.
+      if (columns > 0 && sketch.width(holdings.source(), font) <= logs - firstColumn) {
+        sketch.words(firstColumn, above, holdings.source(), font, theme.muted());
+      }
       if (logs < width) {
         entries.drawSource(above);
       }
@@ -212,7 +214,7 @@ final class LaneHeads extends Marks {
       Roles.Role role = Roles.of(timeline).at(plan.present(), lane);
       // In a picture of a whole run, its ribbon may have no room to say who leads.
       boolean leads = counts && role.leads() && (look.isForClass() || look.kept() == null);
-      String held = holdings.at(lastVote(), lane, i) + (leads ? " leads" : "");
+      String held = holdings.at(shown(), lane, i) + (leads ? " leads" : "");
       String text = sketch.fit(held, font, left(i + 1) - left(i) - sketch.px(4));
       if (changed) {
         double pad = sketch.px(6);
@@ -229,13 +231,19 @@ final class LaneHeads extends Marks {
     }
   }
 
-  /** The rounds of a missed deadline go on after its proof; ballots and disks are as drawn. */
-  private int lastVote() {
+  /**
+   * The index of the event after which the state is shown. The rounds of a missed deadline go on
+   * after its proof, so ballots and disks are as drawn. A violation at an arrival comes with what
+   * its step writes.
+   */
+  private int shown() {
+    int now = plan.present();
     BitSet kept = look.kept();
-    boolean votes = instance >= 0 && !holdings.forgetting() && look.strip() == null;
-    return votes && kept != null && MissedDeadline.endsAt(plan.present(), timeline)
-        ? Math.max(0, kept.length() - 1)
-        : plan.present();
+    boolean votes = holdings.hasBallots() && look.strip() == null;
+    if (votes && kept != null && MissedDeadline.endsAt(now, timeline)) {
+      return Math.max(0, kept.length() - 1);
+    }
+    return timeline.findingIndexes().contains(now) ? Disks.of(timeline).afterWrites(now) : now;
   }
 
   private void head(int lane, double baseline, double size, boolean cells) {
@@ -305,7 +313,7 @@ final class LaneHeads extends Marks {
       next += stopped && next == below ? sketch.px(LINE) : 0;
       held(lane);
     } else if (second && !stopped && !look.isForClass() && look.strip() == null) {
-      line("wrote", Disks.of(timeline).unreported(plan.present(), lane), false, theme.text());
+      line("wrote", Disks.of(timeline).unreported(shown(), lane), false, theme.text());
     }
   }
 
@@ -316,7 +324,7 @@ final class LaneHeads extends Marks {
   private record RowWords(String text, int ink) {}
 
   private Optional<RowWords> rowWords(int lane) {
-    AcceptorState state = Acceptors.of(timeline).at(lastVote(), instance, lane);
+    AcceptorState state = Acceptors.of(timeline).at(shown(), instance, lane);
     Finding kept =
         plan.focus().filter(f -> f.rule().equals(Rules.VALUES_RELEASED.id())).orElse(null);
     if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() == lane) {
@@ -326,7 +334,7 @@ final class LaneHeads extends Marks {
       return Optional.of(new RowWords("not checked", theme.muted()));
     }
     boolean silent = state.np() < 0 && state.na() < 0 && state.chosen() == null;
-    var disk = Disks.of(timeline).at(lastVote(), lane);
+    var disk = Disks.of(timeline).at(shown(), lane);
     boolean holds = disk.stream().anyMatch(entry -> entry.safe() != null);
     return silent && holds
         ? crash(lane).map(its -> new RowWords(its + ", disk only", theme.muted()))
@@ -336,7 +344,7 @@ final class LaneHeads extends Marks {
   /** The fate of a peer that has lost its memory, in a few words; empty for all others. */
   private Optional<String> crash(int lane) {
     return timeline
-        .last(lastVote(), lane, Origins::isCrash)
+        .last(shown(), lane, Origins::isCrash)
         .filter(event -> !(event instanceof TraceEvent.Restart back && back.memory()))
         .map(e -> e instanceof TraceEvent.Kill ? EventMarks.stopped(e, timeline) : "restarted");
   }
@@ -348,8 +356,8 @@ final class LaneHeads extends Marks {
     store.replaceAll((key, value) -> ServerStores.of(timeline).quoted(value, VALUE));
     // The trace shows what a server has learned, and not whether it has applied that.
     store.forEach((key, value) -> line("log", key + " = " + value, false, theme.text()));
-    for (Disks.Entry entry : Disks.of(timeline).at(lastVote(), lane)) {
-      boolean changed = entry.changed() == plan.present();
+    for (Disks.Entry entry : Disks.of(timeline).at(shown(), lane)) {
+      boolean changed = entry.changed() >= plan.present();
       if (entry.safe() != null && !timeline.isPaxos()) {
         String kind = "disk";
         String name = entry.safe() instanceof Value.Scalar ? entry.name() + " " : "";

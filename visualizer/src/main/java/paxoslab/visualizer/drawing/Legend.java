@@ -15,8 +15,6 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.Disks;
-import paxoslab.visualizer.playback.state.Forgetting;
 import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
@@ -113,31 +111,27 @@ final class Legend extends Marks {
     if (!log.isEmpty()) {
       String filled = log.hasSlots() ? "majority or decision seen" : "reported as committed";
       if (table) {
-        note("log: as " + LogBoxes.source(timeline));
+        note("log: " + LogBoxes.source(timeline));
       }
       note("filled: " + filled);
     }
     if (look.strip() == null) {
-      sources(table, time);
+      sources(table);
     }
   }
 
   /**
    * A trace has no server's memory, so the legend says where the state that is drawn comes from.
    */
-  private void sources(boolean table, String time) {
-    if (view.ribbon() > 0 && !Disks.of(timeline).areUsed()) {
-      // Without a disk, nothing may confirm that a server has adopted what it is told.
-      note("band: " + time + " as sent or received");
-    } else if (view.ribbon() > 0) {
-      note(time + (table ? "s, roles, votes" : "s, roles") + ": as each server claims");
-    } else if (table && timeline.foldsPaxos()) {
-      note("table: computed from the chosen operations");
-    } else if (table && Forgetting.of(timeline).isTopic(plan.present())) {
-      note("table: highest done() called, last min() returned");
-    } else if (table && !(Holdings.areVotes(timeline) && plan.lastInstance() < 0)) {
-      note("table: as claimed in replies");
-      if (Holdings.areVotes(timeline) && Acceptors.of(timeline).manyInstances()) {
+  private void sources(boolean table) {
+    Holdings holdings = Holdings.of(timeline, plan.lastInstance(), plan.present());
+    boolean columns = table && !holdings.heads().isEmpty();
+    if (view.ribbon() > 0) {
+      Roles roles = Roles.of(timeline);
+      note((columns ? "bands, table: " : "bands: " + roles.time() + " ") + roles.source());
+    } else if (columns) {
+      note("table: " + holdings.source());
+      if (holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {
         note("#%d: instance %<d".formatted(plan.lastInstance()));
       }
     }

@@ -110,14 +110,19 @@ public final class Disks {
     return !shelves.isEmpty();
   }
 
-  /** True if the step that begins at an event writes a value, or one that contains it. */
-  boolean writes(int index, Value part) {
-    TraceEvent cause = events.get(index);
-    return events.subList(index, events.size()).stream()
-        .takeWhile(event -> event.t() == cause.t())
-        .filter(event -> event instanceof Disk && event.cause() == cause.id())
-        .flatMap(write -> Records.within(((Disk) write).value(), Value.class))
-        .anyMatch(part::equals);
+  /** The index of the last disk event that directly follows an event and is caused by it. */
+  public int afterWrites(int index) {
+    int last = index;
+    while (last + 1 < events.size()
+        && (events.get(last + 1) instanceof Disk || events.get(last + 1) instanceof TraceEvent.Log)
+        && events.get(last + 1).cause() == events.get(index).id()) {
+      last++;
+    }
+    return last;
+  }
+
+  boolean isUsed(int peer) {
+    return shelves.containsKey(peer);
   }
 
   /** The records that a write or deletion replaces, and that are nowhere else on that disk. */

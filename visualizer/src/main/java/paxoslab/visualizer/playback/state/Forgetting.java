@@ -35,7 +35,7 @@ public final class Forgetting {
   private int begins = Integer.MAX_VALUE;
 
   /** By lane, the last answer to min(). */
-  private final ChangingValues<Integer, Integer> min = new ChangingValues<>(0);
+  private final ChangingValues<Integer, Integer> min = new ChangingValues<>(TraceEvent.NONE);
 
   /** By a peer and another one, up to which instance the first knows the second to be done. */
   private final ChangingValues<List<Integer>, Integer> done = new ChangingValues<>(TraceEvent.NONE);
@@ -65,7 +65,7 @@ public final class Forgetting {
     return done.at(index, List.of(lane, lane));
   }
 
-  /** A peer's last answer to {@code min()} up to an event. */
+  /** A peer's last answer to {@code min()} up to an event; -1 if it wasn't asked. */
   public int min(int index, int lane) {
     return min.at(index, lane);
   }
@@ -98,7 +98,7 @@ public final class Forgetting {
     if (present < begins || timeline.hasClients() || timeline.killedAt(lane) <= present) {
       return "";
     }
-    int keeps = min.at(present, lane);
+    int keeps = Math.max(0, min(present, lane));
     List<String> silent =
         timeline.peerLanes().stream()
             .filter(peer -> done.at(present, List.of(lane, peer)) < keeps)
@@ -108,8 +108,8 @@ public final class Forgetting {
     String missing = keeps > 0 ? "done " + keeps : "done";
     boolean some = !silent.isEmpty() && silent.size() < timeline.peerLanes().size();
     String waits = some ? "no %s from %s".formatted(missing, Names.listed(silent)) : "";
-    if (isTopic(present)) {
-      return waits; // The columns show min.
+    if (isTopic(present) || min(present, lane) < 0) {
+      return waits; // The columns show min, or it is unknown.
     }
     return "min " + keeps + (waits.isEmpty() ? "" : ", " + waits);
   }

@@ -13,8 +13,11 @@ import paxoslab.wire.Value;
  * @param forgetting true if done and min replace the promise and the vote
  */
 public record Holdings(Timeline timeline, int instance, boolean forgetting) {
-  /** What stands where a server holds nothing. */
+  /** What stands where the {@link #source} has nothing of a server. */
   public static final String NOTHING = "–";
+
+  /** What stands where a server may hold anything, as after a restart. */
+  public static final String UNKNOWN = "?";
 
   public Holdings(Timeline timeline, int instance) {
     this(timeline, instance, false);
@@ -28,6 +31,11 @@ public record Holdings(Timeline timeline, int instance, boolean forgetting) {
   /** True where the columns tell of acceptors. */
   public static boolean areVotes(Timeline timeline) {
     return timeline.isPaxos() && !timeline.foldsPaxos();
+  }
+
+  /** True if the columns are the promise and the vote of one instance. */
+  public boolean hasBallots() {
+    return areVotes(timeline) && instance >= 0 && !forgetting;
   }
 
   /** The heads of the columns. */
@@ -45,11 +53,15 @@ public record Holdings(Timeline timeline, int instance, boolean forgetting) {
         : heads;
   }
 
-  /** Where the columns' values come from; "" if their heads say so. */
+  /** Where the columns' values come from, since a trace has no server's memory. */
   public String source() {
-    return forgetting || timeline.foldsPaxos() || heads().isEmpty()
-        ? ""
-        : areVotes(timeline) ? "in its replies" : "claimed";
+    if (forgetting) {
+      return "highest done() called, last min() returned";
+    } else if (timeline.isPaxos()) {
+      return areVotes(timeline) ? "as claimed in replies" : "computed from the chosen operations";
+    }
+    Roles roles = Roles.of(timeline);
+    return roles.time().isEmpty() ? "as last sent" : roles.source();
   }
 
   /** A value on a peer's disk. With several instances, it needs the numbered end of its name. */
@@ -64,7 +76,7 @@ public record Holdings(Timeline timeline, int instance, boolean forgetting) {
     if (forgetting) {
       Forgetting peers = Forgetting.of(timeline);
       int number = column == 0 ? peers.done(index, lane) : peers.min(index, lane);
-      return number < 0 ? NOTHING : String.valueOf(number);
+      return number >= 0 ? String.valueOf(number) : column == 0 ? NOTHING : UNKNOWN;
     } else if (!areVotes(timeline)) {
       return ServerTable.of(timeline).at(index, lane, column);
     }

@@ -73,6 +73,13 @@ final class LeaderFields {
     return record != null && candidacies.containsKey(Records.simpleName(record));
   }
 
+  /** True for a message that says who is in charge, and not only a number. */
+  boolean namesLeader(@Nullable Record message) {
+    return Records.within(Records.body(message), Value.Struct.class)
+        .anyMatch(
+            its -> sentences.getOrDefault(Records.simpleName(its), Optional.empty()).isPresent());
+  }
+
   private static Optional<Sentence> sentence(String words) {
     Matcher parts = Sentences.LEADER.matcher(words);
     if (!parts.matches()) {

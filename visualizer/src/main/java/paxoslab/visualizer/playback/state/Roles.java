@@ -2,27 +2,34 @@ package paxoslab.visualizer.playback.state;
 
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Value;
 
 /**
- * Which server of a lab is in charge, as far as it knows, and in which view or term it is. Its
- * messages tell. A higher number that it receives counts from its arrival if the server's next
- * message or its disk confirms it. A lower one counts if the server replies with it.
+ * Which server of a lab is in charge, and in which view or term each one is, by what it has sent or
+ * written to its disk. What it does in a step counts from the arrival or timer that began the step.
  */
 public final class Roles {
   private final ChangingValues<Integer, Role> roles = new ChangingValues<>(Role.NONE);
   private final LeaderFields charge;
   private final String time;
+  private final @Nullable SavedField saved;
+
+  /** By the index of the event that begins a step, the numbers that the step sends or writes. */
+  private final Map<Integer, Set<Integer>> stated = new HashMap<>();
 
   /**
    * The role that a server believes it has.
@@ -63,58 +70,100 @@ public final class Roles {
                 .lab()
                 .filter(lab -> !lab.leaders().isEmpty())
                 .or(() -> Labs.declaration(base)));
-    Map<Integer, Integer> timeouts = timeline.isPaxos() ? Map.of() : timeouts(timeline);
-    int[] nextOwn = timeline.isPaxos() ? new int[0] : nextOwnNumbers(timeline);
-    for (int i = 0; i < timeline.size() && !timeline.isPaxos(); i++) {
-      int lane = timeline.lane(i);
-      int own = timeouts.getOrDefault(i, i);
-      int sent = timeline.carries(own) != null ? own : timeline.sent(i);
-      boolean told = !(Timeline.isOnTheWay(timeline.event(i)) || timeline.isClient(lane));
-      if (lane >= 0 && sent >= 0 && told && !(timeline.event(i) instanceof TraceEvent.Timeout)) {
-        String sender = timeline.laneName(timeline.lane(sent));
-        Record message = timeline.carries(sent);
-        String name = timeline.laneName(lane);
-        Role next = charge.after(at(i, lane), name, sender, message);
-        if (sent == own) {
-          Role stated = charge.after(Role.NONE, name, sender, message);
-          roles.set(i, lane, falls(timeline, i, stated.number()) ? stated : next);
-        } else if (!ignores(timeline, i, next.number(), nextOwn[i])) {
-          roles.set(i, lane, next);
-        }
-      } else if (timeline.event(i) instanceof TraceEvent.Kill) {
-        roles.set(i, lane, Role.NONE);
-      } else if (writesNext(timeline, i, nextOwn[i])) {
-        roles.set(i, lane, Role.follower(at(i, lane).time(), nextOwn[i]));
+    SortedMap<Integer, Value> sent = new TreeMap<>();
+    String counted = "";
+    // Backwards, because without a declaration only a leader's message shows what is counted.
+    for (int i = timeline.size() - 1; i >= 0 && !timeline.isPaxos(); i--) {
+      Role role = charge.after(Role.NONE, "", "", timeline.carries(i));
+      if (role.number() >= 0 && !timeline.isClient(timeline.lane(i))) {
+        sent.put(i, new Value.Scalar(role.number()));
+        state(Origins.trigger(timeline, i), role.number());
+        counted = role.time();
       }
     }
-    Stream<String> times = roles.keys().stream().map(lane -> at(Integer.MAX_VALUE, lane).time());
-    time = times.filter(its -> !its.isEmpty()).findFirst().orElse("");
+    time = counted;
+    saved = SavedField.find(timeline, sent).orElse(null);
+    if (!sent.isEmpty()) {
+      follow(timeline);
+    }
+  }
+
+  private void state(int step, int number) {
+    stated.computeIfAbsent(step, any -> new HashSet<>()).add(number);
+  }
+
+  private void follow(Timeline timeline) {
+    Map<Integer, Integer> timeouts = timeouts(timeline);
+    Map<Integer, Integer> writes = writes(timeline);
+    writes.forEach(this::state);
+    Map<Integer, Integer> onDisk = new HashMap<>();
+    for (int i = 0; i < timeline.size(); i++) {
+      TraceEvent event = timeline.event(i);
+      int lane = timeline.lane(i);
+      if (event instanceof TraceEvent.Kill) {
+        roles.set(i, lane, Role.NONE);
+      } else if (lane >= 0
+          && !timeline.isClient(lane)
+          && !(Timeline.isOnTheWay(event) || event instanceof TraceEvent.Timeout)) {
+        seeMessage(timeline, i, timeouts.getOrDefault(i, i));
+      }
+      Integer number = writes.get(i);
+      if (number != null) {
+        // A candidate may send a number before it saves it, and meanwhile rewrite the old one.
+        boolean falls = number < onDisk.getOrDefault(lane, -1);
+        if (falls || number > at(i, lane).number()) {
+          roles.set(i, lane, Role.follower(time, number));
+        }
+        onDisk.put(lane, number);
+      }
+    }
+  }
+
+  /** Follows the message that leaves at {@code own}, or else the one that arrives at the index. */
+  private void seeMessage(Timeline timeline, int index, int own) {
+    int sent = timeline.carries(own) != null ? own : timeline.sent(index);
+    if (sent < 0) {
+      return;
+    }
+    int lane = timeline.lane(index);
+    String sender = timeline.laneName(timeline.lane(sent));
+    String name = timeline.laneName(lane);
+    Record message = timeline.carries(sent);
+    Role next = charge.after(at(index, lane), name, sender, message);
+    if (sent == own) {
+      Role said = charge.after(Role.NONE, name, sender, message);
+      roles.set(index, lane, falls(timeline, index, said.number()) ? said : next);
+    } else if (adopts(timeline, index, next.number())) {
+      roles.set(index, lane, next);
+    }
   }
 
   /**
-   * True if a server doesn't adopt a number that it receives. Without a later message, one that has
-   * a disk must write the number.
+   * True if the step that receives a number sends or writes it. If servers save no number, it is
+   * enough to be told who is in charge, as by a view service, and not to contradict that.
    */
-  private boolean ignores(Timeline timeline, int arrival, int number, int nextOwn) {
-    int lane = timeline.lane(arrival);
-    if (nextOwn != Integer.MAX_VALUE || number == at(arrival, lane).number()) {
-      return number > nextOwn;
-    }
-    Disks disks = Disks.of(timeline);
-    return disks.areUsed() && !disks.writes(arrival, new Value.Scalar(number));
+  private boolean adopts(Timeline timeline, int arrival, int number) {
+    Set<Integer> own = stated.get(arrival);
+    return own != null
+        ? own.contains(number)
+        : saved == null
+            && charge.namesLeader(timeline.carries(timeline.sent(arrival)))
+            && !Replies.isRejected(arrival, timeline);
   }
 
-  /** True if a timer makes a server write the higher number that its next message states. */
-  private boolean writesNext(Timeline timeline, int index, int nextOwn) {
-    int cause = timeline.cause(index);
-    return timeline.event(index) instanceof TraceEvent.Disk write
-        && write.op() == TraceEvent.DiskOp.WRITE
-        && cause >= 0
-        && timeline.event(cause) instanceof TraceEvent.Timer
-        && at(index, write.peer()).number() >= 0
-        && nextOwn > at(index, write.peer()).number()
-        && write.value() instanceof Value.Struct saved
-        && saved.fields().stream().anyMatch(it -> it.value().equals(new Value.Scalar(nextOwn)));
+  /** The numbers that servers write, by index; a step's first one is at the step's beginning. */
+  private Map<Integer, Integer> writes(Timeline timeline) {
+    Map<Integer, Integer> writes = new HashMap<>();
+    for (int i = 0; i < timeline.size() && saved != null; i++) {
+      if (saved.writtenBy(timeline.event(i)).orElse(null) instanceof Value.Scalar scalar
+          && scalar.boxed() instanceof Integer number) {
+        int cause = timeline.cause(i);
+        boolean first =
+            cause >= 0 && timeline.time(cause) == timeline.time(i) && !writes.containsKey(cause);
+        writes.put(first ? cause : i, number);
+      }
+    }
+    return writes;
   }
 
   /**
@@ -128,30 +177,6 @@ public final class Roles {
         && number < at(Origins.trigger(timeline, index), lane).number()
         && (timeline.event(index) instanceof TraceEvent.Reply
             || timeline.findingIndexes().contains(index));
-  }
-
-  /**
-   * By event, the number in the first message that its server sends because of this event or a
-   * later one, before it crashes; the largest int if there is none. A message that only waited for
-   * the disk says nothing about what arrived meanwhile.
-   */
-  private int[] nextOwnNumbers(Timeline timeline) {
-    int[] numbers = new int[timeline.size()];
-    Map<Integer, Integer> byTrigger = new HashMap<>();
-    Map<Integer, Integer> byLane = new HashMap<>();
-    for (int i = timeline.size() - 1; i >= 0; i--) {
-      int number = charge.after(Role.NONE, "", "", timeline.carries(i)).number();
-      if (number >= 0) {
-        byTrigger.put(Origins.trigger(timeline, i), number);
-      }
-      if (timeline.event(i) instanceof TraceEvent.Kill) {
-        byLane.remove(timeline.lane(i));
-      } else if (byTrigger.containsKey(i)) {
-        byLane.put(timeline.lane(i), byTrigger.remove(i));
-      }
-      numbers[i] = byLane.getOrDefault(timeline.lane(i), Integer.MAX_VALUE);
-    }
-    return numbers;
   }
 
   /**
@@ -172,6 +197,11 @@ public final class Roles {
   /** What the run's servers count: {@code view} or {@code term}; "" if nothing. */
   public String time() {
     return time;
+  }
+
+  /** Where the numbers come from, such as {@code as sent or saved}. */
+  public String source() {
+    return saved == null ? "as sent or received" : "as sent or saved";
   }
 
   /** True if the lab declares a request with which a server asks to lead. */

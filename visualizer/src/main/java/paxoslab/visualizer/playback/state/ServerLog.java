@@ -118,7 +118,7 @@ public sealed class ServerLog permits SlotLog {
       rest.clear();
       log.addAll(sent);
     }
-    set(index, lane, log);
+    rewrite(index, lane, log);
   }
 
   /** From an event on, a server has exactly these entries after its snapshot. */
@@ -126,6 +126,15 @@ public sealed class ServerLog permits SlotLog {
     int dropped = snapshots.at(index, lane);
     List<Entry> log = new ArrayList<>(padded(index, lane, dropped).subList(0, dropped));
     entries.forEach(value -> log.add(entry(value)));
+    rewrite(index, lane, log);
+  }
+
+  /** An entry that takes the place of a committed one has not been reported as committed. */
+  private void rewrite(int index, int lane, List<Entry> log) {
+    int same = shared(at(index, lane), log);
+    if (same < at(index, lane).size() && committed(index, lane) == committed(index - 1, lane)) {
+      commits.set(index, lane, Math.min(same, committed(index, lane)));
+    }
     set(index, lane, log);
   }
 
@@ -162,6 +171,8 @@ public sealed class ServerLog permits SlotLog {
         .findFirst()
         .map(other -> at(index, other).stream().limit(count).map(Entry::value).toList())
         .ifPresent(entries -> put(index, lane, lane, 0, entries));
+    // No server may have been seen with the entries that it covers.
+    set(index, lane, padded(index, lane, count));
     snapshots.set(index, lane, Math.max(0, count));
   }
 

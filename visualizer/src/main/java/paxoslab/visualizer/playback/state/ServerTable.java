@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.StoreText;
@@ -20,16 +20,18 @@ import paxoslab.lab.Lab;
 import paxoslab.lab.Sentences;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.state.ColumnCells.Cell;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.Value;
 
 /**
- * The state of a lab's servers as their messages show it, in the columns that the lab declares;
- * none without them. A server may be ahead of that: see {@link Disks#unreported}. A store's servers
- * have one column, with what they hold for the key that the run is about.
+ * The state of a lab's servers as they last sent or saved it, in the columns that the lab declares;
+ * none without them. A store's servers have one column, with what they hold for the key that the
+ * run is about.
  */
 public final class ServerTable {
   /** Of a longer text the end tells more. */
@@ -41,8 +43,8 @@ public final class ServerTable {
   /** By the type of the record that tells them. */
   private final Map<String, List<Column>> columns = new HashMap<>();
 
-  /** By lane and place. */
-  private final ChangingValues<List<Integer>, Cell> cells = new ChangingValues<>(Cell.EMPTY);
+  /** By place, the cells of the declared columns. */
+  private final Map<Integer, ColumnCells> cells = new TreeMap<>();
 
   private final SlotColumns slots;
 
@@ -60,15 +62,6 @@ public final class ServerTable {
     boolean isVote() {
       return !term.isEmpty();
     }
-  }
-
-  /**
-   * What a server knows.
-   *
-   * @param until the last term or view in which it counts
-   */
-  private record Cell(String text, int until) {
-    static final Cell EMPTY = new Cell("–", Integer.MAX_VALUE);
   }
 
   public static ServerTable of(Timeline timeline) {
@@ -116,11 +109,13 @@ public final class ServerTable {
             .orElseGet(() -> new ServerLog(head, time));
     this.entries = new LogColumns(timeline, log, logs, snapshots, entryTypes);
     for (int i = 0; i < timeline.size() && !declared.isEmpty(); i++) {
-      see(i, timeline.event(i));
       entries.see(i);
       if (log instanceof SlotLog withHoles) {
         slots.see(i, withHoles);
       }
+    }
+    for (int place : allColumns().map(Column::place).distinct().toList()) {
+      cells.put(place, new ColumnCells(timeline, sent(place), isVoteColumn(place)));
     }
   }
 
@@ -136,58 +131,38 @@ public final class ServerTable {
                 heads.indexOf(head), form.group(2), Objects.requireNonNullElse(form.group(4), "")));
   }
 
-  private void see(int index, TraceEvent event) {
-    if (event instanceof TraceEvent.Send send) {
-      fill(index, send.from(), (Record) send.msg());
-    } else if (event instanceof TraceEvent.Reply reply && Replies.isOk(reply.msg())) {
-      fill(index, reply.from(), reply.msg());
-      fill(index, reply.from(), (Record) timeline.matter().asked(index));
-    } else if (event instanceof TraceEvent.Disk write && write.op() == TraceEvent.DiskOp.WRITE) {
-      if (timeline.trace().failure().isPresent()) {
-        keepVote(index, write);
+  /** By index, the values for a column that servers send, reply with or accept. */
+  private SortedMap<Integer, Cell> sent(int place) {
+    SortedMap<Integer, Cell> sent = new TreeMap<>();
+    for (int i = 0; i < timeline.size(); i++) {
+      Record message = timeline.carries(i);
+      if (message == null || timeline.isClient(timeline.lane(i))) {
+        continue;
       }
-    } else if (event instanceof TraceEvent.Kill kill) {
-      var saved =
-          Disks.of(timeline).at(index, kill.peer()).stream()
-              .flatMap(entry -> Records.within(entry.safe(), Value.Text.class))
-              .map(Value.Text::text)
-              .toList();
-      for (int place = 0; place < heads.size(); place++) {
-        Cell cell = cells.at(index, List.of(kill.peer(), place));
-        cells.set(
-            index, List.of(kill.peer(), place), saved.contains(cell.text()) ? cell : Cell.EMPTY);
+      boolean replies = timeline.event(i) instanceof TraceEvent.Reply;
+      if (!replies || Replies.isOk(message)) {
+        Optional<Cell> accepted =
+            replies ? cell((Record) timeline.matter().asked(i), place) : Optional.empty();
+        Cell cell = accepted.or(() -> cell(message, place)).orElse(null);
+        if (cell != null) {
+          sent.put(i, cell);
+        }
       }
     }
+    return sent;
   }
 
-  private void fill(int index, int lane, @Nullable Record message) {
+  private Optional<Cell> cell(@Nullable Record message, int place) {
     Value.Struct record = Records.body(message);
-    if (record == null || timeline.isClient(lane)) {
-      return;
-    }
     for (Column column : columns(message)) {
-      Value told = Records.part(record, column.part());
-      String text = told instanceof Value.Text name ? name.text() : String.valueOf(told);
-      int until = Records.number(record, column.term()).orElse(Integer.MAX_VALUE);
-      cells.set(index, List.of(lane, column.place()), new Cell(text, until));
+      if (record != null && column.place() == place) {
+        Value told = Records.part(record, column.part());
+        String text = told instanceof Value.Text name ? name.text() : String.valueOf(told);
+        return Optional.of(
+            new Cell(text, Records.number(record, column.term()).orElse(Integer.MAX_VALUE)));
+      }
     }
-  }
-
-  /**
-   * A vote ends with its term, unless the server writes it again as it rejects the next request.
-   */
-  private void keepVote(int index, TraceEvent.Disk write) {
-    int cause = timeline.cause(index);
-    List<Integer> vote = List.of(write.peer(), heads.size() - 1);
-    String whom = cells.at(index, vote).text();
-    boolean stays =
-        Records.within(write.value(), Value.Text.class).anyMatch(t -> t.text().equals(whom));
-    if (stays
-        && isVoteColumn(heads.size() - 1)
-        && cause >= 0
-        && Replies.isRejected(cause, timeline)) {
-      cells.set(index, vote, new Cell(whom, Roles.of(timeline).at(index, write.peer()).number()));
-    }
+    return Optional.empty();
   }
 
   private List<Column> columns(@Nullable Record message) {
@@ -209,11 +184,8 @@ public final class ServerTable {
 
   private String describe(int index) {
     int lane = timeline.lane(index);
-    return IntStream.range(0, lane < 0 ? 0 : heads.size())
-        .filter(this::isDeclared)
-        .filter(place -> !at(index, lane, place).equals(Cell.EMPTY.text()))
-        .filter(place -> !at(index, lane, place).equals(at(index - 1, lane, place)))
-        .mapToObj(place -> told(index, lane, place))
+    return cells.entrySet().stream()
+        .flatMap(its -> its.getValue().news(index).map(v -> told(index, its.getKey(), v)).stream())
         .findFirst()
         .or(() -> Optional.of(logged(index, lane)).filter(words -> !words.isEmpty()))
         .or(() -> Optional.of(answered(index)).filter(words -> !words.isEmpty()))
@@ -232,9 +204,8 @@ public final class ServerTable {
     return earlier ? "sends \"" + update.entry() + '"' : update.words();
   }
 
-  private String told(int index, int lane, int place) {
-    String held = at(index, lane, place);
-    if (!held.equals(timeline.laneName(lane))) {
+  private String told(int index, int place, String held) {
+    if (!held.equals(timeline.laneName(timeline.lane(index)))) {
       return heads.get(place) + " " + held;
     }
     return asksForVote(index) ? "starts an election" : heads.get(place) + " itself";
@@ -251,7 +222,7 @@ public final class ServerTable {
   }
 
   /** True for a column that holds a server's vote, which lasts for one term. */
-  public boolean isVoteColumn(int place) {
+  private boolean isVoteColumn(int place) {
     return allColumns().anyMatch(its -> its.place() == place && its.isVote());
   }
 
@@ -266,11 +237,6 @@ public final class ServerTable {
     }
     // Parts that move show what their objects hold.
     return ShardHistory.of(timeline).isPresent() ? "" : "replies " + StoreText.outcome(reply);
-  }
-
-  /** False for the column of terms or views, which all messages tell. */
-  private boolean isDeclared(int place) {
-    return allColumns().anyMatch(column -> column.place() == place);
   }
 
   /**
@@ -357,11 +323,15 @@ public final class ServerTable {
       return ServerStores.of(timeline).quoted(value, END);
     }
     int alive = Math.min(index, timeline.killedAt(lane) - 1); // A server's end wipes nothing.
-    int now = Roles.of(timeline).at(alive, lane).number();
-    if (!isDeclared(place)) {
-      return now < 0 ? "–" : String.valueOf(now);
+    ColumnCells declared = cells.get(place);
+    if (declared != null) {
+      return declared.at(alive, lane);
     }
-    Cell cell = cells.at(alive, List.of(lane, place));
-    return now > cell.until() ? Cell.EMPTY.text() : cell.text();
+    int now = Roles.of(timeline).at(alive, lane).number();
+    if (now >= 0) {
+      return String.valueOf(now);
+    }
+    boolean crashed = timeline.last(alive, lane, Origins::isCrash).isPresent();
+    return crashed ? Holdings.UNKNOWN : Holdings.NOTHING;
   }
 }

@@ -92,6 +92,37 @@ class OnlyProvenStateTest {
   }
 
   @Test
+  void aTermAndAVoteCountOnceTheyAreWrittenUnderAnyName() throws IOException {
+    Timeline whole =
+        edited(
+            "raft/gallery/04-split-vote",
+            line -> line.replace("currentTerm", "a").replace("votedFor", "b"));
+    int asks =
+        IntStream.range(0, whole.size())
+            .filter(ServerTable.of(whole)::asksForVote)
+            .filter(i -> Roles.of(whole).at(i, whole.lane(i)).number() == 2)
+            .findFirst()
+            .orElseThrow();
+    int lane = whole.lane(asks);
+
+    ServerTable table = ServerTable.of(until(whole, asks - 1));
+
+    assertThat(table.at(asks - 1, lane, 0)).isEqualTo("2");
+    assertThat(table.at(asks - 1, lane, 1)).isEqualTo(whole.laneName(lane));
+  }
+
+  @Test
+  void aTermInAReplyThatItsReceiverIgnoresIsNotItsOwn() throws IOException {
+    Timeline run =
+        edited(
+            ONE_WORD,
+            line -> line.contains("\"EntriesReply\"") ? withNumber(line, "term", 7) : line);
+    int leader = run.lane(Roles.of(run).begins(run).findFirst().orElseThrow());
+
+    assertThat(Roles.of(run).at(run.size(), leader).leads()).isTrue();
+  }
+
+  @Test
   void entriesThatAServerNeitherAcknowledgesNorWritesAreNotInItsLog() throws IOException {
     Timeline run = recorded(ONE_WORD);
     ServerLog log = ServerTable.of(run).log();

@@ -128,10 +128,11 @@ class RaftProofsTest {
   }
 
   @Test
-  void aServerComesBackWithTheVoteThatItsDiskHas() {
+  void aRestartedServersVoteIsUnknownUntilItSendsOrWritesOne() {
     play("entries-are-answered-before-sync", "T23", 10);
 
-    assertThat(ServerTable.of(run).at(run.indexOf(finding), finding.peer(), 1)).isEqualTo("s0");
+    assertThat(ServerTable.of(run).at(run.indexOf(finding), finding.peer(), 1))
+        .isEqualTo(Holdings.UNKNOWN);
   }
 
   @Test

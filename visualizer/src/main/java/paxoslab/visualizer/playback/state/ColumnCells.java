@@ -1,0 +1,72 @@
+package paxoslab.visualizer.playback.state;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.wire.Value;
+
+/**
+ * One column of a {@link ServerTable}: what each server has last sent or, for a vote, written. A
+ * trace doesn't show what a restarted server reads, so after a crash the value is unknown.
+ */
+final class ColumnCells {
+  private static final Cell EMPTY = new Cell(Holdings.NOTHING, Integer.MAX_VALUE);
+  private static final Cell UNKNOWN = new Cell(Holdings.UNKNOWN, Integer.MAX_VALUE);
+
+  private final Roles roles;
+  private final ChangingValues<Integer, Cell> cells = new ChangingValues<>(EMPTY);
+  private final Map<Integer, String> news = new HashMap<>();
+
+  /**
+   * A value in the column.
+   *
+   * @param until the last term or view in which it counts
+   */
+  record Cell(String text, int until) {}
+
+  /** Merges the writes with {@code sent}: by the index of a message, the value that it states. */
+  ColumnCells(Timeline run, SortedMap<Integer, Cell> sent, boolean isVote) {
+    roles = Roles.of(run);
+    SortedMap<Integer, Value> votes = new TreeMap<>();
+    sent.forEach((index, cell) -> votes.put(index, new Value.Text(cell.text())));
+    Optional<SavedField> field = isVote ? SavedField.find(run, votes) : Optional.empty();
+    Map<Integer, Cell> lastSent = new HashMap<>();
+    Map<Integer, Value> onDisk = new HashMap<>();
+    for (int i = 0; i < run.size(); i++) {
+      TraceEvent event = run.event(i);
+      int lane = run.lane(i);
+      Cell cell = event instanceof TraceEvent.Kill ? UNKNOWN : sent.get(i);
+      Value written = field.flatMap(its -> its.writtenBy(event)).orElse(null);
+      if (cell != null) {
+        if (!cell.equals(lastSent.put(lane, cell)) && sent.containsKey(i)) {
+          news.put(i, cell.text());
+        }
+        // A message may have waited for the disk while its term ended.
+        if (cell.until() >= roles.at(i, lane).number()) {
+          cells.set(i, lane, cell);
+        }
+      } else if (written != null) {
+        boolean changed = !written.equals(onDisk.put(lane, written));
+        if (written instanceof Value.Text whom && run.laneNames().contains(whom.text())) {
+          cells.set(i, lane, new Cell(whom.text(), roles.at(i, lane).number()));
+        } else if (changed || cells.at(i, lane).equals(UNKNOWN)) {
+          cells.set(i, lane, EMPTY);
+        }
+      }
+    }
+  }
+
+  String at(int index, int lane) {
+    Cell cell = cells.at(index, lane);
+    return roles.at(index, lane).number() > cell.until() ? Holdings.NOTHING : cell.text();
+  }
+
+  /** The value that the message of an event states, unless its sender's last one did so too. */
+  Optional<String> news(int index) {
+    return Optional.ofNullable(news.get(index));
+  }
+}

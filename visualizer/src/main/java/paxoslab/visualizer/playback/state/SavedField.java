@@ -1,0 +1,92 @@
+package paxoslab.visualizer.playback.state;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.wire.Value;
+
+/**
+ * The place on the servers' disks of something that their messages state, such as the term.
+ * Students choose its name, so it is recognized by its values.
+ *
+ * @param path the name on the disk, and then those of the fields that lead to it
+ */
+record SavedField(List<String> path) {
+  /** So many different statements are compared with the disks. */
+  private static final int SAMPLE = 100;
+
+  /**
+   * The one place that agrees best with what servers state, if it mostly does.
+   *
+   * @param stated by the index of a message, the value that its sender states
+   */
+  static Optional<SavedField> find(Timeline run, SortedMap<Integer, Value> stated) {
+    Map<List<String>, Integer> agreements = new HashMap<>();
+    Map<List<String>, Integer> blanks = new HashMap<>();
+    Set<List<Object>> compared = new HashSet<>();
+    Disks disks = Disks.of(run);
+    for (var message : stated.entrySet()) {
+      int lane = run.lane(message.getKey());
+      Value value = message.getValue();
+      if (compared.size() < SAMPLE && disks.isUsed(lane) && compared.add(List.of(lane, value))) {
+        for (Disks.Entry entry : disks.at(message.getKey(), lane)) {
+          visit(
+              List.of(entry.name()),
+              entry.latest(),
+              (path, saved) -> {
+                agreements.merge(path, value.equals(saved) ? 1 : 0, Integer::sum);
+                blanks.merge(path, isBlank(saved) ? 1 : 0, Integer::sum);
+              });
+        }
+      }
+    }
+    int most = agreements.values().stream().reduce(0, Math::max);
+    var best = agreements.keySet().stream().filter(path -> agreements.get(path) == most).toList();
+    return best.size() == 1
+            && most > 0
+            && 2 * most > compared.size() - blanks.getOrDefault(best.get(0), 0)
+        ? Optional.of(new SavedField(best.get(0)))
+        : Optional.empty();
+  }
+
+  /** A buggy server may leave its vote unset, which doesn't speak against a place. */
+  private static boolean isBlank(@Nullable Value saved) {
+    return saved instanceof Value.Nil || new Value.Text("").equals(saved);
+  }
+
+  private static void visit(
+      List<String> path, @Nullable Value value, BiConsumer<List<String>, @Nullable Value> leaves) {
+    if (value instanceof Value.Struct record) {
+      for (Value.Field field : record.fields()) {
+        List<String> longer = new ArrayList<>(path);
+        longer.add(field.name());
+        visit(longer, field.value(), leaves);
+      }
+    } else {
+      leaves.accept(path, value);
+    }
+  }
+
+  /** What an event writes to this place; empty if it is no such write. */
+  Optional<Value> writtenBy(TraceEvent event) {
+    if (!(event instanceof TraceEvent.Disk write
+        && write.op() == TraceEvent.DiskOp.WRITE
+        && path.get(0).equals(write.name()))) {
+      return Optional.empty();
+    }
+    Value value = write.value();
+    for (String field : path.subList(1, path.size())) {
+      value = value instanceof Value.Struct record ? Records.part(record, field) : null;
+    }
+    return Optional.ofNullable(value);
+  }
+}
