@@ -218,7 +218,7 @@ final class LawChecks {
 
   boolean isOnDisk(int node, Record record) {
     Value wanted = Encoder.encode(record).unqualified();
-    return disks.values(node).stream().anyMatch(value -> has(value.unqualified(), wanted));
+    return disks.values(node).stream().anyMatch(value -> value.unqualified().contains(wanted));
   }
 
   <R extends Record> List<R> onDisk(int node, Class<R> type) {
@@ -227,14 +227,6 @@ final class LawChecks {
 
   OptionalInt chosenAt(int node, Record record) {
     return chosen.instance(node, Encoder.encode(record).unqualified());
-  }
-
-  private static boolean has(Value value, Value wanted) {
-    return value.equals(wanted)
-        || (value instanceof Value.Sequence list
-            && list.items().stream().anyMatch(item -> has(item, wanted)))
-        || (value instanceof Value.Struct its
-            && its.fields().stream().anyMatch(field -> has(field.value(), wanted)));
   }
 
   boolean crashed(int node, int after, int before) {

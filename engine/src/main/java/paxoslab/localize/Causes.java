@@ -119,6 +119,8 @@ final class Causes {
    */
   private static final List<Known<FailedRun>> OF_PLAYED_RUN =
       List.of(
+          // A vote was on the disk, but the peer lacks it after a restart.
+          known(vote().and(by(Cause.WRITTEN_WRONG)), run -> new RecordReader(run).explain()),
           // A crash undid what a peer had said; the checks have told that already.
           known(CrashExplainer::explain, run -> Optional.of(run.finding)),
 

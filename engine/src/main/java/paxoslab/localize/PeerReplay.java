@@ -277,6 +277,16 @@ final class PeerReplay {
     return effectsFrom(from, turns);
   }
 
+  /** The effects of each of some turns, up to the first in which the peer's code fails. */
+  List<List<Effect>> untilFault(List<LonePeer.Turn> turns) {
+    return run.playAlone(peer, past -> turns.stream().takeWhile(any -> !failed(past)).iterator());
+  }
+
+  private static boolean failed(List<List<Effect>> turns) {
+    return !turns.isEmpty()
+        && turns.get(turns.size() - 1).stream().anyMatch(Effect.Fault.class::isInstance);
+  }
+
   private List<Effect> effectsFrom(int turn, List<LonePeer.Turn> turns) {
     List<List<Effect>> effects = run.playAlone(peer, turns);
     return effects.subList(Math.min(turn, effects.size()), effects.size()).stream()

@@ -26,6 +26,15 @@ public sealed interface Value {
     return this;
   }
 
+  /** True if this value equals the other, or has it as a part at any depth. */
+  default boolean contains(Value part) {
+    return equals(part)
+        || (this instanceof Sequence list
+            && list.items().stream().anyMatch(item -> item.contains(part)))
+        || (this instanceof Struct struct
+            && struct.fields().stream().anyMatch(field -> field.value().contains(part)));
+  }
+
   record Text(String text) implements Value {
     @Override
     public long letters() {

@@ -95,8 +95,7 @@ class MisappliedOperationTest {
    *
    * @param held by instance: its value of the key afterwards
    */
-  private record Server(List<RecordedStimulus> heard, List<String> held)
-      implements ReplayableTest, ReplayableRun {
+  private record Server(List<RecordedStimulus> heard, List<String> held) implements ScriptedNode {
     @Override
     public List<List<Effect>> playAlone(
         int node, Function<List<List<Effect>>, Iterator<LonePeer.Turn>> world) {
@@ -123,36 +122,6 @@ class MisappliedOperationTest {
         all.add(effects);
       }
       return all;
-    }
-
-    @Override
-    public List<RecordedStimulus> record(int node) {
-      return heard;
-    }
-
-    @Override
-    public ReplayableRun recorded(Trace trace) {
-      return this;
-    }
-
-    @Override
-    public ReplayableRun seeded() {
-      return this;
-    }
-
-    @Override
-    public int peers() {
-      return 1;
-    }
-
-    @Override
-    public Outcome mutated(int step, int mostEvents) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public List<ReplayableTest> siblings() {
-      return List.of();
     }
   }
 }

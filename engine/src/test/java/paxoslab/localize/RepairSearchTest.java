@@ -10,7 +10,6 @@ import paxoslab.check.TraceBuilder;
 import paxoslab.host.Effect;
 import paxoslab.host.LonePeer;
 import paxoslab.rules.Rules;
-import paxoslab.sim.RecordedStimulus;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
@@ -45,7 +44,7 @@ class RepairSearchTest {
   }
 
   /** A failing test of a solution that has a single step. */
-  private record OneStep(boolean repairable) implements ReplayableTest, ReplayableRun {
+  private record OneStep(boolean repairable) implements ScriptedNode {
     @Override
     public Outcome mutated(int step, int mostEvents) {
       return new Outcome(repairable && step == STEP ? null : FAILURE.rule(), 10);
@@ -55,31 +54,6 @@ class RepairSearchTest {
     public List<List<Effect>> playAlone(
         int node, Function<List<List<Effect>>, Iterator<LonePeer.Turn>> world) {
       return List.of(List.of(new Effect.Passed(STEP, LINE)));
-    }
-
-    @Override
-    public List<RecordedStimulus> record(int node) {
-      return List.of();
-    }
-
-    @Override
-    public int peers() {
-      return 1;
-    }
-
-    @Override
-    public ReplayableRun recorded(Trace trace) {
-      return this;
-    }
-
-    @Override
-    public ReplayableRun seeded() {
-      return this;
-    }
-
-    @Override
-    public List<ReplayableTest> siblings() {
-      return List.of();
     }
   }
 }

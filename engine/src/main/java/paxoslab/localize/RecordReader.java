@@ -1,0 +1,94 @@
+package paxoslab.localize;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import paxoslab.api.AcceptArgs;
+import paxoslab.api.Request;
+import paxoslab.host.Effect;
+import paxoslab.host.LonePeer;
+import paxoslab.host.Stimulus;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Disk;
+import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.wire.Messages;
+import paxoslab.wire.Value;
+
+/**
+ * Finds the line at which a restarted acceptor reads the record of a vote that it has forgotten. If
+ * the record holds the vote's ballot and value, that line is likelier to be wrong than the write.
+ *
+ * <p>A trace has no reads. So the replay gives the record another type, and the line that reads it
+ * fails.
+ */
+record RecordReader(FailedRun run) {
+  /** The finding with that line; empty if the record lacks the vote, or isn't read. */
+  Optional<Finding> explain() {
+    PeerReplay peer = run.peer();
+    int last = peer.turnBefore(run.finding.at() + 1);
+    int restart =
+        IntStream.rangeClosed(0, last)
+            .filter(turn -> peer.heard(turn).stimulus() instanceof Stimulus.Restart)
+            .max()
+            .orElse(-1);
+    if (restart < 0) {
+      return Optional.empty();
+    }
+    Stimulus.Restart back = (Stimulus.Restart) peer.heard(restart).stimulus();
+    return evidence(Disk.class, restart)
+        .flatMap(write -> Stream.ofNullable(write.name()))
+        .findFirst()
+        .filter(name -> back.disk().containsKey(name) && holdsVote(back.disk().get(name), restart))
+        .flatMap(name -> read(name, back, restart, last));
+  }
+
+  /** The accused peer's events of the proof that came before a turn. */
+  private <T extends TraceEvent> Stream<T> evidence(Class<T> type, int turn) {
+    return run.index
+        .before(run.peer().heard(turn).event(), type)
+        .filter(event -> event.peer() == run.finding.peer())
+        .filter(event -> run.finding.evidence().contains(event.id()));
+  }
+
+  private boolean holdsVote(Value record, int restart) {
+    Request<?> vote =
+        evidence(Reply.class, restart)
+            .reduce((earlier, later) -> later)
+            .flatMap(run.index::request)
+            .map(TraceEvent.Send::msg)
+            .orElse(null);
+    return vote != null
+        && Messages.ballot(vote) >= 0
+        && record.contains(new Value.Scalar(Messages.ballot(vote)))
+        && (!(vote instanceof AcceptArgs accept) || record.contains((Value) accept.v()));
+  }
+
+  private Optional<Finding> read(String name, Stimulus.Restart back, int restart, int last) {
+    Map<String, Value> disk = new HashMap<>(back.disk());
+    disk.put(name, new Value.Scalar(true));
+    List<LonePeer.Turn> replay = run.peer().upTo(last);
+    long now = replay.get(restart).nowMicros();
+    replay.set(restart, new LonePeer.Turn(now, new Stimulus.Restart(disk, back.watched())));
+    List<List<Effect>> turns = run.peer().untilFault(replay);
+    int event = run.peer().heard(turns.size() - 1).event();
+    return turns.get(turns.size() - 1).stream()
+        .flatMap(effect -> effect instanceof Effect.Fault f ? f.stack().stream() : Stream.empty())
+        .findFirst()
+        .filter(line -> event != TraceEvent.NONE)
+        .map(line -> told(name, event, PeerReplay.placeOf(line)));
+  }
+
+  private Finding told(String name, int event, String line) {
+    String step = "%s read %s from its disk".formatted(run.index.name(run.finding.peer()), name);
+    return run.finding
+        .extended(
+            run.finding.text() + " After the restart, it read that record.",
+            new Finding.Step(event, step).blamed(true))
+        .shownBy(FailedRun.with(run.finding.evidence(), event), run.finding.where())
+        .blaming(line);
+  }
+}

@@ -1,0 +1,72 @@
+package paxoslab.localize;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import paxoslab.check.TraceBuilder;
+import paxoslab.host.Effect;
+import paxoslab.host.LonePeer;
+import paxoslab.host.Stimulus;
+import paxoslab.rules.HostRules;
+import paxoslab.sim.RecordedStimulus;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.wire.Value;
+
+/** p1 accepts "a" at ballot 3, writes a record, restarts, and reports nothing accepted. */
+class RecordReaderTest {
+  private static final String READS = "Peer.java:20";
+  private static final Value BALLOT = new Value.Scalar(3);
+
+  @Test
+  void recordThatHoldsTheVoteLeadsToTheLineThatReadsIt() {
+    assertThat(explain(BALLOT, new Value.Text("a")).line()).isEqualTo(READS);
+  }
+
+  @Test
+  void recordThatLacksTheValueLeadsToItsWrite() {
+    Finding found = explain(BALLOT);
+
+    assertThat(found.line()).isEqualTo(found.where()).isNotEqualTo(READS);
+  }
+
+  private static Finding explain(Value... record) {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
+    int accept = run.sendAccept(0, 1, 3, "a");
+    run.disk(1, DiskOp.WRITE, "vote", run.deliver(accept).last()).accepted(accept);
+    int restart = run.kill(1).restart(1).last();
+    run.prepare(2, 1, 5);
+    Map<String, Value> disk = Map.of("vote", new Value.Sequence(List.of(record)));
+    Peer peer =
+        new Peer(
+            List.of(
+                new RecordedStimulus(1, 0, new Stimulus.Created(), TraceEvent.NONE),
+                new RecordedStimulus(1, 0, new Stimulus.Restart(disk, List.of()), restart)));
+    return Causes.explain(
+        new FailedRun(peer, run.trace(), run.findings().get(0), new RepairSearch()));
+  }
+
+  /** A peer that reads its record as a list when it restarts. */
+  private record Peer(List<RecordedStimulus> heard) implements ScriptedNode {
+    @Override
+    public List<List<Effect>> playAlone(
+        int node, Function<List<List<Effect>>, Iterator<LonePeer.Turn>> world) {
+      Effect cast =
+          new Effect.Fault(HostRules.EXCEPTION_ESCAPED.id(), "cast", READS, List.of(READS));
+      List<List<Effect>> all = new ArrayList<>();
+      for (Iterator<LonePeer.Turn> turns = world.apply(all); turns.hasNext(); ) {
+        boolean fails =
+            turns.next().stimulus() instanceof Stimulus.Restart back
+                && !(back.disk().get("vote") instanceof Value.Sequence);
+        all.add(fails ? List.of(cast) : List.of());
+      }
+      return all;
+    }
+  }
+}
