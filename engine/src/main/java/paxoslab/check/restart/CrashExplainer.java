@@ -1,9 +1,7 @@
 package paxoslab.check.restart;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -17,7 +15,6 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
-import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.trace.TraceEvent.Send;
@@ -41,34 +38,14 @@ public final class CrashExplainer {
   private final Header header;
   private final List<TraceEvent> events;
   private final RunIndex index;
-
-  /** By the write or deletion that it undid. */
-  private final Map<Integer, Disk> lost = new HashMap<>();
-
-  private final List<Disk> writes = new ArrayList<>();
-  private final List<Restart> restarts = new ArrayList<>();
-
-  /** The number of events that were read. */
-  private int read;
+  private final DiskHistory disks;
 
   /** Explains findings of a run to which later events may be added. */
   public CrashExplainer(Header header, List<TraceEvent> run, RunIndex index) {
     this.header = header;
     this.events = run;
     this.index = index;
-  }
-
-  private void read() {
-    for (; read < events.size(); read++) {
-      TraceEvent event = events.get(read);
-      if (event instanceof Restart restart && !restart.memory()) {
-        restarts.add(restart);
-      } else if (event instanceof Disk disk && disk.op() == DiskOp.LOST) {
-        lost.put(disk.cause(), disk);
-      } else if (event instanceof Disk disk && disk.name() != null) {
-        writes.add(disk);
-      }
-    }
+    this.disks = new DiskHistory(run, index);
   }
 
   /** True if a finding has its explanation from here. */
@@ -88,12 +65,12 @@ public final class CrashExplainer {
 
   /** The same for a finding about the events so far. */
   public Finding explained(Finding finding) {
-    read();
-    if (restarts.isEmpty() || header.isStoreOfProcesses()) {
+    disks.read();
+    if (!disks.hasRestarts() || header.isStoreOfProcesses()) {
       return finding;
     }
     return brokenWord(finding)
-        .map(said -> explain(finding, said, backAfter(said).orElseThrow()))
+        .map(said -> explain(finding, said, disks.backAfter(said).orElseThrow()))
         .orElseGet(() -> new CrashMidRequest(header, events, index).explain(finding));
   }
 
@@ -104,7 +81,7 @@ public final class CrashExplainer {
             .flatMap(
                 id -> Stream.concat(index.answer(id).stream(), index.event(id).stream()).limit(1))
             .filter(event -> event instanceof Reply || event instanceof Send)
-            .filter(event -> backAfter(event).isPresent())
+            .filter(event -> disks.backAfter(event).isPresent())
             // A Paxos peer that goes back on its word is accused itself, so others' crashes are
             // harmless.
             .filter(event -> !header.lab().isEmpty() || event.peer() == finding.peer())
@@ -116,31 +93,24 @@ public final class CrashExplainer {
         .or(() -> said.stream().filter(send -> send.peer() == finding.peer()).findFirst());
   }
 
-  /** The first restart of its sender after a message. */
-  private Optional<Restart> backAfter(TraceEvent said) {
-    return restarts.stream()
-        .filter(restart -> restart.peer() == said.peer() && restart.id() > said.id())
-        .findFirst();
-  }
-
   private Finding explain(Finding finding, TraceEvent said, Restart back) {
     String who = header.nodes().get(said.peer()).name();
     // A handler writes what its answer says; a proposer may have written its ballot long before.
     int begin = said instanceof Reply ? said.cause() : TraceEvent.NONE;
-    Restart latest = latestBack(finding, back);
-    List<Disk> until = writes(said.peer(), begin, latest);
-    Optional<Disk> deletion = deletion(said, until);
+    Restart latest = disks.latestBack(finding, back);
+    List<Disk> until = disks.writes(said.peer(), begin, latest);
+    Optional<Disk> deletion = disks.deletion(said, until);
     if (deletion.isPresent()) {
       return deleted(finding, who, said, deletion.get(), until, latest);
     }
-    int crash = crashBefore(back);
-    List<Disk> all = writes(said.peer(), TraceEvent.NONE, back);
-    List<Disk> since = writes(said.peer(), said.cause(), back);
-    List<Disk> own = byTheTaskOf(said, since, all);
+    int crash = disks.crashBefore(back);
+    List<Disk> all = disks.writes(said.peer(), TraceEvent.NONE, back);
+    List<Disk> since = disks.writes(said.peer(), said.cause(), back);
+    List<Disk> own = disks.byTheTaskOf(said, since, all);
     for (Disk write : own) {
-      Disk gone = lost.get(write.id());
       // What another task wrote after the message may have nothing to do with it.
-      if (gone != null && (write.id() < said.id() || task(write.cause()) == task(said.cause()))) {
+      if (disks.isLost(write)
+          && (write.id() < said.id() || disks.task(write.cause()) == disks.task(said.cause()))) {
         Finding late =
             writtenLate(finding, who, said, write, crash).because(Cause.WRITTEN_LATE.id());
         Finding told =
@@ -152,6 +122,9 @@ public final class CrashExplainer {
       }
     }
     if (own.stream().noneMatch(write -> write.id() < said.id())) {
+      if (disks.continuesSavedWork(said, all)) {
+        return finding;
+      }
       String deed =
           said instanceof Reply
               ? "not written to its disk between receiving the request and replying at event "
@@ -165,7 +138,14 @@ public final class CrashExplainer {
               new Step(crash, who + " crashed"));
       return blame(said, with(unwritten, text, steps, said.at(), said.id(), crash, back.id()));
     }
-    Finding kept = blame(said, kept(finding, who, said, own, crash, back));
+    Optional<Disk> record =
+        own.stream()
+            .filter(write -> write.id() < said.id() && write.op() == DiskOp.WRITE)
+            .reduce((earlier, later) -> later);
+    if (record.isEmpty()) {
+      return finding; // It has only deleted.
+    }
+    Finding kept = blame(said, kept(finding, who, said, record.get(), crash, back));
     Step unsaved = new Step(said.id(), "It wrote nothing more to its disk before it replied");
     boolean last = since.stream().filter(write -> write.id() < said.id()).allMatch(own::contains);
     return kept.blamed().isPresent() && last ? kept.extended(kept.text(), unsaved) : kept;
@@ -226,54 +206,12 @@ public final class CrashExplainer {
     return said instanceof Reply ? "replied" : "sent the request of event " + said.id();
   }
 
-  /** The writes and deletions of a peer after an event and before it came back. */
-  private List<Disk> writes(int peer, int after, Restart back) {
-    return writes.stream()
-        .filter(write -> write.peer() == peer && write.id() > after && write.id() < back.id())
-        .toList();
-  }
-
-  /**
-   * The writes of the task that sent a message: a peer does several things at a time, and what it
-   * wrote for another one explains nothing. All since its turn began if that task had written none
-   * by then.
-   */
-  private List<Disk> byTheTaskOf(TraceEvent said, List<Disk> since, List<Disk> all) {
-    int task = task(said.cause());
-    List<Disk> own = all.stream().filter(write -> task(write.cause()) == task).toList();
-    return own.stream().anyMatch(write -> write.id() < said.id()) ? own : since;
-  }
-
-  /** The event that began a task, which goes on when its disk has synced. */
-  private int task(int cause) {
-    int begin = cause;
-    while (index.event(begin).orElse(null) instanceof Disk disk && disk.cause() < begin) {
-      begin = disk.cause();
-    }
-    return begin;
-  }
-
-  /** The restart whose memory gave the wrong answer; its peer may have come back several times. */
-  private Restart latestBack(Finding finding, Restart first) {
-    return restarts.stream()
-        .filter(restart -> restart.peer() == first.peer() && restart.id() < finding.at())
-        .reduce((earlier, later) -> later)
-        .orElse(first);
-  }
-
-  /** True for a deletion after which the record came back, by a write that survived. */
-  private boolean isUndone(Disk deletion, List<Disk> all) {
-    return all.stream()
-        .filter(write -> write.id() > deletion.id() && write.op() == DiskOp.WRITE)
-        .anyMatch(w -> Objects.equals(w.name(), deletion.name()) && !lost.containsKey(w.id()));
-  }
-
   private Finding deleted(
       Finding finding, String who, TraceEvent said, Disk deletion, List<Disk> since, Restart back) {
     String text = " %s, %s deleted %s from its disk, and crashed%s.";
     Optional<Disk> late =
         since.stream()
-            .filter(write -> write.id() > deletion.id() && lost.containsKey(write.id()))
+            .filter(write -> write.id() > deletion.id() && disks.isLost(write))
             .filter(write -> write.op() == DiskOp.WRITE)
             .findFirst();
     String more = late.map(w -> ", losing its later write of " + w.name()).orElse("");
@@ -282,39 +220,17 @@ public final class CrashExplainer {
         text.formatted(when(finding, deletion.id()), who, deletion.name(), more),
         List.of(
             new Step(deletion.id(), who + " deleted " + deletion.name()),
-            new Step(crashBefore(back), who + " crashed" + more)),
+            new Step(disks.crashBefore(back), who + " crashed" + more)),
         late.orElse(deletion).at(), // The write that should have come first.
         deletion.id(),
         said.id(),
-        crashBefore(back),
+        disks.crashBefore(back),
         back.id());
-  }
-
-  /** The deletion for good of a record that the peer wrote before it spoke. */
-  private Optional<Disk> deletion(TraceEvent said, List<Disk> since) {
-    return since.stream()
-        .filter(disk -> disk.op() == DiskOp.DELETE && !lost.containsKey(disk.id()))
-        .filter(disk -> disk.id() > said.id())
-        .filter(
-            disk ->
-                since.stream()
-                    .anyMatch(w -> w.id() < said.id() && Objects.equals(disk.name(), w.name())))
-        .filter(disk -> !isUndone(disk, since))
-        .findFirst();
   }
 
   /** The record is still there: it says too little, or isn't read. */
   private Finding kept(
-      Finding finding, String who, TraceEvent said, List<Disk> since, int crash, Restart back) {
-    Disk last =
-        since.stream()
-            .filter(write -> write.id() < said.id())
-            .reduce((earlier, later) -> later)
-            .orElseThrow();
-    boolean alone =
-        writes.stream()
-            .filter(write -> write.peer() == said.peer())
-            .allMatch(write -> Objects.equals(write.name(), last.name()));
+      Finding finding, String who, TraceEvent said, Disk last, int crash, Restart back) {
     String spoke =
         said instanceof Reply reply
             ? "replied to "
@@ -326,15 +242,15 @@ public final class CrashExplainer {
                 when(finding, crash),
                 who,
                 spoke,
-                alone ? "its disk" : last.name(),
+                disks.isOnlyRecord(last) ? "its disk" : last.name(),
                 Brief.allParts(last.value()));
     // The restart reads the record's last version, which may lack what the first one held.
     Optional<Disk> newer =
-        writes(said.peer(), said.id(), back).stream()
-            .filter(write -> write.op() == DiskOp.WRITE && !lost.containsKey(write.id()))
+        disks.writes(said.peer(), said.id(), back).stream()
+            .filter(write -> write.op() == DiskOp.WRITE && !disks.isLost(write))
             .filter(write -> Objects.equals(write.name(), last.name()))
             .reduce((earlier, later) -> later);
-    String overwritten = " Its last write of that record before the crash was at event %d (%s).";
+    String overwritten = " The version of that record that survived is from event %d (%s).";
     return with(
         finding.because(Cause.WRITTEN_WRONG.id()),
         text + newer.map(w -> overwritten.formatted(w.id(), Brief.allParts(w.value()))).orElse(""),
@@ -350,15 +266,6 @@ public final class CrashExplainer {
         said.id(),
         crash,
         back.id());
-  }
-
-  private int crashBefore(Restart back) {
-    return events.stream()
-        .filter(event -> event instanceof Kill kill && kill.peer() == back.peer())
-        .mapToInt(TraceEvent::id)
-        .filter(id -> id < back.id())
-        .max()
-        .orElse(TraceEvent.NONE);
   }
 
   static Finding with(

@@ -189,6 +189,26 @@ class CrashExplainerTest {
     assertThat(found.cause()).isEqualTo(Cause.UNWRITTEN.id());
   }
 
+  @Test
+  void requestThatFollowsTheRepliesToSavedWorkNeedsNoWriteOfItsOwn() {
+    assertThat(afterAnnouncement(true).cause()).isNull();
+    assertThat(afterAnnouncement(false).cause()).isEqualTo(Cause.UNWRITTEN.id());
+  }
+
+  /** A violation about a choose that p0 sent on p1's vote, before it crashed. */
+  private static Finding afterAnnouncement(boolean saved) {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").causing();
+    if (saved) {
+      run.disk(0, DiskOp.WRITE, "vote/0", run.last());
+    }
+    run.accept(0, 1, 3, "a").causing().sendChoose(0, 1, "a");
+    List<Integer> announced = List.of(run.last());
+    Trace trace = run.kill(0).restart(0).tick(0).trace();
+    Finding broken =
+        new Finding("agreement", Severity.HARD, run.last(), 0, "p0 disagrees.", announced, null);
+    return CrashExplainer.explain(broken, trace.header(), trace.events());
+  }
+
   private static Finding forgotten(TraceBuilder run) {
     return run.findings().stream()
         .filter(finding -> finding.rule().equals("promise-honest"))

@@ -1,0 +1,152 @@
+package paxoslab.check.restart;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Disk;
+import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.trace.TraceEvent.Kill;
+import paxoslab.trace.TraceEvent.Restart;
+import paxoslab.trace.TraceEvent.Send;
+
+/** The writes of a run's nodes, their crashes, and which writes those undid. */
+final class DiskHistory {
+  private final List<TraceEvent> events;
+  private final RunIndex index;
+
+  /** The ids of the writes and deletions that a crash undid. */
+  private final Set<Integer> lost = new HashSet<>();
+
+  private final List<Disk> writes = new ArrayList<>();
+  private final List<Restart> restarts = new ArrayList<>();
+
+  /** The number of events that were read. */
+  private int read;
+
+  DiskHistory(List<TraceEvent> run, RunIndex index) {
+    this.events = run;
+    this.index = index;
+  }
+
+  /** Catches up with the events that were added to the run. */
+  void read() {
+    for (; read < events.size(); read++) {
+      TraceEvent event = events.get(read);
+      if (event instanceof Restart restart && !restart.memory()) {
+        restarts.add(restart);
+      } else if (event instanceof Disk disk && disk.op() == DiskOp.LOST) {
+        lost.add(disk.cause());
+      } else if (event instanceof Disk disk && disk.name() != null) {
+        writes.add(disk);
+      }
+    }
+  }
+
+  /** The first restart of its sender after a message. */
+  Optional<Restart> backAfter(TraceEvent said) {
+    return restarts.stream()
+        .filter(restart -> restart.peer() == said.peer() && restart.id() > said.id())
+        .findFirst();
+  }
+
+  /** The restart whose memory gave the wrong answer; its peer may have come back several times. */
+  Restart latestBack(Finding finding, Restart first) {
+    return restarts.stream()
+        .filter(restart -> restart.peer() == first.peer() && restart.id() < finding.at())
+        .reduce((earlier, later) -> later)
+        .orElse(first);
+  }
+
+  int crashBefore(Restart back) {
+    return events.stream()
+        .filter(event -> event instanceof Kill kill && kill.peer() == back.peer())
+        .mapToInt(TraceEvent::id)
+        .filter(id -> id < back.id())
+        .max()
+        .orElse(TraceEvent.NONE);
+  }
+
+  /** The writes and deletions of a peer after an event and before it came back. */
+  List<Disk> writes(int peer, int after, Restart back) {
+    return writes.stream()
+        .filter(write -> write.peer() == peer && write.id() > after && write.id() < back.id())
+        .toList();
+  }
+
+  /**
+   * The writes of the task that sent a message: a peer does several things at a time, and what it
+   * wrote for another one explains nothing. All since its turn began if that task had written none
+   * by then.
+   */
+  List<Disk> byTheTaskOf(TraceEvent said, List<Disk> since, List<Disk> all) {
+    int task = task(said.cause());
+    List<Disk> own = all.stream().filter(write -> task(write.cause()) == task).toList();
+    return own.stream().anyMatch(write -> write.id() < said.id()) ? own : since;
+  }
+
+  /**
+   * True if replies led to a request from an earlier turn whose writes survived. Such a request
+   * needs no write of its own, so the lack of one explains nothing.
+   */
+  boolean continuesSavedWork(TraceEvent said, List<Disk> all) {
+    Set<Integer> tasks = new HashSet<>();
+    for (int task = task(said.cause());
+        index.event(task).orElse(null) instanceof DeliverReply got; ) {
+      task = task(index.request(got).map(Send::cause).orElse(TraceEvent.NONE));
+      tasks.add(task);
+    }
+    List<Disk> earlier = all.stream().filter(disk -> tasks.contains(task(disk.cause()))).toList();
+    return !earlier.isEmpty() && earlier.stream().noneMatch(disk -> isLost(disk));
+  }
+
+  /** The event that began a task, which goes on when its disk has synced. */
+  int task(int cause) {
+    int begin = cause;
+    while (index.event(begin).orElse(null) instanceof Disk disk && disk.cause() < begin) {
+      begin = disk.cause();
+    }
+    return begin;
+  }
+
+  /** The deletion for good of a record that the peer wrote before it spoke. */
+  Optional<Disk> deletion(TraceEvent said, List<Disk> since) {
+    return since.stream()
+        .filter(disk -> disk.op() == DiskOp.DELETE && !isLost(disk))
+        .filter(disk -> disk.id() > said.id())
+        .filter(
+            disk ->
+                since.stream()
+                    .anyMatch(w -> w.id() < said.id() && Objects.equals(disk.name(), w.name())))
+        .filter(disk -> !isUndone(disk, since))
+        .findFirst();
+  }
+
+  /** True for a deletion after which the record came back, by a write that survived. */
+  private boolean isUndone(Disk deletion, List<Disk> all) {
+    return all.stream()
+        .filter(write -> write.id() > deletion.id() && write.op() == DiskOp.WRITE)
+        .anyMatch(w -> Objects.equals(w.name(), deletion.name()) && !isLost(w));
+  }
+
+  boolean hasRestarts() {
+    return !restarts.isEmpty();
+  }
+
+  boolean isLost(Disk change) {
+    return lost.contains(change.id());
+  }
+
+  /** True if its node has written under no other name. */
+  boolean isOnlyRecord(Disk write) {
+    return writes.stream()
+        .filter(other -> other.peer() == write.peer())
+        .allMatch(other -> Objects.equals(other.name(), write.name()));
+  }
+}
