@@ -49,11 +49,14 @@ public final class Words {
 
   private static Optional<String> find(Map<String, String> labels, Value.Struct record) {
     String type = Value.shortType(record.type());
-    return Optional.ofNullable(labels.get(type))
-        .map(
-            latest ->
-                labels.getOrDefault(
-                    type + record.fields().stream().map(Value.Field::name).toList(), latest));
+    String latest = labels.get(type);
+    if (latest == null) {
+      return Optional.empty();
+    }
+    List<String> fields = record.fields().stream().map(Value.Field::name).toList();
+    // Another lab may have a record of the same name, with other components.
+    boolean fits = PART.matcher(latest).results().allMatch(part -> fields.contains(part.group(2)));
+    return Optional.ofNullable(labels.getOrDefault(type + fields, fits ? latest : null));
   }
 
   /** Adds a longer label for a record, which the rows of a report use. */
@@ -156,10 +159,6 @@ public final class Words {
   private static String filled(MatchResult part, Value.Struct record, boolean inReport) {
     List<String> values =
         values(part, record).stream().map(value -> shown(value, inReport)).toList();
-    String word = part.group(1) == null ? "" : part.group(1);
-    if (values.size() > 1 && !word.isEmpty()) {
-      word = word.strip().replaceFirst("(?<![aeiou])y$", "ie").replaceFirst("s$", "") + "s ";
-    }
     // An empty list must not negate the word before it: "no promise" would be false.
     int last = values.size() - 1;
     String all =
@@ -170,7 +169,15 @@ public final class Words {
                 : inReport && isRange(values)
                     ? values.get(0) + " to " + values.get(last)
                     : String.join(", ", values.subList(0, last)) + " and " + values.get(last);
-    return Matcher.quoteReplacement(word + all);
+    return Matcher.quoteReplacement(noun(part, record) + all);
+  }
+
+  /** The word before a {@link #PART} and its space, in the plural for several values; or "". */
+  public static String noun(MatchResult part, Value.Struct record) {
+    String word = part.group(1) == null ? "" : part.group(1);
+    return values(part, record).size() > 1 && !word.isEmpty()
+        ? word.strip().replaceFirst("(?<![aeiou])y$", "ie").replaceFirst("s$", "") + "s "
+        : word;
   }
 
   private static String shown(Value value, boolean inReport) {

@@ -36,6 +36,10 @@ class WordsTest {
       Value.Field field = new Value.Field(part, new Value.Scalar(7));
       assertThat(Words.of(new Value.Struct("WordsTestCopy", List.of(field)))).hasValue(part + " 7");
     }
+    Value.Field other = new Value.Field("executed", new Value.Scalar(7));
+    assertThat(Words.of(new Value.Struct("WordsTestCopy", List.of(other))))
+        .as("a third lab's, without a label")
+        .isEmpty();
   }
 
   @Test

@@ -4,13 +4,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import paxoslab.api.ChooseArgs;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.ClientOperation;
@@ -65,7 +70,9 @@ final class ArrowWords extends Marks {
 
   /** A lab's label for an acknowledgement says what it should mean; a proof may show otherwise. */
   private boolean isYes(Arrow arrow) {
-    return plan.isOfSteps() && ServerTable.of(timeline).isAck(arrow.start());
+    return plan.isOfSteps()
+        && ServerTable.of(timeline).isAck(arrow.start())
+        && Replies.isPlainYes(timeline.carries(arrow.start()));
   }
 
   /** The label with the details that matter here. */
@@ -84,9 +91,12 @@ final class ArrowWords extends Marks {
         plan.isOfSteps()
             && !label.asideFields().isEmpty()
             && label.asideFields().stream().noneMatch(this::matters);
-    Roles.Role role = Roles.of(timeline).at(arrow.start(), arrow.from());
-    if (distracts && label.kind() == MessageLabel.Kind.HEARTBEAT && matters(role.time())) {
-      return label.brief() + " of " + role.time() + " " + role.number();
+    String term = Roles.of(timeline).time();
+    if (distracts && label.kind() == MessageLabel.Kind.HEARTBEAT && matters(term)) {
+      return requestFields(arrow)
+          .filter(field -> field.name().equals(term))
+          .map(field -> " of " + term + " " + field.value())
+          .collect(Collectors.joining("", label.brief(), ""));
     }
     return distracts ? label.brief() : plan.label(arrow);
   }
@@ -101,13 +111,16 @@ final class ArrowWords extends Marks {
   /** The fields of a proof's request on which it depends; ribbons show the term. */
   private List<Value.Field> provingFields(Arrow arrow) {
     boolean proves = plan.isOfSteps() || plan.proof().numbers().containsKey(arrow.end());
-    if (!(proves && timeline.carries(arrow.start()) instanceof LabRequest request)) {
-      return List.of();
-    }
     String term = Roles.of(timeline).time();
-    return request.body().fields().stream()
-        .filter(field -> fields.contains(field.name()) && !field.name().equals(term))
+    return requestFields(arrow)
+        .filter(field -> proves && fields.contains(field.name()) && !field.name().equals(term))
         .toList();
+  }
+
+  private Stream<Value.Field> requestFields(Arrow arrow) {
+    return timeline.carries(arrow.start()) instanceof LabRequest request
+        ? request.body().fields().stream()
+        : Stream.empty();
   }
 
   /** A shorter label for a message whose text has no room. */
@@ -121,6 +134,7 @@ final class ArrowWords extends Marks {
     long count =
         timeline.arrows().stream()
             .filter(arrow -> arrow.start() >= first.start() && arrow.from() == first.from())
+            .filter(arrow -> arrow.equals(first) || !arrow.copy())
             .filter(arrow -> Operations.of(timeline).at(arrow.start()).equals(operation))
             .takeWhile(next -> next.equals(first) || (next.isLost() && !plan.isKept(next.start())))
             .count();
@@ -166,7 +180,15 @@ final class ArrowWords extends Marks {
     return told
         && IntStream.rangeClosed(timeline.firstOfStep(start), timeline.lastOfStep(start))
             .filter(i -> plan.isKept(i) && plan.inShort(i).isEmpty())
-            .anyMatch(i -> EventMarks.chosen(timeline.event(i)));
+            .mapToObj(timeline::event)
+            .anyMatch(e -> e instanceof TraceEvent.Result r && r.isChosen() && announces(start, r));
+  }
+
+  /** A peer with a bug may announce another value than it has learned. */
+  private boolean announces(int sent, TraceEvent.Result learned) {
+    return timeline.matter().asked(sent) instanceof ChooseArgs choose
+        && choose.seq() == learned.seq()
+        && Objects.equals(choose.v(), learned.value());
   }
 
   /**

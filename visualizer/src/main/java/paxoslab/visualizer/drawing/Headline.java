@@ -1,6 +1,9 @@
 package paxoslab.visualizer.drawing;
 
+import java.util.BitSet;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import paxoslab.trace.Header;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -48,7 +51,16 @@ final class Headline extends Marks {
     double width = sketch.frame().width();
     double left = sketch.px(Sizes.INSET);
     Font small = sketch.font(14, false);
-    String place = place();
+    // A reader must not conclude that what isn't drawn didn't happen.
+    BitSet shown = plan.shown();
+    boolean omits =
+        !look.isForClass()
+            && shown != null
+            && timeline.arrows().stream().anyMatch(a -> !shown.get(a.start()));
+    String place =
+        Stream.of(omits ? "selected events only" : "", place())
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(" · "));
     double right = width - left - sketch.width(place, small);
     sketch.words(right, sketch.px(TITLE), place, small, theme.muted());
     Header header = timeline.trace().header();

@@ -1,11 +1,15 @@
 package paxoslab.visualizer.playback;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.ChooseReply;
 import paxoslab.api.PrepareReply;
 import paxoslab.api.SeqReply;
 import paxoslab.diagnose.StoreText;
+import paxoslab.wire.LabReply;
 import paxoslab.wire.Messages;
+import paxoslab.wire.Value;
 
 /** Classifies the replies of Paxos, of a store and of other labs. */
 public final class Replies {
@@ -21,6 +25,16 @@ public final class Replies {
       return s.ok();
     }
     return !StoreText.isRefusal(message);
+  }
+
+  /** True for a lab's reply that says yes, and has no string that would say more. */
+  public static boolean isPlainYes(@Nullable Record message) {
+    if (!(message instanceof LabReply reply)) {
+      return false;
+    }
+    List<Value> values = reply.body().fields().stream().map(Value.Field::value).toList();
+    return values.contains(new Value.Scalar(true))
+        && values.stream().noneMatch(Value.Text.class::isInstance);
   }
 
   /** True if the request that arrives at an event gets a reply that is not ok. */

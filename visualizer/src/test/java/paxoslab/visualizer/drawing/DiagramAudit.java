@@ -27,6 +27,8 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Pause;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
@@ -361,6 +363,29 @@ final class DiagramAudit {
                   .noneMatch(next -> next > left + SAME && next < right - SAME - FENCE),
           "heal: a wall outlasts the start of the next near %s",
           name(indexAt(right)));
+      for (Route route : layout.routes()) {
+        Arrow arrow = route.arrow();
+        Box inner =
+            new Box(
+                left + FENCE + SAME,
+                side.from().y() - SAME,
+                right - left - 2 * (FENCE + SAME),
+                2 * SAME);
+        boolean passes =
+            inner.width() > 0
+                && route.points().size() == 2
+                && inner.isCutBy(route.start(), route.end());
+        // A message may pass a fence on its way to another lane.
+        require(
+            !passes
+                || oneWay
+                || side.dash() > 0
+                || !arrow.isHeard()
+                || arrow.isOfClient(run)
+                || !isParted(arrow, indexAt(left + near)),
+            "partition: %s passes a wall",
+            name(arrow.start()));
+      }
       boolean closed =
           lines.stream()
               .anyMatch(
@@ -379,6 +404,10 @@ final class DiagramAudit {
                       && view.x(i) < right - near)
           .forEach(i -> require(false, "heal: a wall outlasts the heal at %s", name(i)));
     }
+  }
+
+  private boolean isParted(Arrow arrow, int index) {
+    return Cut.after(index, run).stream().anyMatch(cut -> cut.parts(arrow.from(), arrow.to()));
   }
 
   // ---- cards ----

@@ -195,8 +195,8 @@ class DiagramsMatchTracesTest {
       DiagramAudit audit =
           new DiagramAudit(run, facts, layout, frame.theme(), present, filter.endsNow());
       audit.ofMarks();
-      audit
-          .ofCards(cards)
+      Stream.of(audit.ofCards(cards), new MessageAudit(run, facts, layout).problems(cards))
+          .flatMap(Set::stream)
           .forEach(
               problem ->
                   problems.add(

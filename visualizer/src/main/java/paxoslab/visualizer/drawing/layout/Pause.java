@@ -83,11 +83,15 @@ public record Pause(int before, int after) {
   /** True if one timer or timeout of a node spans it, so that this node has waited. */
   public boolean isWait(Timeline timeline) {
     TraceEvent next = after < timeline.size() ? timeline.event(after) : null;
-    // A leader sends heartbeats all the time, so it doesn't wait.
+    // A node that sends requests meanwhile doesn't wait, and a leader sends them all the time.
     return (next instanceof TraceEvent.Timer || next instanceof TraceEvent.Timeout)
         && !Roles.of(timeline).at(before, next.peer()).leads()
         && waited(timeline) >= micros(timeline)
-        && waited(timeline) < micros(timeline) + Math.max(LEAST, micros(timeline) / 10);
+        && waited(timeline) < micros(timeline) + Math.max(LEAST, micros(timeline) / 10)
+        && IntStream.range(before, after)
+            .filter(i -> timeline.time(i) > timeline.time(before) && timeline.time(i) < next.t())
+            .mapToObj(timeline::event)
+            .noneMatch(event -> event instanceof TraceEvent.Send && event.peer() == next.peer());
   }
 
   /** Such as {@code p0 waits 660 ms}. */

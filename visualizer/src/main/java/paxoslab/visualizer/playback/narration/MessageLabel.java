@@ -236,7 +236,7 @@ public record MessageLabel(
                 part ->
                     Words.values(part.group(), body).stream()
                         .anyMatch(Value.Text.class::isInstance))
-            .map(part -> brief.substring(0, part.end(1)).strip())
+            .map(part -> brief.substring(0, part.start()) + Words.noun(part, body).strip())
             .findFirst()
             .orElse(brief.replaceFirst("\\?$", ""));
     return new MessageLabel(

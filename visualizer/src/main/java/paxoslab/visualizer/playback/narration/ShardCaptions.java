@@ -85,6 +85,7 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
     Predicate<Effect> missing =
         e ->
             e.index() <= move.leaves()
+                && move.parts().contains(parts.part(e.object()))
                 && move.finished().stream()
                     .noneMatch(
                         id ->

@@ -57,7 +57,6 @@ final class ProofEvents {
       kept.or(around(woken.toList(), last, run));
     }
     // Without these a lane would change for no reason.
-    run.where(Origins::isCrash).stream().filter(i -> i > first && i < last).forEach(kept::set);
     Roles.of(run).begins(run).filter(i -> i > first && i < last).forEach(kept::set);
     // The table shows these votes, whether their candidate has them or not.
     Predicate<Arrow> due =
@@ -72,7 +71,22 @@ final class ProofEvents {
     // A candidate's term begins with its timeout.
     var stands = proof.numbers().keySet().stream().filter(ServerTable.of(run)::asksForVote);
     stands.map(i -> Origins.trigger(run, i)).filter(i -> i >= 0).forEach(kept::set);
-    return Optional.of(withRequests(kept, run));
+    // A client that has a lane would seem idle without the operation for which it is waiting.
+    for (ClientOperation one : Operations.of(run).all()) {
+      boolean open = one.call() < last && (one.isPending() || one.result() > last);
+      if (open && kept.get(0, one.call()).stream().anyMatch(i -> run.lane(i) == one.client())) {
+        kept.set(one.call());
+      }
+    }
+    return Optional.of(withCrashes(withRequests(kept, run), idle, run));
+  }
+
+  /** Adds the crashes and restarts between some events, except those of lanes that are left out. */
+  static BitSet withCrashes(BitSet kept, List<Integer> idle, Timeline run) {
+    BitSet crashes = run.where(event -> Origins.isCrash(event) && !idle.contains(event.peer()));
+    int first = kept.nextSetBit(0);
+    crashes.get(0, kept.length()).stream().filter(i -> i > first).forEach(kept::set);
+    return kept;
   }
 
   /**
@@ -108,9 +122,12 @@ final class ProofEvents {
       int reply = hears ? Math.max(0, run.sent(index)) : index;
       int got = run.event(reply) instanceof TraceEvent.Reply ? Origins.trigger(run, reply) : index;
       boolean asks = run.event(index) instanceof TraceEvent.Send;
-      // Of a message to all, losses matter only if they keep it from a server with a step.
+      // Of a message to all, a loss matters if it is the step, or concerns a server with a step.
       Predicate<Arrow> matters =
-          a -> !asks || a.isHeard() || events.stream().anyMatch(i -> run.lane(i) == a.to());
+          a ->
+              a.start() == index
+                  || a.isHeard()
+                  || events.stream().anyMatch(i -> run.lane(i) == a.to());
       Predicate<Arrow> beside = a -> asks && run.column(a.start()) == run.column(index);
       Predicate<Arrow> leaves =
           beside

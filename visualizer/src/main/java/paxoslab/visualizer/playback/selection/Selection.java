@@ -9,7 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +37,6 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 public final class Selection {
   /** So many requests for one operation, or operations of one proof, are all drawn. */
   private static final int FEW = 4;
-
-  /** So many requests show what a node that makes no progress is busy with. */
-  private static final int LAST = 6;
 
   private final Timeline timeline;
   private final BitSet effects;
@@ -103,34 +99,21 @@ public final class Selection {
     boolean amongServers =
         Operations.of(timeline).at(proof).isEmpty() && !ServerTable.of(timeline).log().isEmpty();
     BitSet full = amongServers ? withoutClients(only(proof), proof) : only(proof);
-    return List.of(orLastMessages(full, finding), orLastMessages(alone(proof), finding));
-  }
-
-  /**
-   * Nothing proves that an operation never ends. If some events show no message between two nodes,
-   * this adds the last requests of the accused one, or of any, with their replies.
-   */
-  private BitSet orLastMessages(BitSet events, Finding finding) {
-    boolean stalls =
-        finding.kind() == Finding.Kind.PROGRESS || finding.kind() == Finding.Kind.EXPECTATION;
-    Predicate<Arrow> between = arrow -> !arrow.loopback() && arrow.end() >= 0;
-    if (!stalls
-        || !finding.marks().isEmpty()
-        || timeline.arrows().stream()
-            .anyMatch(between.and(a -> events.get(a.start()) && events.get(a.end())))) {
-      return events;
-    }
+    // A numbered reply is drawn to its end.
     int end = timeline.indexOf(finding);
-    List<Arrow> requests =
-        timeline.arrows().stream()
-            .filter(between.and(a -> a.kind() == Arrow.Kind.REQUEST && a.end() <= end))
-            .filter(a -> !timeline.foldsPaxos() || a.isOfClient(timeline))
-            .filter(
-                a -> finding.peer() < 0 || a.from() == finding.peer() || a.to() == finding.peer())
-            .toList();
-    var last = Set.copyOf(requests.subList(Math.max(0, requests.size() - LAST), requests.size()));
-    events.or(timeline.arrows().withAnswers(last::contains).get(0, end + 1));
-    return complete(events);
+    Set<Integer> steps = Set.copyOf(evidence.steps().values());
+    full.or(
+        timeline
+            .arrows()
+            .events(
+                a ->
+                    a.kind() == Arrow.Kind.REPLY
+                        && !a.loopback()
+                        && steps.contains(a.start())
+                        && a.end() <= end));
+    return Stream.of(full, alone(proof))
+        .map(events -> withCrashes(LastMessages.orElse(events, finding, timeline)))
+        .toList();
   }
 
   /** The events of the run's violation, if an invariant tells its proof step by step. */
@@ -233,11 +216,11 @@ public final class Selection {
     events.forEach(index -> kept.set(timeline.firstOfStep(index), index + 1));
     Arrows sent = timeline.arrows();
     kept.or(sent.events(a -> events.contains(a.start()) || (a.isHeard() && kept.get(a.end()))));
-    // Without its crash, a server's ribbon would look unbroken.
-    BitSet crashes = timeline.where(e -> !timeline.isPaxos() && Origins.isCrash(e));
-    int first = kept.nextSetBit(0);
-    crashes.get(0, kept.length()).stream().filter(i -> i > first).forEach(kept::set);
-    return complete(kept);
+    return withCrashes(complete(kept));
+  }
+
+  private BitSet withCrashes(BitSet events) {
+    return ProofEvents.withCrashes(events, List.of(), timeline);
   }
 
   /** Takes from some events what clients do, send and get, unless that is told. */

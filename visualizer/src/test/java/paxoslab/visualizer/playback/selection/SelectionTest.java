@@ -69,6 +69,21 @@ class SelectionTest {
   }
 
   @Test
+  void aViolationAtAnotherNodesMessageShowsThoseOfItsOwnNodeAndTheCrashesSince() {
+    TraceBuilder b = new TraceBuilder("T", "test", 4);
+    int own = b.send(0, 1, new PrepareArgs(0, 1), TraceEvent.NONE);
+    b.deliver(own);
+    int crash = b.kill(1);
+    int last = b.deliver(b.send(2, 3, new PrepareArgs(0, 2), TraceEvent.NONE));
+    b.finding("exception-escaped", last, 0, "An exception escaped.", List.of());
+    Timeline run = new Timeline(b.build());
+
+    for (BitSet version : selection(run).proof(run.trace().findings().get(0))) {
+      assertThat(version.stream()).contains(own, crash);
+    }
+  }
+
+  @Test
   void whateverATableShowsHasTheMessageThatBroughtIt() throws IOException {
     List<Path> runs;
     try (Stream<Path> files = Files.list(ProjectRoot.ofProcess().resolve("docs/gallery"))) {

@@ -1,0 +1,39 @@
+package paxoslab.visualizer.playback.narration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import paxoslab.visualizer.playback.Replies;
+import paxoslab.wire.LabReply;
+import paxoslab.wire.LabRequest;
+import paxoslab.wire.Value;
+import paxoslab.wire.Words;
+
+class MessageLabelTest {
+  @Test
+  void theNameOfAMessageWithSeveralValuesIsPlural() {
+    Words.add("LabelTestArgs", "entry {words}");
+
+    assertThat(MessageLabel.of(request("a")).name()).isEqualTo("entry");
+    assertThat(MessageLabel.of(request("a", "b")).name()).isEqualTo("entries");
+  }
+
+  @Test
+  void aReplyThatHasOnlyATermIsNoYes() {
+    assertThat(Replies.isPlainYes(reply("term", 3))).isFalse();
+    assertThat(Replies.isPlainYes(reply("ok", true))).isTrue();
+  }
+
+  private static LabRequest request(String... words) {
+    Value list = new Value.Sequence(Stream.of(words).<Value>map(Value.Text::new).toList());
+    return new LabRequest(
+        new Value.Struct("LabelTestArgs", List.of(new Value.Field("words", list))));
+  }
+
+  private static LabReply reply(String name, Object value) {
+    Value.Field field = new Value.Field(name, new Value.Scalar(value));
+    return new LabReply(new Value.Struct("LabelTestReply", List.of(field)));
+  }
+}
