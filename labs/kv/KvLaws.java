@@ -22,7 +22,7 @@ final class KvLaws {
   private KvLaws() {}
 
   static List<Law> all() {
-    return List.of(ownNumber(), sameAnswer(), ownMemory(), countsOnce());
+    return List.of(ownNumber(), sameAnswer(), ownMemory(), countsOnce(), EndlessRetries.law());
   }
 
   private static Law ownNumber() {

@@ -30,6 +30,9 @@ final class CandidateCauses {
   /** By client, the operation that it was asked for last. */
   private final Map<Integer, Call> latest = new HashMap<>();
 
+  /** By client, the event at which its last operation returned. */
+  private final Map<Integer, Integer> returned = new HashMap<>();
+
   /** By the Send of a client's request, the operation that needs it. */
   private final Map<Integer, Call> operations = new HashMap<>();
 
@@ -50,6 +53,8 @@ final class CandidateCauses {
   void on(TraceEvent event) {
     if (event instanceof Call call && call.isStores()) {
       latest.put(call.peer(), call);
+    } else if (event instanceof Result result && result.isStores()) {
+      returned.put(result.peer(), result.id());
     } else if (event instanceof Send send && latest.containsKey(send.from())) {
       operations.put(send.id(), latest.get(send.from()));
     } else if (event instanceof Send send && !indexes.isEmpty()) {
@@ -59,6 +64,12 @@ final class CandidateCauses {
 
   Optional<Call> operation(TraceEvent message) {
     return run.request(message).map(send -> operations.get(send.id()));
+  }
+
+  boolean isPending(TraceEvent message) {
+    return operation(message)
+        .filter(call -> returned.getOrDefault(call.peer(), TraceEvent.NONE) < call.id())
+        .isPresent();
   }
 
   /** The operation that a client's request belongs to; "" for a message between servers. */

@@ -9,8 +9,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Deliver;
+import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Timeout;
+import paxoslab.trace.TraceEvent.Timer;
 import paxoslab.wire.Decoder;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
@@ -51,15 +55,39 @@ final class DecodedMessages {
     this.latest = new Decoded[nodes * nodes];
   }
 
+  private static String type(Send send) {
+    return send.msg() instanceof LabRequest lab
+        ? lab.body().type()
+        : send.msg().getClass().getName();
+  }
+
   boolean isWanted(Send send) {
-    String type =
-        send.msg() instanceof LabRequest lab ? lab.body().type() : send.msg().getClass().getName();
+    String type = type(send);
     Boolean known = wanted.get(type);
     if (known == null) {
       known = types.contains(Value.shortType(type));
       wanted.put(type, known);
     }
     return known;
+  }
+
+  /** True if a message of another protocol woke the node that sends this one. */
+  boolean reactsToBase(TraceEvent message) {
+    for (int id = message.id(); id >= 0; id--) {
+      TraceEvent event = run.event(id).filter(it -> it.peer() == message.peer()).orElse(null);
+      if (event instanceof Deliver || event instanceof DeliverReply) {
+        return event.t() == message.t() && !api(event).equals(api(message));
+      } else if (event instanceof Timer || event instanceof Timeout) {
+        return false;
+      }
+    }
+    return false;
+  }
+
+  /** The package of a message's request. */
+  private String api(TraceEvent message) {
+    String type = type(run.request(message).orElseThrow());
+    return type.substring(0, type.lastIndexOf('.') + 1);
   }
 
   /** True if a request equals the one before on its link. Ask once for each, in their order. */

@@ -55,7 +55,7 @@ final class LawChecks {
   /** By the type of the request, then by that kind: a lab has many laws, and few are about each. */
   private final Map<Class<?>, Map<Class<?>, Part[]>> partsByRequest = new HashMap<>();
 
-  private final DecodedMessages messages;
+  final DecodedMessages messages;
   private final Decoder decoder;
   private final boolean onLog;
   private final List<TraceEvent> run;
@@ -73,7 +73,7 @@ final class LawChecks {
   /** The nodes that the lesson plays: no law judges them. */
   private final Set<Integer> played = new HashSet<>();
 
-  private final CandidateCauses suspicions;
+  final CandidateCauses suspicions;
   private final List<Restart> restarts = new ArrayList<>();
   private final Set<Integer> down = new HashSet<>();
 
@@ -327,14 +327,6 @@ final class LawChecks {
     }
     // The law's id is the cause, so that it is one mistake at whichever line it shows.
     return found.stream().findFirst().map(first -> first.asBound().because(first.rule()));
-  }
-
-  String operation(TraceEvent event) {
-    return suspicions.words(event);
-  }
-
-  Optional<TraceEvent.Call> call(TraceEvent event) {
-    return suspicions.operation(event);
   }
 
   String name(int node) {

@@ -178,12 +178,25 @@ public final class Moment {
    * message between servers.
    */
   public String operation() {
-    return at.checks.operation(at.event);
+    return at.checks.suspicions.words(at.event);
   }
 
   /** The name of that operation, such as {@code get}; "" for a message between servers. */
   public String operationName() {
-    return at.checks.call(at.event).map(TraceEvent.Call::op).orElse("");
+    return at.checks.suspicions.operation(at.event).map(TraceEvent.Call::op).orElse("");
+  }
+
+  /** True if this message belongs to a client's operation, and that has not returned yet. */
+  public boolean isPending() {
+    return at.checks.suspicions.isPending(at.event);
+  }
+
+  /**
+   * True if the node acts on a message of the consensus protocol below, as it does when {@code
+   * submit} or {@code catchUp} returns; false after a timer or a message of this lab.
+   */
+  public boolean reactsToBase() {
+    return at.checks.messages.reactsToBase(at.event);
   }
 
   /** Virtual time since the run began. */
