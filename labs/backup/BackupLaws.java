@@ -107,7 +107,7 @@ final class BackupLaws {
                       .label("{other}'s last ping"));
             }
             now.cause(
-                    "{p} promotes %s to primary, although that server was not the backup",
+                    "{p} announces %s as the primary, although that server was not the backup",
                     view.primary())
                 .label("promotes the idle %s", view.primary())
                 .at("new View")
@@ -162,9 +162,9 @@ final class BackupLaws {
           String primary = last.view().primary();
           if (!ready.contains(List.of(primary, last.view().number()))) {
             now.cause(
-                    "{p} begins view %d before any ping has told it that %s is ready",
+                    "{p} announces view %d before any ping has told it that %s is ready",
                     view.number(), primary)
-                .label("begins view %d too early", view.number())
+                .label("view %d too early", view.number())
                 .at("new View")
                 .breaks(
                     "%s began view %d, although no ping had told it that %s was ready for view %d."

@@ -77,7 +77,7 @@ final class LaterCopy {
         .at(".version()")
         .explains(
             now.step("{p} returns %d", balance),
-            "%s returned %d, which matches its state from view %d: it had since acknowledged %s's state of view %d, which gives %d and whose version was no higher."
+            "%s returned %d, which matches a state transfer of view %d: it had since acknowledged %s's state of view %d, which gives %d and whose version was no higher."
                 .formatted(
                     now.node(),
                     balance,

@@ -305,7 +305,8 @@ final class PrimaryLaws {
                                         view.number()),
                                 deposit.step("{p} gets {other}'s deposit"),
                                 now.step(
-                                    "{p} makes %s the primary of view %d", next, view.number())));
+                                    "{p} announces %s as the primary of view %d",
+                                    next, view.number())));
           }
         });
   }

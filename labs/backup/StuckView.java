@@ -82,7 +82,7 @@ final class StuckView {
             .breaks(
                 "%s has gone %d ms without reporting that it is ready for view %d, so the view must not change."
                     .formatted(view.primary(), unready.millisSince(begun), view.number()),
-                begun.step("{p} begins view %d", view.number()));
+                begun.step("{p} announces view %d", view.number()));
       }
     } else if (idle != null) {
       lacksBackup(begun, idle);
@@ -115,7 +115,7 @@ final class StuckView {
               "{p} gave %s no backup, although %s was idle: that server pinged for %d ms in view %d."
                   .formatted(view.primary(), first.other(), waited, view.number()),
               began
-                  .step("{p} begins view %d: %s is the primary", view.number(), view.primary())
+                  .step("{p} announces view %d: %s is the primary", view.number(), view.primary())
                   .label("no backup yet"),
               first
                   .cause("{other} is idle, but {p} doesn't make it the backup")

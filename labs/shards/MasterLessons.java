@@ -98,7 +98,7 @@ class MasterLessons {
     store.expect(
         sizes.stream().mapToInt(Integer::intValue).sum() == Config.SHARDS
             && sizes.get(0) - sizes.get(sizes.size() - 1) <= 1,
-        "the groups are %s, and the shards' owners are %s: each shard must belong to one of these groups, and their shard counts may differ by at most one"
+        "the master's latest reply has the groups %s and the shards' owners %s: each shard must belong to one of these groups, and their shard counts may differ by at most one"
             .formatted(after.groups(), after.owners()));
     int moved = moved(before, after);
     int enough = enough(before, after.groups());
@@ -118,7 +118,7 @@ class MasterLessons {
     }
     store.expect(
         after.owners().equals(owners),
-        "the groups are %s; after move(%d, %d) the owners of the shards are %s, and should be %s"
+        "the groups are %s; after move(%d, %d) the master's latest reply has the shards' owners %s, but they should be %s"
             .formatted(before.groups(), shard, group, after.owners(), owners));
     return after;
   }

@@ -62,8 +62,10 @@ final class ShardLaws {
   /** By group and the configuration's number. */
   private final Map<List<Integer>, Told> told = new HashMap<>();
 
-  /** By key: the clients that have asked to replace its value. */
+  /** By key: the clients that have asked to put a value there. */
   private final Map<String, Set<Integer>> replacers = new HashMap<>();
+
+  private final Set<String> swapped = new HashSet<>();
 
   List<Law> all() {
     return List.of(configuration(), table(), latestCopy(), formerOwner());
@@ -104,8 +106,8 @@ final class ShardLaws {
         .receives(GetArgs.class, this::received)
         .receives(PutArgs.class, this::received)
         .receives(AppendArgs.class, this::received)
-        .receives(PutArgs.class, (now, put) -> replaces(put, put.key()))
-        .receives(SwapArgs.class, (now, swap) -> replaces(swap, swap.key(), swap.other()))
+        .receives(PutArgs.class, this::replaces)
+        .receives(SwapArgs.class, (now, swap) -> swapped.addAll(List.of(swap.key(), swap.other())))
         .answers(PutArgs.class, (now, put, answer) -> wrote(now, put, "put", put.value(), answer))
         .answers(
             AppendArgs.class,
@@ -155,10 +157,8 @@ final class ShardLaws {
     first.putIfAbsent(List.of(operation.clientId(), operation.opId()), now);
   }
 
-  private void replaces(Operation operation, String... keys) {
-    for (String key : keys) {
-      replacers.computeIfAbsent(key, any -> new HashSet<>()).add(operation.clientId());
-    }
+  private void replaces(Moment now, PutArgs put) {
+    replacers.computeIfAbsent(put.key(), any -> new HashSet<>()).add(put.clientId());
   }
 
   private void wrote(
@@ -197,7 +197,9 @@ final class ShardLaws {
   /** True if the shard has what was written, or another operation may have replaced that. */
   private boolean mayHave(Shard shard, Answered write) {
     String key = write.asked().key();
-    return shard.entries().stream()
+    return write.value().isEmpty()
+        || swapped.contains(key)
+        || shard.entries().stream()
             .anyMatch(e -> e.key().equals(key) && e.value().contains(write.value()))
         || replacers.getOrDefault(key, Set.of()).stream()
             .anyMatch(client -> client != write.asked().clientId());
@@ -310,6 +312,15 @@ final class ShardLaws {
                   .formatted(now.node(), shard, handOver.giver(), handOver.to()),
               handOver.moment());
     }
+  }
+
+  /** What a hand-over says of a key, such as {@code with a = "1"} or {@code without a}. */
+  static String with(Shard shard, String key) {
+    return shard.entries().stream()
+        .filter(entry -> entry.key().equals(key))
+        .map(entry -> "with %s = \"%s\"".formatted(key, entry.value()))
+        .findFirst()
+        .orElse("without " + key);
   }
 
   static int groupOf(Moment now) {

@@ -46,16 +46,7 @@ final class SwapLaws {
   }
 
   /** A shard that left its group without a swap that held one of its keys. */
-  private record Forgotten(HalfDone half, Shard shard, Moment moment) {
-    /** The other key's value, as the swap found it. */
-    String value() {
-      return shard.entries().stream()
-          .filter(entry -> entry.key().equals(half.unchanged()))
-          .map(Shard.Entry::value)
-          .findFirst()
-          .orElse("");
-    }
-  }
+  private record Forgotten(HalfDone half, Shard shard, Moment moment) {}
 
   /** By client and operation, the arrival of its first request. */
   private final Map<List<Integer>, Moment> begun = new HashMap<>();
@@ -209,7 +200,7 @@ final class SwapLaws {
         one.moment()
             .explains(
                 now,
-                "g%d handed over shard %d with no record of c%d's swap(%s, %s): g%d had acknowledged the commit for %s, but the shard was sent with %s = \"%s\" and with that swap neither open nor finished. Then %s's get(%s) returned \"%s\"."
+                "g%d handed over shard %d with no record of c%d's swap(%s, %s): g%d had acknowledged the commit for %s, but the shard was sent %s, and with that swap neither open nor finished. Then %s's get(%s) returned \"%s\"."
                     .formatted(
                         ShardLaws.groupOf(one.moment()),
                         one.shard().number(),
@@ -218,8 +209,7 @@ final class SwapLaws {
                         swap.other(),
                         ShardLaws.groupOf(one.half().moment()),
                         one.half().changed(),
-                        one.half().unchanged(),
-                        one.value(),
+                        ShardLaws.with(one.shard(), one.half().unchanged()),
                         now.other(),
                         get.key(),
                         answer.value()),

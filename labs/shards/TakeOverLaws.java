@@ -195,14 +195,14 @@ final class TakeOverLaws {
       its.moment()
           .explains(
               now,
-              "g%d acknowledged shard %d, but didn't return a value that came with it: %s sent %s = \"%s\", and %s's get(%4$s) returned \"%s\"."
+              "g%d acknowledged shard %d, but returned a value that didn't come with it: %s sent it %s, and %s's get(%s) returned \"%s\"."
                   .formatted(
                       its.give().to(),
                       its.shard().number(),
                       its.moment().other(),
-                      get.key(),
-                      its.value(get.key()),
+                      ShardLaws.with(its.shard(), get.key()),
                       now.other(),
+                      get.key(),
                       answer.value()));
     }
   }
@@ -218,17 +218,16 @@ final class TakeOverLaws {
         && !uncertain.contains(get.key())) {
       now.explains(
           now,
-          "g%d served shard %d before acknowledging its hand-over: g%d had answered %s's %s, %s hadn't acknowledged the shard, and %s's get(%s) returned \"%s\"."
+          "Two groups served shard %d, and neither had acknowledged a hand-over of it: %s answered %s's %s, and then %s returned \"%s\" for %s's get(%s)."
               .formatted(
-                  ShardLaws.groupOf(now),
                   shard,
-                  ShardLaws.groupOf(written),
+                  written.node(),
                   written.other(),
                   written.operation().replaceFirst("\"(\\w+)\"", "$1"),
                   now.node(),
+                  answer.value(),
                   now.other(),
-                  get.key(),
-                  answer.value()),
+                  get.key()),
           written);
     }
   }

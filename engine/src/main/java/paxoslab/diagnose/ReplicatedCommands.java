@@ -35,7 +35,7 @@ final class ReplicatedCommands {
   private final boolean onBase;
   private final int servers;
 
-  /** By the encoding of a client's request: its operation. */
+  /** By the encoding of a client's request: its operation, or its fields if several sent it. */
   private final Map<String, String> operations = new HashMap<>();
 
   ReplicatedCommands(Trace trace) {
@@ -50,9 +50,12 @@ final class ReplicatedCommands {
           && send.msg() instanceof LabRequest request
           && latest.containsKey(send.from())) {
         String client = trace.header().nodes().get(send.from()).name();
-        operations.computeIfAbsent(
-            ValueText.of(request.body().unqualified(), ""),
-            encoded -> client + "'s " + StoreText.call(latest.get(send.from())));
+        String encoded = ValueText.of(request.body().unqualified(), "");
+        String operation = client + "'s " + StoreText.call(latest.get(send.from()));
+        operations.merge(
+            encoded,
+            operation,
+            (one, other) -> one.equals(other) ? one : ValueText.withoutEnumTypes(encoded));
       }
     }
   }

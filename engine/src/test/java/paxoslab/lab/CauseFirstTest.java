@@ -33,7 +33,7 @@ class CauseFirstTest {
         "raft | entries-are-answered-before-sync | T21 | 1 | s2 replied before its disk had synced",
         "raft | entries-wait-for-the-heartbeat | T11 | 3 | s0 is too slow with new entries: it sent",
         "backup | server-takes-a-late-view | V11 | 1 | had the older view 1",
-        "backup | backup-compares-versions-only | V12 | 1 | which matches its state from view",
+        "backup | backup-compares-versions-only | V12 | 1 | which matches a state transfer of view",
       })
   void reportStatesTheFactsThatPointToTheBug(
       String lab, String fault, String lesson, long seed, String words) {

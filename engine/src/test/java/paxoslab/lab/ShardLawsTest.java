@@ -148,6 +148,21 @@ class ShardLawsTest {
   }
 
   @Test
+  void aValueThatItsOwnClientSwappedAwayIsNotCalledMissing() throws IOException {
+    List<String> events = new ArrayList<>();
+    call(events, 9, 3, APPEND, DONE);
+    String swap =
+        APPEND
+            .replace("AppendArgs", "SwapArgs")
+            .replace("\"value\":1", "\"value\":2")
+            .replace("\"value\":\"1\"", "\"other\":\"b\"");
+    call(events, 9, 3, swap, DONE);
+    call(events, 4, 6, give(1, 1, ""), "");
+
+    assertThat(findings(events)).extracting(Finding::rule).containsExactly("table-goes-along");
+  }
+
+  @Test
   void aServerThatLagsMayRepeatAnEarlierHandOver() throws IOException {
     List<String> repeated = new ArrayList<>();
     String entry = RECORD.formatted("Shard$Entry", "\"key\":\"a\",\"value\":\"1\"");
