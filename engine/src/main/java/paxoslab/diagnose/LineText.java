@@ -3,6 +3,7 @@ package paxoslab.diagnose;
 import java.util.Objects;
 import java.util.Optional;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
@@ -19,7 +20,7 @@ record LineText(Finding finding, TraceIndex index) {
   private enum Link {
     RAN("event"),
     LEADS("leading to event"),
-    /** The line belongs to the same request or operation, but it is unknown when it ran. */
+    /** The line concerns the event, but it is unknown when it ran. */
     CONCERNS("see event");
 
     final String words;
@@ -42,7 +43,7 @@ record LineText(Finding finding, TraceIndex index) {
       String check = Explanation.isAssertion(finding) ? "the test," : "the check";
       return (isEvidence() ? "event " : check + " after event ") + finding.at();
     }
-    String text = line + anchor(line).map(this::dated).orElseGet(this::undated) + finding.at();
+    String text = line + anchor(line).map(this::dated).orElseGet(this::undated);
     return finding.origin().proved()
         ? text + ". In a replay, skipping or changing this code avoids the violation."
         : text;
@@ -80,14 +81,13 @@ record LineText(Finding finding, TraceIndex index) {
     return finding.law() == null && finding.origin().event() == event;
   }
 
-  /** The words between the line and the number of the violation's event. */
   private String dated(Anchor anchor) {
     if (anchor.event != finding.at()) {
       return " (%s %d)%s".formatted(anchor.link.words, anchor.event, shows());
     } else if (anchor.link == Link.CONCERNS || !isEvidence()) {
       return undated();
     }
-    return anchor.link == Link.RAN ? ", at event " : ", leading to event ";
+    return (anchor.link == Link.RAN ? ", at event " : ", leading to event ") + finding.at();
   }
 
   private String undated() {
@@ -95,17 +95,27 @@ record LineText(Finding finding, TraceIndex index) {
       // A task fails at no event of its own, so the violation has the run's latest one.
       boolean thrown = finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
       boolean handling = thrown && isEvidence() && !isElsewhere() && !isOutput(finding.at());
-      return handling ? ", at event " : ", after event ";
+      return (handling ? ", at event " : ", after event ") + finding.at();
     } else if (!isEvidence()) {
       return shows();
     }
     String node = isElsewhere() ? ", in " + index.name(finding.peer()) : "";
-    return node + (finding.origin().proved() ? ", leading to event " : shows());
+    if (isBound()) {
+      return "%s (%s %d)".formatted(node, Link.CONCERNS.words, finding.at());
+    }
+    return node + (finding.origin().proved() ? ", leading to event " + finding.at() : shows());
   }
 
-  /** A violation's event is merely the latest one if it is no evidence. */
   private String shows() {
-    return "; the violation shows " + (isEvidence() ? "at" : "after") + " event ";
+    if (!isEvidence()) {
+      return "; the violation shows after event " + finding.at(); // That is merely the latest one.
+    }
+    return isBound() ? "" : "; the violation shows at event " + finding.at();
+  }
+
+  /** A deadline or a budget is missed at no event: the violation has one that explains it. */
+  private boolean isBound() {
+    return finding.severity() == Severity.BOUND || finding.facts().waited() > 0;
   }
 
   private boolean isEvidence() {

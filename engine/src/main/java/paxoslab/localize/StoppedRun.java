@@ -126,20 +126,16 @@ final class StoppedRun {
   }
 
   private Optional<Finding> mostWait(List<WaitingTask> some) {
-    return lines(some.stream())
-        .findFirst()
-        .map(
-            line ->
-                finding
-                    .saying(
-                        "%s; %s at %s"
-                            .formatted(
-                                finding.text(),
-                                line.getValue() == 1
-                                    ? "one task waits"
-                                    : "a total of " + line.getValue() + " tasks wait",
-                                line.getKey()))
-                    .shownBy(List.of(), line.getKey()));
+    return lines(some.stream()).findFirst().map(most -> waitingAt(most.getKey()));
+  }
+
+  /** Counts all tasks, because handlers and others may wait at the same line. */
+  private Finding waitingAt(String line) {
+    int tasks = waiting(task -> line.equals(task.at())).size();
+    String wait = tasks == 1 ? "one task waits" : "a total of " + tasks + " tasks wait";
+    return finding
+        .saying("%s; %s at %s".formatted(finding.text(), wait, line))
+        .shownBy(List.of(), line);
   }
 
   private List<WaitingTask> waiting(Predicate<WaitingTask> which) {

@@ -40,7 +40,9 @@ final class DoneHonest extends Monitor {
       String called =
           book.done(peer) < 0
               ? "its application has not called done yet"
-              : "its application has called done only up to %d".formatted(book.done(peer));
+              : book.done(peer) > args.seq()
+                  ? "its application's highest call is done(%d)".formatted(book.done(peer))
+                  : "its application has called done only up to %d".formatted(book.done(peer));
       String text =
           "%s reports that it is done up to %d, but done(%2$d) was never called on it: %s."
               .formatted(name(peer), args.seq(), called);

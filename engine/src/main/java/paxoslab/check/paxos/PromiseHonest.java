@@ -46,18 +46,19 @@ final class PromiseHonest extends Monitor {
     String who = name(handling.peer());
     // It may have accepted that ballot and crashed before its reply, so don't say that it didn't.
     boolean onlyBallot = owed.ballot() < 0 && va == null;
+    boolean unsure =
+        owed.ballot() < 0 && handling.acceptor().open.stream().anyMatch(Handling::isAccept);
+    String had =
+        unsure
+            ? "had acknowledged no accept"
+            : "accepted "
+                + (owed.ballot() < 0 ? nothing(handling) : pair(owed.ballot(), owed.value()));
     String text =
         onlyBallot
             ? "%s reported accepted ballot %d without a value when it promised ballot %d for instance %d."
                 .formatted(who, na, handling.ballot(), handling.seq())
-            : "%s accepted %s for instance %d, but reported %s when it promised ballot %d%s."
-                .formatted(
-                    who,
-                    owed.ballot() < 0 ? nothing(handling) : pair(owed.ballot(), owed.value()),
-                    handling.seq(),
-                    reported,
-                    handling.ballot(),
-                    learned);
+            : "%s %s for instance %d, but reported %s when it promised ballot %d%s."
+                .formatted(who, had, handling.seq(), reported, handling.ballot(), learned);
     Finding wrong =
         violation(
             handling.reply(),
@@ -75,7 +76,9 @@ final class PromiseHonest extends Monitor {
         who
             + (onlyBallot
                 ? " reported a ballot without its value"
-                : " reported what it hadn't accepted");
+                : unsure
+                    ? " misreported what it had accepted"
+                    : " reported what it hadn't accepted");
     report(handling.seq(), owed.ballot() < 0 ? wrong.headed(headline) : wrong);
   }
 

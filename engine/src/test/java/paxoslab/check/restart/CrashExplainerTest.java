@@ -90,6 +90,19 @@ class CrashExplainerTest {
   }
 
   @Test
+  void acceptorThatCrashedDuringAnAcceptIsNotSaidToHaveAcceptedNothing() {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
+    run.deliver(run.sendAccept(0, 1, 3, "a"));
+    run.disk(1, DiskOp.WRITE, "vote/0", run.last());
+    run.kill(1).restart(1).prepare(2, 1, 5, -1, "a");
+
+    Finding found = forgotten(run);
+
+    assertThat(found.text() + Verdict.of(found, run.trace()))
+        .doesNotContain("accepted nothing", "hadn't accepted");
+  }
+
+  @Test
   void crashDuringAChooseIsToldWithoutABallot() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").round(0, 3, "a", 0, 1);
     run.deliver(run.sendChoose(0, 2, "a"));
