@@ -17,14 +17,17 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
-/** Fills a {@link SlotLog} from the messages that a lab declares to carry slots. */
+/** Fills a {@link SlotLog} from the messages that a lab declares to carry slots, and from disks. */
 final class SlotColumns {
   private final Timeline timeline;
 
   /** By the type of a record, its matches of {@link Sentences#SLOTS}. */
   private final Map<String, List<MatchResult>> carried = new HashMap<>();
 
-  /** The same for {@link Sentences#CHOSEN}. */
+  /** The forms of single proposals in the lists that messages carry, each with its own ballot. */
+  private final List<MatchResult> items = new ArrayList<>();
+
+  /** By the type of a record, its match of {@link Sentences#CHOSEN}. */
   private final Map<String, MatchResult> chosenUpTo = new HashMap<>();
 
   /** The servers whose vote for a proposal has reached its proposer. */
@@ -32,6 +35,8 @@ final class SlotColumns {
 
   /** The proposals that their proposer has sent to itself, instead of voting without a message. */
   private final Set<Slot> sentToSelf = new HashSet<>();
+
+  private @Nullable Map<List<Object>, Integer> lastSent;
 
   /** A value for a slot in a message; the ballot is -1 if the lab names none. */
   private record Slot(int number, Value value, int ballot, boolean chosen) {}
@@ -45,6 +50,10 @@ final class SlotColumns {
     Matcher slots = Sentences.SLOTS.matcher(form);
     Matcher chosen = Sentences.CHOSEN.matcher(form);
     if (slots.matches()) {
+      Matcher item = Sentences.SLOTS.matcher(form.replaceAll("\\{\\w+\\.", "{"));
+      if (slots.group(5) != null && slots.group(5).contains(".") && item.matches()) {
+        items.add(item.toMatchResult());
+      }
       return carried.computeIfAbsent(type, any -> new ArrayList<>()).add(slots.toMatchResult());
     } else if (chosen.matches()) {
       chosenUpTo.put(type, chosen.toMatchResult());
@@ -84,6 +93,16 @@ final class SlotColumns {
       sent(index, send, log);
     } else if (event instanceof TraceEvent.Disk disk && disk.name() != null) {
       log.remove(index, lane, Disks.of(timeline).removed(index, disk)::contains);
+      if (disk.op() == TraceEvent.DiskOp.WRITE) {
+        // A leader's proposal is drawn and labelled where it is sent, if it ever is.
+        saved(disk.value())
+            .filter(slot -> lastSent().getOrDefault(List.of(lane, slot), -1) < index)
+            .forEach(slot -> keep(index, slot, "saves", log));
+      }
+    } else if (event instanceof TraceEvent.Kill && Disks.of(timeline).forgets(index)) {
+      Disks.of(timeline).at(index, lane).stream()
+          .flatMap(entry -> saved(entry.safe()))
+          .forEach(slot -> keep(index, slot, "keeps", log));
     } else if (event instanceof TraceEvent.Reply reply) {
       // A promise may report a stale proposal for a slot that its server knows to be chosen.
       slots(reply.msg()).stream()
@@ -109,6 +128,36 @@ final class SlotColumns {
             .forEach(slot -> count(index, heard, slot, log));
       }
     }
+  }
+
+  private void keep(int index, Slot slot, String verb, SlotLog log) {
+    int lane = timeline.lane(index);
+    ServerLog.Entry old = log.in(index, lane, slot.number());
+    if (!old.chosen() && old.number() < slot.ballot()) {
+      log.accept(index, lane, slot.number(), slot.value(), slot.ballot(), verb);
+    }
+  }
+
+  /** The proposals in a value on a disk: records like those that a message lists. */
+  private Stream<Slot> saved(@Nullable Value written) {
+    return Records.within(written, Value.Struct.class)
+        .flatMap(record -> items.stream().flatMap(form -> slots(form, record).stream()))
+        .filter(slot -> slot.ballot() >= 0);
+  }
+
+  /** By a server and a proposal, the index of its last request with it. */
+  private Map<List<Object>, Integer> lastSent() {
+    if (lastSent == null) {
+      lastSent = new HashMap<>();
+      for (int i = 0; i < timeline.size(); i++) {
+        if (timeline.event(i) instanceof TraceEvent.Send send) {
+          for (Slot slot : slots((Record) send.msg())) {
+            lastSent.put(List.of(send.from(), slot), i);
+          }
+        }
+      }
+    }
+    return lastSent;
   }
 
   private void sent(int index, TraceEvent.Send send, SlotLog log) {
@@ -179,21 +228,25 @@ final class SlotColumns {
     if (body == null) {
       return List.of();
     }
+    return carried.getOrDefault(Value.shortType(body.type()), List.of()).stream()
+        .flatMap(form -> slots(form, body).stream())
+        .toList();
+  }
+
+  private List<Slot> slots(MatchResult form, Value.Struct body) {
     List<Slot> slots = new ArrayList<>();
-    for (MatchResult form : carried.getOrDefault(Value.shortType(body.type()), List.of())) {
-      boolean consecutive = form.group(3).equals("from");
-      List<Integer> numbers = numbers(form.group(4), body);
-      List<Integer> ballots = numbers(form.group(5), body);
-      List<Value> values = Words.values(form.group(2), body);
-      if (!consecutive && numbers.size() == 1 && values.size() > 1) {
-        values = List.of(new Value.Sequence(values));
-      }
-      for (int i = 0; i < values.size() && (consecutive ? 0 : i) < numbers.size(); i++) {
-        int number = consecutive ? numbers.get(0) + i : numbers.get(i);
-        int ballot = ballots.isEmpty() ? -1 : ballots.get(Math.min(i, ballots.size() - 1));
-        if (number >= 1 && number <= Math.max(ServerLog.MOST, timeline.size())) {
-          slots.add(new Slot(number, values.get(i), ballot, form.group(6) != null));
-        }
+    boolean consecutive = form.group(3).equals("from");
+    List<Integer> numbers = numbers(form.group(4), body);
+    List<Integer> ballots = numbers(form.group(5), body);
+    List<Value> values = Words.values(form.group(2), body);
+    if (!consecutive && numbers.size() == 1 && values.size() > 1) {
+      values = List.of(new Value.Sequence(values));
+    }
+    for (int i = 0; i < values.size() && (consecutive ? 0 : i) < numbers.size(); i++) {
+      int number = consecutive ? numbers.get(0) + i : numbers.get(i);
+      int ballot = ballots.isEmpty() ? -1 : ballots.get(Math.min(i, ballots.size() - 1));
+      if (number >= 1 && number <= Math.max(ServerLog.MOST, timeline.size())) {
+        slots.add(new Slot(number, values.get(i), ballot, form.group(6) != null));
       }
     }
     return slots;

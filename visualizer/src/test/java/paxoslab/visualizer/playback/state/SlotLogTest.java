@@ -71,6 +71,22 @@ class SlotLogTest {
     return log;
   }
 
+  @Test
+  void aProposalThatIsWrittenButNeverSentIsInTheLog() {
+    List<Value.Field> fields =
+        List.of(
+            new Value.Field("slot", new Value.Scalar(2)),
+            new Value.Field("ballot", new Value.Scalar(7)),
+            new Value.Field("value", new Value.Text("x")));
+    Value proposal = new Value.Struct("Proposal", fields);
+    events.add(
+        new TraceEvent.Disk(
+            0, 0, 0, TraceEvent.DiskOp.WRITE, "any", proposal, TraceEvent.NONE, null));
+
+    assertThat(slots(log("log {all.value} at {all.slot} in {all.ballot}"), 0))
+        .containsExactly("_", "x");
+  }
+
   /** A hole is "_", and a chosen value ends with "!". */
   private static List<String> slots(ServerLog log, int lane) {
     return log.at(Integer.MAX_VALUE, lane).stream()
