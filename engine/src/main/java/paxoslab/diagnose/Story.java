@@ -63,7 +63,31 @@ final class Story {
         story.steps.add(Step.of(event, words));
       }
     }
+    story.lineOf.values().forEach(line -> story.markOvertaken(line, events));
     return story.steps;
+  }
+
+  /** The row of a reply suggests that its receiver had it in all later rows. */
+  private void markOvertaken(int line, List<TraceEvent> rows) {
+    int id = steps.get(line).id();
+    words
+        .index
+        .event(id)
+        .flatMap(words.index::reply)
+        .flatMap(reply -> became(reply, DeliverReply.class))
+        .filter(
+            arrival ->
+                rows.stream()
+                    .anyMatch(
+                        row ->
+                            row.peer() == arrival.to() && row.id() > id && row.id() < arrival.id()))
+        .ifPresent(arrival -> markInFlight(line, arrival));
+  }
+
+  private void markInFlight(int line, DeliverReply arrival) {
+    Step reply = steps.get(line);
+    steps.set(
+        line, reply.saying("%s (in flight until %d)".formatted(reply.outcome(), arrival.id())));
   }
 
   private static int end(Finding finding) {
@@ -160,9 +184,10 @@ final class Story {
    */
   private void arrives(DeliverReply event, boolean proves) {
     Integer line = lineOf.get(event.send());
-    if (line == null
-        || lastAt.getOrDefault(event.to(), -1) > line
-        || (isCited(event) && line < steps.size() - 1)) {
+    if (line != null && lastAt.getOrDefault(event.to(), -1) > line) {
+      markInFlight(line, event);
+      add(Step.of(event, words), event);
+    } else if (line == null || (isCited(event) && line < steps.size() - 1)) {
       add(Step.of(event, words), event);
     } else {
       lastAt.put(event.to(), line);

@@ -48,6 +48,18 @@ class ReportRowsTest {
   }
 
   @Test
+  void replyThatItsReceiverActsWithoutNamesItsArrival() {
+    int prepare = run.sendPrepare(0, 1, 3);
+    int reply = run.deliver(prepare).promise(prepare, -1, null).last();
+    int start = run.start(0, "b").last();
+    int arrival = run.receive(prepare).last();
+    Explanation told = explained(Rules.LESSON, "Broken.", List.of(reply, start));
+
+    assertThat(told.story().get(0).outcome()).endsWith(" " + arrival + ")");
+    assertThat(told.withWholeStory().story().get(0).outcome()).endsWith(" " + arrival + ")");
+  }
+
+  @Test
   void droppedReplyIsOneRowThatSaysSo() {
     int prepare = run.sendPrepare(0, 1, 3);
     int reply = run.deliver(prepare).promise(prepare, -1, null).last();
