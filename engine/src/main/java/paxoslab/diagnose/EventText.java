@@ -138,19 +138,22 @@ public final class EventText {
   private String onDisk(TraceEvent.Disk d) {
     return switch (d.op()) {
       case WRITE ->
-          " writes %s%s = %s".formatted(inReport ? "to its disk: " : "", d.name(), kept(d.value()));
+          " writes %s%s = %s".formatted(inReport ? "to its disk: " : "", d.name(), kept(d));
       case DELETE -> " deletes %s from its disk".formatted(d.name());
       case SYNC -> " waits for its disk";
       case SYNCED -> "'s disk has synced";
       case LOST ->
           d.value() == null
               ? " loses its deletion of " + d.name()
-              : " loses its write of %s = %s".formatted(d.name(), kept(d.value()));
+              : " loses its write of %s = %s".formatted(d.name(), kept(d));
     };
   }
 
-  private String kept(@Nullable Value value) {
-    return value instanceof Value.Struct ? Brief.parts(value) : values.apply(value);
+  private String kept(TraceEvent.Disk write) {
+    if (!(write.value() instanceof Value.Struct record)) {
+      return values.apply(write.value());
+    }
+    return inReport ? WrittenValue.of(write, record, index) : Brief.parts(record);
   }
 
   private String inSentence(Send send, String instance) {

@@ -1,0 +1,75 @@
+package paxoslab.diagnose;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent.Disk;
+import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.wire.Brief;
+import paxoslab.wire.Value;
+
+/** The record in a disk write. Of a long one, a report shows what the write changes. */
+final class WrittenValue {
+  /** One line of a report. */
+  private static final int SHORT = 80;
+
+  private WrittenValue() {}
+
+  static String of(Disk write, Value.Struct now, RunIndex run) {
+    String whole = Brief.allParts(now);
+    Value.Struct before = whole.length() <= SHORT ? null : replaced(write, now, run).orElse(null);
+    if (before == null || before.equals(now)) {
+      return whole;
+    }
+    List<Value.Field> changed =
+        now.fields().stream().filter(field -> !before.fields().contains(field)).toList();
+    return changed.stream().map(field -> change(field, before)).collect(Collectors.joining(", "))
+        + (changed.size() < now.fields().size() ? " (the rest is unchanged)" : "");
+  }
+
+  /** Empty after a deletion or a lost write, too. */
+  private static Optional<Value.Struct> replaced(Disk write, Value.Struct now, RunIndex run) {
+    return run.before(write.id(), Disk.class)
+        .filter(other -> other.peer() == write.peer() && Objects.equals(other.name(), write.name()))
+        .reduce((earlier, later) -> later)
+        .filter(last -> last.op() == DiskOp.WRITE && write.op() == DiskOp.WRITE)
+        .map(Disk::value)
+        .filter(Value.Struct.class::isInstance)
+        .map(Value.Struct.class::cast)
+        .filter(old -> old.type().equals(now.type()));
+  }
+
+  /** A list of records leaves out the beginning that it had before. */
+  private static String change(Value.Field field, Value.Struct before) {
+    Value old =
+        before.fields().stream()
+            .filter(its -> its.name().equals(field.name()))
+            .map(Value.Field::value)
+            .findFirst()
+            .orElse(null);
+    if (!(field.value() instanceof Value.Sequence list && old instanceof Value.Sequence was)) {
+      return text(field);
+    }
+    List<Value> items = list.items();
+    int kept = 0;
+    while (kept < Math.min(items.size(), was.items().size())
+        && items.get(kept) instanceof Value.Struct
+        && items.get(kept).equals(was.items().get(kept))) {
+      kept++;
+    }
+    if (kept == 0) {
+      return text(field);
+    }
+    Value rest = new Value.Sequence(items.subList(kept, items.size()));
+    String first = kept == 1 ? "its first item" : "its first %d items".formatted(kept);
+    return kept == items.size()
+        ? field.name() + " cut to " + first
+        : text(new Value.Field(field.name(), rest)) + " after " + first;
+  }
+
+  private static String text(Value.Field field) {
+    return Brief.allParts(new Value.Struct("", List.of(field)));
+  }
+}
