@@ -89,9 +89,7 @@ final class VarsReport {
   /** What {@code ./lab why} adds: the failing step's lines, and the waits if nothing progresses. */
   String failingStep() throws DebugException {
     Position at = failing().orElse(null);
-    // Such a check measures the servers after their steps, so the last step has no part in it.
-    boolean measured =
-        trace.failure().filter(it -> it.law() == null && LabRules.isOptIn(it.rule())).isPresent();
+    boolean measured = trace.failure().filter(VarsReport::isMeasured).isPresent();
     if (at == null || measured) {
       return "";
     }
@@ -103,6 +101,13 @@ final class VarsReport {
         + StepText.notices(debugger.notices())
         + lines(at)
         + (madeNoProgress() ? waits(at) : "");
+  }
+
+  /** Such a check measures the servers after their steps, so the last step has no part in it. */
+  private static boolean isMeasured(Finding failure) {
+    return failure.kind() == Finding.Kind.EXPECTATION
+        ? failure.peer() == TraceEvent.NONE && failure.evidence().isEmpty()
+        : failure.law() == null && LabRules.isOptIn(failure.rule());
   }
 
   /** The lines of the step at a position; if it has none, of the node's last step that has any. */

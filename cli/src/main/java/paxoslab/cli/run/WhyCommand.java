@@ -40,6 +40,9 @@ import picocli.CommandLine.Parameters;
       "Exit status: 0 success, 2 there is no such problem, or no report yet."
     })
 public final class WhyCommand extends LabCommand {
+  /** To show the failing step, the whole run is replayed twice: for more events that takes long. */
+  private static final int LONGEST_REPLAYED = 30_000;
+
   @Parameters(
       arity = "0..1",
       paramLabel = "PROBLEM",
@@ -73,6 +76,9 @@ public final class WhyCommand extends LabCommand {
   private String failingStep(Path file) {
     try {
       Trace trace = TraceReader.read(file).trace();
+      if (trace.length() > LONGEST_REPLAYED) {
+        return "\nThe failing step is not shown, because the run takes long to replay.\n";
+      }
       Debuggers.Options asRecorded = new Debuggers.Options(null, null, false, Hints.FULL);
       return new VarsReport(trace, Debuggers.open(trace, asRecorded, root()), false).failingStep();
     } catch (DebugException e) {
