@@ -9,6 +9,7 @@ import static multipaxos.tests.Steps.reboot;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 
+import java.util.Optional;
 import multipaxos.api.Appender;
 import multipaxos.api.HeartbeatReply;
 import paxoslab.junit.Lesson;
@@ -34,11 +35,14 @@ class CrashLessons {
     paxos.kill((leader + 1) % 3);
     reboot(paxos, (leader + 2) % 3);
     paxos.run(seconds(3));
-    int executed = paxos.latest(HeartbeatReply.class).map(HeartbeatReply::executed).orElse(0);
+    Optional<Integer> executed = paxos.latest(HeartbeatReply.class).map(HeartbeatReply::executed);
     paxos.expect(
-        executed >= 10,
-        "3 s after a follower restarted, the latest reply to a heartbeat reports %d executed slots; at least 10 are chosen"
-            .formatted(executed),
+        executed.orElse(0) >= 10,
+        "3 s after a follower restarted, %s; at least 10 slots are chosen"
+            .formatted(
+                executed
+                    .map("the latest reply to a heartbeat reports %d executed slots"::formatted)
+                    .orElse("no heartbeat has had a reply")),
         "What does a follower know after a restart, and what does the leader send to one whose last executed slot has fallen?");
   }
 

@@ -33,8 +33,12 @@ class LogLessons {
     }
     append(paxos, 0, "");
     paxos.await();
+    boolean executed = runUntil(paxos, seconds(2), () -> followerHasExecuted(paxos, 6));
+    if (!executed) {
+      leader(paxos); // without any heartbeat, that is the failure
+    }
     paxos.expect(
-        runUntil(paxos, seconds(2), () -> followerHasExecuted(paxos, 6)),
+        executed,
         "2 s after six appends, no reply to a heartbeat says that six slots are executed",
         "How do followers learn what was chosen?");
   }
@@ -56,7 +60,7 @@ class LogLessons {
     long took = paxos.now().minus(start).toMillis();
     paxos.expect(
         prepare.equals(paxos.latest(PrepareArgs.class)),
-        "a server ran phase 1 although the leader was stable",
+        "a server ran phase 1 although there was a leader, no server failed and no message was lost",
         "For which slots does a promise hold?");
     paxos.expect(
         took <= 1_500,

@@ -74,7 +74,9 @@ final class ScriptedLeaders {
       highest = Math.max(highest, reply.map(PrepareReply::ballot).orElse(0));
       paxos.run(millis(100));
     }
-    paxos.expect(false, "s0 promised none of 20 ballots, each higher than any before");
+    paxos.expect(
+        false,
+        "s0 promised none of 20 ballots, each higher than those in its earlier replies to prepares");
     return highest;
   }
 
@@ -96,18 +98,20 @@ final class ScriptedLeaders {
     return heartbeat(ballot, List.of()).filter(HeartbeatReply::ok).isPresent();
   }
 
-  /** Sends entries to s0 only, and returns whether it accepted them. */
-  boolean offer(int ballot, Entry... entries) {
-    return ask(ballot % 3, new AcceptArgs(ballot, List.of(entries)), AcceptReply.class)
-        .filter(AcceptReply::ok)
-        .isPresent();
+  /** Sends entries to s0 only, and returns its reply. */
+  Optional<AcceptReply> offer(int ballot, Entry... entries) {
+    return ask(ballot % 3, new AcceptArgs(ballot, List.of(entries)), AcceptReply.class);
   }
 
   /** The current leader sends entries to s0, which has to accept them. */
   void propose(int ballot, Entry... entries) {
     heartbeat(ballot, List.of());
+    Optional<AcceptReply> reply = offer(ballot, entries);
+    paxos.expect(reply.isPresent(), "s0 did not reply to an accept within 500 ms");
     paxos.expect(
-        offer(ballot, entries), "s0 did not accept ballot " + ballot + ", which it had promised");
+        reply.filter(AcceptReply::ok).isPresent(),
+        "s0 rejected an accept of ballot %d, which it had promised; its reply names ballot %d"
+            .formatted(ballot, reply.map(AcceptReply::ballot).orElse(0)));
   }
 
   /** The scripted servers choose entries without s0. */
@@ -117,12 +121,17 @@ final class ScriptedLeaders {
 
   /** Announces chosen entries, and expects s0 to get exactly this far within a second. */
   void announce(int ballot, List<Entry> chosen, int expected) {
-    int executed = heartbeat(ballot, chosen).map(HeartbeatReply::executed).orElse(NO_REPLY);
+    Optional<HeartbeatReply> first = heartbeat(ballot, chosen);
+    int executed = first.map(HeartbeatReply::executed).orElse(NO_REPLY);
     for (int beat = 0; beat < 10 && executed < expected; beat++) {
       paxos.run(millis(100));
       executed = heartbeat(ballot, List.of()).map(HeartbeatReply::executed).orElse(NO_REPLY);
     }
     paxos.expect(executed != NO_REPLY, "s0 did not reply to a heartbeat within 500 ms");
+    paxos.expect(
+        executed == expected || first.map(HeartbeatReply::ok).orElse(true),
+        "s0 rejected a heartbeat of ballot %d, which it had promised; its reply names ballot %d"
+            .formatted(ballot, first.map(HeartbeatReply::ballot).orElse(0)));
     paxos.expect(
         executed == expected,
         "s0 reports %d as its last executed slot, but it was told that slots 1 to %d are chosen, and not that slot %d is"
