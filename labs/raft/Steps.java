@@ -39,7 +39,7 @@ public final class Steps {
         "no server has requested a vote; which task of RaftServer does that after the election timeout?");
     String votes =
         raft.latest(VoteReply.class, reply -> reply.ok() && reply.term() > term)
-            .map(reply -> "the last vote was granted in term " + reply.term())
+            .map(reply -> "a vote was granted in term " + reply.term())
             .orElse("no vote was granted in a term above " + term);
     raft.expect(
         term(raft) > term,
@@ -47,7 +47,7 @@ public final class Steps {
             .formatted(
                 term == 0 && newest(raft).isEmpty() ? "" : " in a term above " + term,
                 stood > term
-                    ? "the last vote request was for term %d, and %s".formatted(stood, votes)
+                    ? "votes were requested for term %d, and %s".formatted(stood, votes)
                     : "no server has requested a vote in a term above " + term));
     return leader(raft);
   }

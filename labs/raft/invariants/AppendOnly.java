@@ -34,7 +34,8 @@ final class AppendOnly {
   }
 
   private static Moment stands(Moment now, Place end) {
-    return now.step("As a candidate, {p} says that its log ends with %s", end).label("has %s", end);
+    return now.step("As a candidate, {p} says that its log ends with %s", end)
+        .label(Commands.claims(end));
   }
 
   private static Moment leads(Moment now, Place place) {

@@ -1,6 +1,5 @@
 package raft.invariants;
 
-import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,28 +46,28 @@ final class AppliedEntries {
   private record Longer(Place place) implements Difference {}
 
   private final ServerLogs<List<Integer>> logs;
-  private final Map<Place, Entry> entries = new HashMap<>();
+  private final SentEntries entries;
 
   /** By server: the term of the latest leader that it knows of, itself included. */
   private final Map<String, Integer> latest = new HashMap<>();
 
   private final Map<String, List<Told>> told = new HashMap<>();
-  private final Map<Place, Moment> sent = new HashMap<>();
 
   /** All requests of clients, and the latest one of each client. */
   private final Set<WriteArgs> asked = new HashSet<>();
 
   private final Map<Integer, WriteArgs> awaited = new HashMap<>();
 
-  private AppliedEntries(ServerLogs<List<Integer>> logs) {
+  private AppliedEntries(ServerLogs<List<Integer>> logs, SentEntries entries) {
     this.logs = logs;
+    this.entries = entries;
   }
 
   /** The two laws that read texts. */
   record Laws(Law confirmedFirst, Law countsOnce) {}
 
-  static Laws laws(ServerLogs<List<Integer>> logs) {
-    AppliedEntries applied = new AppliedEntries(logs);
+  static Laws laws(ServerLogs<List<Integer>> logs, SentEntries entries) {
+    AppliedEntries applied = new AppliedEntries(logs, entries);
     return new Laws(applied.confirmedFirst(), applied.countsOnce());
   }
 
@@ -94,7 +93,8 @@ final class AppliedEntries {
               }
               if (compare(now.node(), write, reply.text()) instanceof Other its) {
                 tooEarly(now, its.texts())
-                    .ifPresent(deed -> deed.at().explains(now, deed.text(), added(its.texts())));
+                    .ifPresent(
+                        deed -> deed.at().explains(now, deed.text(), entries.step(its.texts())));
               }
             });
   }
@@ -135,15 +135,13 @@ final class AppliedEntries {
                         now,
                         "%s's reply to %s reflects entries after that client's own entry %d."
                             .formatted(now.node(), now.other(), its.place().index()),
-                        added(its.place()));
+                        entries.step(its.place()));
               }
             });
   }
 
   private void sends(Moment now, EntriesArgs args) {
     latest.merge(now.node(), args.term(), Math::max);
-    CommitLaws.read(args, entries);
-    RaftLaws.piece(args).places().forEach(place -> sent.putIfAbsent(place, now));
   }
 
   private void hears(Moment now, EntriesArgs args) {
@@ -162,7 +160,7 @@ final class AppliedEntries {
     @Nullable Difference longer = null;
     int at = 0;
     for (Place place : log(node)) {
-      @Nullable Entry entry = entries.get(place);
+      @Nullable Entry entry = entries.find(place);
       if (entry == null || at == text.length()) {
         break;
       }
@@ -191,13 +189,12 @@ final class AppliedEntries {
 
   /** Another entry that the server had at this index, and with which the text goes on. */
   private Optional<Place> other(String node, Place place, String text, Set<List<Integer>> done) {
-    return entries.entrySet().stream()
-        .filter(its -> its.getKey().index() == place.index() && !its.getKey().equals(place))
-        .filter(its -> logs.hasSeen(node, its.getKey()))
+    return entries.at(place.index()).stream()
+        .filter(its -> !its.equals(place) && logs.hasSeen(node, its))
         .filter(
             its ->
-                text.startsWith(its.getValue().word()) || done.contains(operation(its.getValue())))
-        .map(Map.Entry::getKey)
+                text.startsWith(entries.entry(its).word())
+                    || done.contains(operation(entries.entry(its))))
         .findFirst();
   }
 
@@ -205,32 +202,20 @@ final class AppliedEntries {
     return List.of(entry.clientId(), entry.opId());
   }
 
-  /** The entry at a place that a message has shown. */
-  private Entry entry(Place place) {
-    return requireNonNull(entries.get(place));
-  }
-
-  /** The first message that showed this place. */
-  private Moment sent(Place place) {
-    return requireNonNull(sent.get(place));
-  }
-
-  private Moment added(Place place) {
-    return sent(place).step("{p} has %s as entry %d", Commands.at(place, entries), place.index());
-  }
-
   private void countedTwice(Moment now, Twice its) {
-    Entry entry = entry(its.again());
-    Moment first = added(its.first());
+    Entry entry = entries.entry(its.again());
+    Moment first = entries.step(its.first());
     Optional<Place> next =
         log(now.node()).subList(its.first().index(), its.again().index()).stream()
-            .filter(place -> entry(place).clientId() == entry.clientId())
-            .filter(place -> entry(place).opId() != entry.opId())
+            .filter(entries::has)
+            .filter(place -> entries.entry(place).clientId() == entry.clientId())
+            .filter(place -> entries.entry(place).opId() != entry.opId())
             .findFirst();
     Moment again =
-        sent(its.again())
-            .step("{p} has \"%s\" again, as entry %d", entry.word(), its.again().index())
-            .label("has \"%s\" again", entry.word());
+        entries
+            .first(its.again())
+            .step("{p} sends \"%s\" again, as entry %d", entry.word(), its.again().index())
+            .label("sends \"%s\" again", entry.word());
     String between =
         next.isPresent() ? "; another operation of the same client lies between them" : "";
     now.cause("{p}'s reply has \"%s\" twice", entry.word())
@@ -242,7 +227,7 @@ final class AppliedEntries {
                 .formatted(
                     now.node(), entry.word(), its.first().index(), its.again().index(), between),
             first,
-            next.map(this::added).orElse(first),
+            next.map(entries::step).orElse(first),
             again);
   }
 
@@ -254,12 +239,12 @@ final class AppliedEntries {
             "%s's reply lacks %s, which is entry %d of the leader's log.%s"
                 .formatted(
                     now.node(),
-                    Commands.at(place, entries),
+                    entries.name(place),
                     place.index(),
-                    now.crashedSince(sent(place))
+                    now.crashedSince(entries.first(place))
                         ? " It had crashed since that entry was sent."
                         : ""),
-            added(place));
+            entries.step(place));
   }
 
   private List<Told> told(Moment now) {
@@ -271,7 +256,7 @@ final class AppliedEntries {
     Set<List<Integer>> done = new HashSet<>();
     String its =
         logs.upTo(own).stream()
-            .map(entries::get)
+            .map(entries::find)
             .filter(entry -> entry != null && done.add(operation(entry)))
             .map(Entry::word)
             .collect(Collectors.joining());
@@ -282,7 +267,7 @@ final class AppliedEntries {
                   deed.at()
                       .breaks(
                           deed.text(),
-                          added(own),
+                          entries.step(own),
                           now.step("{p} replies to {other} as if that entry were committed")));
     }
   }
@@ -293,11 +278,11 @@ final class AppliedEntries {
   private Optional<Deed> tooEarly(Moment now, Place own) {
     int index = own.index();
     String server = now.node();
-    String word = Commands.inFull(own, entry(own));
+    String word = entries.inFull(own);
     List<Told> news = new ArrayList<>();
     for (Told message : told(now)) {
       EntriesArgs args = message.args();
-      if (message.since().follows(sent(own)) && args.term() > own.term()) {
+      if (message.since().follows(entries.first(own)) && args.term() > own.term()) {
         if (args.leaderCommit() >= index) {
           news.add(message);
         }
@@ -336,7 +321,7 @@ final class AppliedEntries {
 
   /** No leader had committed as far while the server had that entry. */
   private Optional<Deed> unasked(Moment now, Place own, String word) {
-    Moment had = sent(own);
+    Moment had = entries.first(own);
     boolean replaced = logs.replaced(now.node(), own).isPresent();
     String crash = now.crashedSince(had) ? " It had crashed since that entry was sent." : "";
     return !replaced || (had.node().equals(now.node()) && !now.crashedSince(had))

@@ -1,6 +1,5 @@
 package raft.invariants;
 
-import java.util.Map;
 import java.util.Optional;
 import paxoslab.lab.ServerLogs.Held;
 import paxoslab.lab.ServerLogs.Place;
@@ -12,7 +11,7 @@ final class Commands {
   private Commands() {}
 
   /** Empty for a read, a no-op, and the encoded command of another lab, which no student wrote. */
-  private static Optional<String> quoted(String word) {
+  static Optional<String> quoted(String word) {
     return word.isEmpty() || word.contains("(") ? Optional.empty() : Optional.of('"' + word + '"');
   }
 
@@ -30,13 +29,6 @@ final class Commands {
     return quoted(entry.word()).orElse("an entry");
   }
 
-  /** Such as {@code "a1"}, or else {@code entry 3}. */
-  static String at(Place place, Map<Place, Entry> entries) {
-    return Optional.ofNullable(entries.get(place))
-        .flatMap(entry -> quoted(entry.word()))
-        .orElse("entry " + place.index());
-  }
-
   /** Such as {@code entry 3 of term 2 ("a1")}. */
   static String inFull(Place place, Entry entry) {
     return place + quoted(entry.word()).map(word -> " (" + word + ")").orElse("");
@@ -49,7 +41,20 @@ final class Commands {
 
   /** How a server showed its log. Whether it really stored that log is unknown. */
   static String shown(Held held) {
+    if (held.last().index() == 0) {
+      return held.isAcknowledged() ? "acknowledged a heartbeat" : "sent a heartbeat";
+    }
     return (held.isAcknowledged() ? "acknowledged the log up to " : "led with a log up to ")
         + held.last();
+  }
+
+  /** The same for one entry of that log, as a label. */
+  static String shows(Held held, Object entry) {
+    return (held.isAcknowledged() ? "confirms " : "leads with ") + entry;
+  }
+
+  /** A label for the end of a log, as a vote request describes it. */
+  static String claims(Place last) {
+    return last.index() == 0 ? "claims no entry" : "claims " + last;
   }
 }

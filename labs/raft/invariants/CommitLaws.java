@@ -1,11 +1,8 @@
 package raft.invariants;
 
-import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +13,6 @@ import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
 import paxoslab.lab.ServerLogs.Place;
 import raft.api.EntriesArgs;
-import raft.api.Entry;
 import raft.api.WriteArgs;
 
 /** The rules of the paper's figures 2, 3 and 8 about committed entries. */
@@ -25,85 +21,53 @@ final class CommitLaws {
 
   private CommitLaws() {}
 
-  /** Notes each entry that a message holds. */
-  static void read(EntriesArgs args, Map<Place, Entry> entries) {
-    int index = args.prevLogIndex();
-    for (Entry entry : args.entries()) {
-      entries.put(new Place(++index, entry.term()), entry);
-    }
-  }
-
-  /** The latest of these entries that has the index of another one. */
-  private static Optional<Place> rival(Place place, Stream<Place> entries) {
-    return entries
-        .filter(other -> other.index() == place.index() && other.term() > place.term())
-        .max(Comparator.comparing(Place::term));
-  }
-
-  private static Stream<Place> seen(
-      ServerLogs<List<Integer>> logs, Moment now, Map<Place, Entry> entries) {
-    return entries.keySet().stream().filter(place -> logs.gotAsEntry(now.node(), place));
-  }
-
   /** Only its disk shows that a server has kept its entry: else it may have answered too soon. */
-  static Law conflictingEntry(ServerLogs<List<Integer>> logs) {
-    Map<Place, Entry> entries = new HashMap<>();
+  static Law conflictingEntry(ServerLogs<List<Integer>> logs, SentEntries entries) {
     return Law.of(
             "conflicting-entry",
             "A server deletes an entry that conflicts with its leader's, and appends the leader's.")
         .from("Raft, figure 2, AppendEntries step 3")
         .asks("What does {p} compare if its log already has an entry at that index?")
-        .sendsNew(EntriesArgs.class, (now, args) -> read(args, entries))
         .answers(
             WriteArgs.class,
             (now, write, reply) -> {
               Set<Place> its = logs.entriesOf(RaftLaws.operation(write)).keySet();
               for (Place place : its) {
-                Entry own = entries.get(place);
-                Place other = rival(place, seen(logs, now, entries)).orElse(place);
-                Entry leaders = other.equals(place) ? null : entries.get(other);
-                Moment since = logs.replaced(now.node(), place).orElse(null);
+                Place other = logs.replacement(now.node(), place).orElse(null);
                 if (reply.ok()
-                    && own != null
-                    && leaders != null
-                    && since != null
+                    && other != null
                     && its.stream().noneMatch(any -> logs.isOnMajority(now, any))
-                    && now.hasOnDisk(own)
-                    && !now.hasOnDisk(leaders)
-                    && place.index() > SnapshotLaws.onDisk(now).lastIncludedIndex()) {
+                    && entries.isOnDiskInsteadOf(now, place, other)) {
                   now.step("{p} replies to {other} as if its own entry were committed")
                       .label("replies ok")
                       .breaks(
                           "%s kept an entry that conflicts with its leader's: its disk has %s instead of %s. Then %1$s replied ok to %s's %s."
                               .formatted(
                                   now.node(),
-                                  Commands.inFull(place, own),
-                                  Commands.inFull(other, leaders),
+                                  entries.inFull(place),
+                                  entries.inFull(other),
                                   now.other(),
                                   Commands.of(write)),
-                          since
+                          logs.replaced(now.node(), place)
+                              .orElseThrow()
                               .cause(
                                   "{p} gets %s from {other}, but its disk keeps the earlier entry",
-                                  Commands.inFull(other, leaders))
+                                  entries.inFull(other))
                               .label("keeps the earlier entry")
                               .decidedAt(),
-                          requireNonNull(logs.entriesOf(RaftLaws.operation(write)).get(place))
-                              .step("{p} has %s's %s as %s", now.other(), Commands.of(write), place)
-                              .label("has entry %d", place.index()));
+                          entries.step(place));
                 }
               }
             });
   }
 
-  static Law clientsEntry(ServerLogs<List<Integer>> logs) {
-    Map<Place, Entry> entries = new HashMap<>();
+  static Law clientsEntry(ServerLogs<List<Integer>> logs, SentEntries entries) {
     return Law.of(
             "clients-entry",
             "A client gets the result of its own entry, never of another entry at the same index.")
         .from("Raft, section 5.3 and figure 2, Leaders rule 2")
         .asks(
             "When that index is committed, how does {p} know that the entry there is still its client's?")
-        .receives(EntriesArgs.class, (now, args) -> read(args, entries))
         .answers(
             WriteArgs.class,
             (now, write, reply) -> {
@@ -125,11 +89,7 @@ final class CommitLaws {
               its.forEach(
                   (place, sent) -> {
                     String other =
-                        rival(place, seen(logs, now, entries))
-                            .map(
-                                latest ->
-                                    Commands.inFull(latest, requireNonNull(entries.get(latest))))
-                            .orElse("another entry at that index");
+                        entries.inFull(logs.replacement(now.node(), place).orElse(place));
                     String text =
                         "%s replied ok to %s's %s, although its entry conflicts with a later leader's: the command is %s, and %1$s had received %s."
                             .formatted(now.node(), now.other(), Commands.of(write), place, other);
@@ -144,7 +104,7 @@ final class CommitLaws {
                                     .breaks(
                                         text,
                                         sent.step(
-                                            "{p} has %s's %s as entry %d",
+                                            "{p} sends %s's %s as entry %d",
                                             now.other(), Commands.of(write), place.index()),
                                         since.step(
                                             "{p} gets %s from the later leader {other}", other)));
@@ -152,10 +112,7 @@ final class CommitLaws {
             });
   }
 
-  static Law ownTerm(ServerLogs<List<Integer>> logs, MatchIndex matches) {
-    Map<Place, Entry> entries = new HashMap<>();
-    Map<Place, Moment> first = new HashMap<>();
-    Set<Place> sentLater = new HashSet<>(); // first sent in a later term than its own
+  static Law ownTerm(ServerLogs<List<Integer>> logs, SentEntries entries, MatchIndex matches) {
     Map<String, Integer> told = new HashMap<>();
     return Law.of(
             "own-term",
@@ -169,45 +126,32 @@ final class CommitLaws {
         .sendsNew(
             EntriesArgs.class,
             (now, args) -> {
-              read(args, entries);
-              for (Place at : RaftLaws.piece(args).places()) {
-                if (first.putIfAbsent(at, now) == null && at.term() < args.term()) {
-                  sentLater.add(at);
-                }
-              }
               int index = args.leaderCommit();
               // Each commit is judged once, at the leader that first tells of it.
               if (index > told.getOrDefault(now.node(), 0)
                   && index > logs.committed(now)
                   && index <= logs.onMajority(now)) {
                 Place place = logs.at(args.term(), index).orElse(new Place(index, 0));
-                Optional<Place> rival = rival(place, entries.keySet().stream());
+                Optional<Place> rival =
+                    entries.at(index).stream()
+                        .filter(its -> its.term() > place.term())
+                        .reduce((earlier, later) -> later);
                 String other =
                     rival
                         .map(
                             its ->
                                 " %s had sent a conflicting %s."
-                                    .formatted(
-                                        requireNonNull(first.get(its)).node(),
-                                        Commands.inFull(its, requireNonNull(entries.get(its)))))
+                                    .formatted(entries.first(its).node(), entries.inFull(its)))
                         .orElse("");
                 List<Moment> proof =
                     counted(
                         now,
                         matches.confirming(now, args.term(), index),
-                        Commands.at(place, entries),
+                        entries.name(place),
                         args.term());
                 Stream.concat(Stream.of(place), rival.stream())
-                    .filter(first::containsKey)
-                    .map(
-                        its ->
-                            requireNonNull(first.get(its))
-                                .step(
-                                    sentLater.contains(its)
-                                        ? "{p} sends %s, an entry of term %d"
-                                        : "{p} adds %s in term %d",
-                                    Commands.at(its, entries),
-                                    its.term()))
+                    .filter(entries::has)
+                    .map(entries::step)
                     .forEach(proof::add);
                 now.step(
                         "{p} announces the commit, although it has no majority for an entry of term %d",
@@ -215,7 +159,7 @@ final class CommitLaws {
                     .label("announces the commit")
                     .breaks(
                         "%s announced %s as committed, which is from an earlier term: it had no majority of acknowledgements for an entry of its own term %d.%s"
-                            .formatted(now.node(), Commands.at(place, entries), args.term(), other),
+                            .formatted(now.node(), entries.name(place), args.term(), other),
                         proof.stream().filter(at -> !now.crashedSince(at)).toList());
               }
               told.merge(now.node(), index, Math::max);
@@ -244,14 +188,14 @@ final class CommitLaws {
             (now, args) -> {
               for (Place place : RaftLaws.piece(args).places()) {
                 Committed its = committed.get(place.index());
-                if (its == null && place.index() <= args.leaderCommit()) {
+                if (its == null && place.index() > 0 && place.index() <= args.leaderCommit()) {
                   committed.put(place.index(), new Committed(place.term(), args.term(), now));
                 } else if (its != null
                     && its.term() != place.term()
                     && its.leaderTerm() < args.term()) {
-                  now.step("{p} leads term %d with %s instead", args.term(), place)
+                  now.step("In term %d, {p}'s request shows %s instead", args.term(), place)
                       .breaks(
-                          "%s leads term %d without a committed entry: its request shows %s, but an entry of term %d had been announced as committed at that index."
+                          "%s contradicts a committed entry as the leader of term %d: its request shows %s, but an entry of term %d had been announced as committed at that index."
                               .formatted(now.node(), args.term(), place, its.term()),
                           its.since()
                               .step(

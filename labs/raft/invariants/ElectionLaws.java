@@ -200,7 +200,7 @@ final class ElectionLaws {
 
   private static void votes(
       Map<List<Object>, Ballot> votes, Moment now, int term, String candidate, boolean counts) {
-    Ballot latest = new Ballot(candidate, counts, now);
+
     Ballot before = votes.get(List.of(now.node(), term));
     if (before != null && !before.candidate().equals(candidate)) {
       String node = now.node();
@@ -228,7 +228,9 @@ final class ElectionLaws {
                   .label(stood ? "is a candidate" : "votes for " + before.candidate())
                   .at(".candidateId()"));
     } else if (before == null || (counts && !before.counts())) {
-      votes.put(List.of(now.node(), term), latest);
+      votes.put(
+          List.of(now.node(), term),
+          new Ballot(candidate, counts, before == null ? now : before.since()));
     }
   }
 
@@ -263,9 +265,10 @@ final class ElectionLaws {
             });
   }
 
-  static Law followsLeader() {
+  static Law followsLeader(ServerLogs<List<Integer>> logs) {
     Map<List<Object>, Moment> stood = new HashMap<>();
-    // By server that wasn't a candidate: its rejection only explains a run that has failed.
+    // By server that was neither a candidate nor a follower in that term: its rejection only
+    // explains a run that has failed.
     Map<String, Moment> rejected = new TreeMap<>();
     return Law.of(
             "follows-leader",
@@ -279,8 +282,23 @@ final class ElectionLaws {
             EntriesArgs.class,
             (now, args, reply) -> {
               Moment own = stood.get(List.of(now.node(), args.term()));
-              if (reply.ok() || reply.term() != args.term() || args.prevLogIndex() != 0) {
+              Held its = logs.heldBy(now.node());
+              if (reply.ok()
+                  || reply.term() != args.term()
+                  || args.prevLogIndex() != 0
+                  || args.prevLogTerm() != 0) {
                 rejected.remove(now.node());
+              } else if (own == null
+                  && its != null
+                  && its.leaderTerm() == args.term()
+                  && now.follows(its.since())) {
+                // With a snapshot, it probably rejects the other indexes in there for the same
+                // reason.
+                rejectsStart(
+                    SnapshotLaws.onDisk(now).lastIncludedIndex() > 0
+                        ? now.bug("snapshot-covers")
+                        : now,
+                    List.of(its.since().step("{p} %s", Commands.shown(its))));
               } else if (own == null) {
                 rejected.put(now.node(), now);
               } else {
@@ -297,14 +315,18 @@ final class ElectionLaws {
             end ->
                 rejected.values().stream()
                     .filter(last -> end.time().minus(last.time()).compareTo(HAS_LEADER) < 0)
-                    .forEach(
-                        last ->
-                            last.cause("{p} rejects {other}, the leader of its term")
-                                .label("rejects its leader")
-                                .decidedAt()
-                                .breaksByItself(
-                                    "{p} rejected AppendEntries from %s, the leader of its term, although prevLogIndex was 0, which every log matches."
-                                        .formatted(last.other()))));
+                    .forEach(last -> rejectsStart(last, List.of())));
+  }
+
+  private static void rejectsStart(Moment reply, List<Moment> proof) {
+    reply
+        .cause("{p} rejects {other}, the leader of its term")
+        .label("rejects its leader")
+        .decidedAt()
+        .breaks(
+            "{p} rejected AppendEntries from %s, the leader of its term, although prevLogIndex was 0, which every log matches."
+                .formatted(reply.other()),
+            proof);
   }
 
   static Law upToDate(ServerLogs<List<Integer>> logs) {
@@ -325,16 +347,18 @@ final class ElectionLaws {
                   && now.follows(its.since())
                   && end.isBehind(its.last())) {
                 String log = Commands.end(end);
-                now.cause("{p} votes for {other}, whose log is less up-to-date")
+                now.cause("{p} votes for {other}, whose request shows a less up-to-date log")
                     .label("votes for the older log")
                     .decidedAt(".lastLogIndex()", ".lastLogTerm()")
                     .breaks(
-                        "%s voted for %s, whose log is less up-to-date: the request says that %2$s's log %s, but %1$s had %s."
+                        "%s voted for %s, whose request shows a less up-to-date log: it says that %2$s's log %s, but %1$s had %s."
                             .formatted(now.node(), vote.candidateId(), log, Commands.shown(its)),
-                        its.since().step("{p} %s", Commands.shown(its)).label("has %s", its.last()),
+                        its.since()
+                            .step("{p} %s", Commands.shown(its))
+                            .label(Commands.shows(its, its.last())),
                         now.sent()
-                            .step("{p} asks for votes, and its log %s", log)
-                            .label(end.index() == 0 ? "has no entry" : "has " + end));
+                            .step("{p}'s RequestVote says that its log %s", log)
+                            .label(Commands.claims(end)));
               }
             });
   }

@@ -1,7 +1,6 @@
 package raft.invariants;
 
-import static java.util.Objects.requireNonNull;
-
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -137,21 +136,18 @@ final class FreshReads {
                 Commands.write(word.word()),
                 word.since().other(),
                 word.since().node());
-    Led other = led.get(word.since().other());
-    boolean replaced = other != null && other.term() > own.term();
+    Led other = Collections.max(led.values(), Comparator.comparingInt(Led::term));
+    boolean replaced = other.term() > own.term();
     String text =
         (replaced
-                ? "%s served a read without an entry, although its term %d was over: %s."
+                ? "%s served a read without sending an entry, although its term %d was over: %s."
                 : "%s served a read that arrived before it had committed an entry of its own term %d: %s.")
             .formatted(now.node(), own.term(), owes);
     Moment done =
         word.since().step("{p} gets {other}'s ok for the %s", Commands.write(word.word()));
     Moment leads =
         replaced
-            ? requireNonNull(other)
-                .since()
-                .step("{p} leads term %d", other.term())
-                .label("takes over")
+            ? other.since().step("{p} leads term %d", other.term()).label("takes over")
             : own.since()
                 .step("{p} begins to lead term %d", own.term())
                 .label("begins term %d", own.term());

@@ -123,7 +123,7 @@ final class Heartbeats {
                   .label("no heartbeat to %s for %d ms", now.node(), now.millisSince(last))
                   .at(".sleep()", ".await()"),
               now.step(
-                      "{p} starts an election after %d ms without a heartbeat; one is due every 100 ms",
+                      "{p} starts an election %d ms later; a heartbeat is due every 100 ms",
                       now.millisSince(last))
                   .label("times out"));
     }

@@ -92,6 +92,7 @@ final class IdleLeader {
   private void sends(Moment now, EntriesArgs args) {
     if (args.term() > term) {
       term = args.term();
+      committed = 0;
       entries.clear();
       followers.clear();
       confirmed.clear();
@@ -99,7 +100,8 @@ final class IdleLeader {
     }
     if (args.term() == term) {
       latest = now;
-      committed = args.leaderCommit();
+      // A snapshot announces less than the heartbeats do.
+      committed = Math.max(committed, args.leaderCommit());
       // A leader that tries something else isn't stuck, even if that request gets no reply.
       followers.computeIfPresent(now.other(), (any, its) -> its.isLeftBy(args) ? null : its);
       while (entries.size() < args.prevLogIndex() + args.entries().size()) {
@@ -153,7 +155,7 @@ final class IdleLeader {
       if (!write.word().isEmpty()) {
         String why =
             all.isEmpty()
-                ? "no entry so far has had that clientId and opId"
+                ? "no entry sent so far has had that clientId and opId"
                 : "that command was last sent in an earlier term";
         now.step("{p} still sends no entry for that command")
             .breaks(
@@ -171,7 +173,7 @@ final class IdleLeader {
           .breaks(
               "%s doesn't reply ok to %s, although it has announced that command's entry %d as committed."
                   .formatted(now.node(), word, index),
-              sent.step("{p} has %s as entry %d", word, index),
+              sent.step("{p} sends %s as entry %d", word, index),
               asked.last().step("{other} retries"));
     } else if (have >= now.majority() && held.get().term() == term) {
       now.breaks(
@@ -183,7 +185,7 @@ final class IdleLeader {
           .breaks(
               "%s has %s as entry %d of term %d, but sends no entry of its own term %d: without such an entry it can commit nothing."
                   .formatted(now.node(), word, index, held.get().term(), term),
-              sent.step("{p} has %s as %s", word, held.get()));
+              sent.step("{p} sends %s as %s", word, held.get()));
     }
   }
 

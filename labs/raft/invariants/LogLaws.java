@@ -1,13 +1,8 @@
 package raft.invariants;
 
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.IntStream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
@@ -67,163 +62,7 @@ final class LogLaws {
             });
   }
 
-  static Law hasPrevious(ServerLogs<List<Integer>> logs) {
-    Map<List<Object>, Moment> stood = new HashMap<>();
-    Map<Place, Origin> origins = new HashMap<>();
-    return Law.of(
-            "has-previous", "A server rejects AppendEntries if its log lacks the previous entry.")
-        .from("Raft, figure 2, AppendEntries step 2")
-        .asks("Does {p} compare prevLogIndex and prevLogTerm with its log in every case?")
-        .sends(
-            VoteArgs.class, (now, vote) -> stood.putIfAbsent(List.of(now.node(), vote.term()), now))
-        .sendsNew(EntriesArgs.class, (now, args) -> noteOrigins(origins, now, args))
-        .answers(
-            EntriesArgs.class,
-            (now, args, reply) -> {
-              Place previous = new Place(args.prevLogIndex(), args.prevLogTerm());
-              if (reply.ok() && !logs.hasSeen(now.node(), previous)) {
-                String what = args.entries().isEmpty() ? "a heartbeat" : "entries";
-                Origin origin = origins.get(previous);
-                culprit(logs, now)
-                    .cause(
-                        "{p} accepts a request that requires %s, although %s",
-                        previous, instead(logs, now, previous))
-                    .label("accepts without that entry")
-                    .decidedAt(".prevLogIndex()", ".prevLogTerm()")
-                    .breaks(
-                        "%s accepted %s without the previous entry: the request requires %s, but %s.%s"
-                            .formatted(
-                                now.node(),
-                                what,
-                                previous,
-                                instead(logs, now, previous),
-                                copies(logs, now)),
-                        origin == null
-                            ? List.of()
-                            : List.of(
-                                origin
-                                    .sent()
-                                    .step("{p} has %s", Commands.inFull(previous, origin.entry()))
-                                    .label("has %s", previous)));
-              }
-              // A server may store entries, and say no because a later term has begun meanwhile.
-              Moment later = stood.get(List.of(now.node(), reply.term()));
-              if (!reply.ok()
-                  && (reply.term() == args.term() || (later != null && now.follows(later)))) {
-                logs.refused(now, RaftLaws.piece(args));
-              }
-            });
-  }
-
-  /** The message that first carries an entry. */
-  private record Origin(Moment sent, Entry entry) {}
-
-  private static void noteOrigins(Map<Place, Origin> origins, Moment now, EntriesArgs args) {
-    int index = args.prevLogIndex();
-    for (Entry entry : args.entries()) {
-      Place place = new Place(++index, entry.term());
-      if (!entry.word().isEmpty()) {
-        origins.computeIfAbsent(place, first -> new Origin(now, entry));
-      }
-    }
-  }
-
-  /** An entry that a server's disk has more often than any leader had it. */
-  private static Optional<Entry> appendedAgain(ServerLogs<List<Integer>> logs, Moment now) {
-    List<Entry> log = now.onDisk(Entry.class);
-    return log.stream()
-        .filter(
-            entry ->
-                Collections.frequency(log, entry)
-                    > Math.max(1, logs.entriesOf(List.of(entry.clientId(), entry.opId())).size()))
-        .findFirst();
-  }
-
-  private static Moment culprit(ServerLogs<List<Integer>> logs, Moment now) {
-    return appendedAgain(logs, now).isPresent() ? now.bug("appended-again") : now;
-  }
-
-  /** A sentence about such an entry, or empty. */
-  private static String copies(ServerLogs<List<Integer>> logs, Moment now) {
-    return appendedAgain(logs, now)
-        .map(
-            entry ->
-                " Its disk has %d copies of %s."
-                    .formatted(
-                        Collections.frequency(now.onDisk(Entry.class), entry), Commands.of(entry)))
-        .orElse("");
-  }
-
-  /** The entry that a server has in the place of one that it has never seen. */
-  private static String instead(ServerLogs<List<Integer>> logs, Moment now, Place place) {
-    return IntStream.rangeClosed(0, Math.max(place.term(), logs.latestSeenBy(now.node()).term()))
-        .filter(term -> logs.hasSeen(now.node(), new Place(place.index(), term)))
-        .mapToObj(
-            term ->
-                "the last entry %d that it has accepted or sent is of term %d"
-                    .formatted(place.index(), term))
-        .reduce((earlier, later) -> later)
-        .orElse("it has never accepted or sent an entry " + place.index());
-  }
-
-  static Law ownLog(ServerLogs<List<Integer>> logs) {
-    Set<List<Object>> won = new HashSet<>();
-    return Law.of(
-            "own-log",
-            "A candidate's vote request carries the index and the term of its last log entry.")
-        .from("Raft, figure 2, RequestVote")
-        .asks("Where does {p} take lastLogIndex and lastLogTerm from, and what is in its log?")
-        // A leader may have entries that it has sent nobody; one vote is as much as that needs
-        // here.
-        .receivesAnswer(
-            VoteArgs.class,
-            (now, vote, reply) -> {
-              if (reply.ok() && !now.other().equals(now.node())) {
-                won.add(List.of(now.node(), vote.term()));
-              }
-            })
-        .sends(
-            VoteArgs.class,
-            (now, vote) -> {
-              Place end = end(vote);
-              if (end.index() == 0 && end.term() > 0) {
-                now.cause(
-                        "{p}'s lastLogIndex is 0, so its lastLogTerm must be 0, but it asks for votes with %d",
-                        end.term())
-                    .label("claims an entry of term %d", end.term())
-                    .at("new VoteArgs")
-                    .breaksByItself(
-                        "%s sent %d as its lastLogTerm, although its lastLogIndex is 0."
-                            .formatted(now.node(), end.term()));
-              } else if (!logs.hasSeen(now.node(), end)
-                  && !won.contains(List.of(now.node(), end.term()))) {
-                claimsUnseen(logs, now, end);
-              }
-            });
-  }
-
-  /** A log that is too long may have grown when the server last took entries, so that is shown. */
-  private static void claimsUnseen(ServerLogs<List<Integer>> logs, Moment now, Place end) {
-    String sentence =
-        "%s's RequestVote says that its log ends with %s, although %s.%s"
-            .formatted(now.node(), end, instead(logs, now, end), copies(logs, now));
-    Held held = logs.heldBy(now.node());
-    if (held == null
-        || !held.isAcknowledged()
-        || end.index() <= logs.latestSeenBy(now.node()).index()) {
-      culprit(logs, now).breaksByItself(sentence);
-      return;
-    }
-    culprit(logs, now)
-        .step("{p} asks for votes with a log that ends with %s", end)
-        .label("claims %s", end)
-        .breaks(
-            sentence,
-            held.since().step("{p} acknowledges %s", held.last()).label("has %s", held.last()));
-  }
-
-  static Law keepsEntries(ServerLogs<List<Integer>> logs) {
-    Map<Place, Entry> entries = new HashMap<>();
+  static Law keepsEntries(ServerLogs<List<Integer>> logs, SentEntries entries) {
     Map<String, Shorter> shorter = new HashMap<>();
     return Law.of(
             "keeps-entries",
@@ -232,7 +71,6 @@ final class LogLaws {
         .from("Raft, figure 2, AppendEntries steps 3 and 4, and persistent state")
         .asks(
             "At which index does {p} store an entry that it acknowledges, how does it look that entry up, and what may remove it?")
-        .sendsNew(EntriesArgs.class, (now, args) -> CommitLaws.read(args, entries))
         .receives(
             EntriesArgs.class,
             (now, args) -> {
@@ -254,12 +92,13 @@ final class LogLaws {
               Place previous = new Place(args.prevLogIndex(), args.prevLogTerm());
               if (!reply.ok()
                   && reply.term() == args.term()
+                  && previous.index() > 0
                   && its != null
                   && (its.last().equals(previous)
                       || (its.leaderTerm() == args.term()
                           && its.last().index() >= previous.index()))
                   && now.follows(its.since())) {
-                String entry = Commands.at(previous, entries);
+                String entry = entries.name(previous);
                 Shorter cut = shorter.get(now.node());
                 if (keptOwn(now, logs, entries, its)) {
                   return;
@@ -279,23 +118,22 @@ final class LogLaws {
               Held its = logs.heldBy(now.node());
               if (its != null && its.leaderTerm() < vote.term() && end(vote).isBehind(its.last())) {
                 String log = Commands.end(end(vote));
-                String entry = Commands.at(its.last(), entries);
-                Entry last = entries.get(its.last());
+                String entry = entries.name(its.last());
                 if (keptOwn(now, logs, entries, its)) {
                   return;
                 } else if (vote.lastLogIndex() > its.last().index()) {
                   keptRest(now)
-                      .step("{p} is a candidate with a log that %s", log)
+                      .step("{p}'s RequestVote says that its log %s", log)
                       .breaks(
                           "%s's RequestVote says that its log %s, although it had %s: terms never decrease along a log."
                               .formatted(now.node(), log, Commands.shown(its)),
                           its.since().step("{p} %s", Commands.shown(its)));
-                } else if (last != null && now.hasOnDisk(last) && !now.crashedSince(its.since())) {
+                } else if (entries.isOnDisk(now, its.last()) && !now.crashedSince(its.since())) {
                   now.step("{p}'s RequestVote says that its log %s", log)
                       .breaks(
                           "%s's RequestVote says that its log %s, although it has %s on its disk."
                               .formatted(now.node(), log, its.last()),
-                          its.since().step("{p} has %s", its.last()));
+                          its.since().step("{p} %s", Commands.shown(its)));
                 } else {
                   denies(now, its, entry, "said in RequestVote that its log " + log);
                 }
@@ -312,25 +150,20 @@ final class LogLaws {
 
   /** Reports a server whose disk still has an entry that its leader's should have replaced. */
   private static boolean keptOwn(
-      Moment now, ServerLogs<List<Integer>> logs, Map<Place, Entry> entries, Held its) {
+      Moment now, ServerLogs<List<Integer>> logs, SentEntries entries, Held its) {
     for (Place leaders : logs.of(its.leaderTerm())) {
       for (int term = 1; term < leaders.term() && leaders.index() <= its.last().index(); term++) {
-        Entry own = entries.get(new Place(leaders.index(), term));
-        Entry wanted = entries.get(leaders);
-        if (own != null
-            && wanted != null
-            && now.hasOnDisk(own)
-            && !now.hasOnDisk(wanted)
-            && leaders.index() > SnapshotLaws.onDisk(now).lastIncludedIndex()) {
-          String old = Commands.inFull(new Place(leaders.index(), term), own);
-          String acknowledged = Commands.inFull(leaders, wanted);
+        Place own = new Place(leaders.index(), term);
+        if (entries.isOnDiskInsteadOf(now, own, leaders)) {
+          String old = entries.inFull(own);
+          String acknowledged = entries.inFull(leaders);
           now.step("{p}'s disk still has %s", old)
               .breaks(
                   "%s's disk has an entry that conflicts with its leader's: %s instead of %s, although %1$s had %s."
                       .formatted(now.node(), old, acknowledged, Commands.shown(its)),
                   its.since()
                       .step("{p} %s", Commands.shown(its))
-                      .label("confirms entry %d", leaders.index()));
+                      .label(Commands.shows(its, "entry " + leaders.index())));
           return true;
         }
       }
@@ -355,7 +188,7 @@ final class LogLaws {
             "{p} %s%s",
             Commands.shown(its),
             its.isCounted() ? ", and needed its own copy to reply to a client" : "")
-        .label("confirms %s", entry)
+        .label("%s", Commands.shows(its, entry))
         .at(".add()");
   }
 

@@ -73,7 +73,7 @@ final class MajorityFirst {
       Place place = logs.at(args.term(), index).orElse(new Place(index, args.term()));
       Moment sent =
           logs.at(args.term(), index).isPresent() ? logs.evidence(args.term(), index).get(0) : now;
-      breaks(now, place, sent, "announced entry %d as committed too early".formatted(index));
+      breaks(now, place, sent, "announced entry %d as committed".formatted(index), "commits");
     }
   }
 
@@ -85,23 +85,24 @@ final class MajorityFirst {
         || its.keySet().stream().anyMatch(place -> logs.isOnMajority(now, place))) {
       return;
     }
-    String deed = "replied ok to %s's %s too early".formatted(now.other(), Commands.of(write));
+    String deed = "replied ok to %s's %s".formatted(now.other(), Commands.of(write));
     Optional<Place> last =
         its.keySet().stream()
             .filter(place -> logs.hasSeen(now.node(), place))
             .max(Comparator.comparing(Place::term).thenComparing(Place::index));
     if (last.isPresent()) {
-      breaks(now, last.get(), requireNonNull(its.get(last.get())), deed);
+      breaks(now, last.get(), requireNonNull(its.get(last.get())), deed, "replies");
     } else if (write.equals(awaited.get(write.clientId()))) {
       now.breaksByItself(
-          "%s %s: it had sent no entry with that clientId and opId.".formatted(now.node(), deed));
+          "%s %s too early: it had sent no entry with that clientId and opId."
+              .formatted(now.node(), deed));
     }
   }
 
   /**
    * Reports the acknowledgements that had arrived, and other replies that may have been counted.
    */
-  private void breaks(Moment now, Place place, Moment sent, String deed) {
+  private void breaks(Moment now, Place place, Moment sent, String deed, String verb) {
     String server = now.node();
     int term = led.getOrDefault(server, 0);
     int index = place.index();
@@ -111,11 +112,11 @@ final class MajorityFirst {
     }
     if (sent != now && logs.at(term, index).filter(place::equals).isEmpty()) {
       // It has not led with that entry.
-      now.step("{p} %s", deed)
-          .label("replies too early")
+      now.step("{p} %s too early", deed)
+          .label("%s too early", verb)
           .asks("How does {p} learn which entries are committed?")
           .breaks(
-              "%s %s: no leader had received a majority of acknowledgements for %s."
+              "%s %s too early: no leader had received a majority of acknowledgements for %s."
                   .formatted(server, deed, place),
               proof);
       return;
@@ -136,11 +137,11 @@ final class MajorityFirst {
         leads != null && now.crashedSince(leads)
             ? "since its restart"
             : "as the leader of term " + term;
-    String step = "{p} treats entry %d as committed, although it has %s";
-    (miscount.isPresent() ? now.step(step, index, got) : now.cause(step, index, got))
-        .label("commits too early")
+    String step = "{p} %s, although it had %s";
+    (miscount.isPresent() ? now.step(step, deed, got) : now.cause(step, deed, got))
+        .label("%s too early", verb)
         .breaks(
-            "%s %s: %s, it had received %s. A majority is %d servers, itself included.%s"
+            "%s %s too early: %s, it had received %s. A majority is %d servers, itself included.%s"
                 .formatted(
                     server,
                     deed,

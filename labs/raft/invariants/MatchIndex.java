@@ -39,7 +39,7 @@ final class MatchIndex {
     }
 
     Moment step() {
-      return since.step(words()).label("{other} has %s", entries(end()));
+      return since.step(words()).label("{other} confirms %s", entries(end()));
     }
 
     boolean confirms(int term, int index) {
@@ -90,7 +90,9 @@ final class MatchIndex {
               .label("sends entry %d", answer.end());
       Moment leads =
           won.getOrDefault(List.of(now.node(), vote.term()), now)
-              .step("{p} began term %d with a log of %s", vote.term(), entries(vote.lastLogIndex()))
+              .step(
+                  "{p} asked for votes in term %d with a log of %s",
+                  vote.term(), entries(vote.lastLogIndex()))
               .label("has only %s", entries(vote.lastLogIndex()));
       counted(answer).explains(now, late(answer) + ".", asked, leads);
     }
@@ -149,7 +151,9 @@ final class MatchIndex {
             () ->
                 elected == null
                     ? Optional.empty()
-                    : enough(old, missing).map(its -> kept(its, elected, term)))
+                    : enough(old, missing)
+                        .flatMap(any -> enough(where(old, its -> its.leads() < term), 1))
+                        .map(its -> kept(its, elected, term)))
         .or(() -> enough(fresh, missing).map(its -> tooMuch(its, index)));
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import raft.api.EntriesArgs;
@@ -17,12 +18,21 @@ final class NextIndex {
 
   static Law law() {
     Map<List<Object>, List<Refusal>> refusals = new HashMap<>();
+    // By follower: why the latest request to it can't succeed.
+    Map<String, Runnable> negative = new TreeMap<>();
     return Law.of(
             "next-index",
             "A leader uses no index that is out of bounds: nextIndex stays at least 1, however many rejections arrive.")
         .from("Raft, figure 2, Leaders rule 3")
         .asks(
             "To which request does each rejection belong, and how far may {p} decrement nextIndex for it?")
+        .sendsNew(
+            EntriesArgs.class,
+            (now, args) ->
+                negative.compute(
+                    now.other(),
+                    (follower, old) -> args.prevLogIndex() < 0 ? () -> belowZero(now, args) : null))
+        .stalls(end -> negative.values().forEach(Runnable::run))
         .receivesAnswer(
             EntriesArgs.class,
             (now, args, reply) -> {
@@ -37,6 +47,12 @@ final class NextIndex {
                 tooFar(now, all);
               }
             });
+  }
+
+  private static void belowZero(Moment now, EntriesArgs args) {
+    now.breaksByItself(
+        "{p} sent %s prevLogIndex %d, which no log matches."
+            .formatted(now.other(), args.prevLogIndex()));
   }
 
   /** More refusals than entries before the first one: explains by the latest that repeats one. */

@@ -130,7 +130,7 @@ final class OverdueElection {
     Timer timer = of(now);
     timer.asked = now;
     if (term == timer.stood && timer.deed == Deed.STOOD) {
-      learns(now, term);
+      learns(now, Math.max(timer.term, term));
       return;
     }
     if (timer.breach != null) {
@@ -219,11 +219,13 @@ final class OverdueElection {
     } else {
       // Only refusals that follow each other within a timeout can keep a timer from running out.
       boolean often = timer.refused * 600L > end.millisSince(due);
+      // It may have repeated its requests for a while.
+      Moment last = asked != null && asked.millisSince(due) > 0 ? asked : due;
       String led = timer.led > 0 ? "It had led term %d.".formatted(timer.led) : "";
-      due.step("After this, {p} requests no vote for %d ms", end.millisSince(due))
+      last.step("After this, {p} requests no vote for %d ms", end.millisSince(last))
           .label("then requests no vote")
           .breaksByItself(
-              overdue(server, end.millisSince(due), often ? DENIED : lost(timer).orElse(led)));
+              overdue(server, end.millisSince(last), often ? DENIED : lost(timer).orElse(led)));
     }
   }
 }

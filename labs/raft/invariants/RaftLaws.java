@@ -29,14 +29,17 @@ public final class RaftLaws {
   public static List<Law> all() {
     ServerLogs<List<Integer>> logs = new ServerLogs<>();
     MatchIndex matches = new MatchIndex();
-    AppliedEntries.Laws texts = AppliedEntries.laws(logs);
+    SentEntries entries = new SentEntries(logs);
+    UnseenEntries unseen = new UnseenEntries(logs, entries);
+    AppliedEntries.Laws texts = AppliedEntries.laws(logs, entries);
     Law first =
-        logs.entries(AppendOnly.law(), EntriesArgs.class, RaftLaws::piece, EntriesReply::ok);
+        logs.entries(AppendOnly.law(), EntriesArgs.class, RaftLaws::piece, EntriesReply::ok)
+            .sendsNew(EntriesArgs.class, entries::note);
     List<Law> laws =
         List.of(
             logs.operations(first, WriteArgs.class, RaftLaws::operation, WriteReply::ok),
             WonElections.ownAddress(),
-            LogLaws.ownLog(logs),
+            unseen.ownLog(),
             ElectionLaws.termRises(),
             ElectionLaws.oldTerm(),
             StepsDown.law(),
@@ -47,24 +50,24 @@ public final class RaftLaws {
             OverdueElection.law(),
             Heartbeats.law(),
             ElectionLaws.asksAtOnce(),
-            ElectionLaws.followsLeader(),
+            ElectionLaws.followsLeader(logs),
             ElectionLaws.upToDate(logs),
             RefusedVotes.law(logs),
             CountedVotes.law(),
             ElectionLaws.oneLeader(),
             LogLaws.logMatching(),
-            LogLaws.hasPrevious(logs),
-            LogLaws.keepsEntries(logs),
+            unseen.hasPrevious(),
+            LogLaws.keepsEntries(logs, entries),
             WaitingWords.in(IdleLeader.law(logs)),
             NextIndex.law(),
             matches.law(),
             SameNumber.law(logs),
-            CommitLaws.conflictingEntry(logs),
+            CommitLaws.conflictingEntry(logs, entries),
             texts.confirmedFirst(),
             texts.countsOnce(),
-            CommitLaws.clientsEntry(logs),
+            CommitLaws.clientsEntry(logs, entries),
             MajorityFirst.law(logs, matches),
-            CommitLaws.ownTerm(logs, matches),
+            CommitLaws.ownTerm(logs, entries, matches),
             CommitLaws.committedStays(),
             FreshReads.law(logs));
     // A snapshot counts as a heartbeat after its last entry, so no other law has to know of it.
@@ -75,7 +78,7 @@ public final class RaftLaws {
                 SnapshotArgs.class,
                 SnapshotLaws::heartbeat,
                 (args, reply) -> new EntriesReply(reply.term(), reply.term() == args.term())));
-    return Stream.concat(SnapshotLaws.all(logs).stream(), laws.stream()).toList();
+    return Stream.concat(SnapshotLaws.all(logs, entries).stream(), laws.stream()).toList();
   }
 
   /** The part of the leader's log that a message shows. */

@@ -161,7 +161,7 @@ final class RandomTimeout {
           .label("after %d ms again", waited)
           .at(".random()", "Millis()")
           .breaks(
-              "%s's election timeout doesn't vary: it waited about %d ms before each of %d elections."
+              "%s's wait before an election doesn't vary: it was about %d ms in each of %d elections."
                   .formatted(now.node(), waited, WAITS),
               all.subList(WAITS - 3, WAITS - 1).stream()
                   .map(

@@ -106,16 +106,17 @@ final class RefusedVotes {
       List<Moment> proof = new ArrayList<>();
       Given old = latest.get(now.node());
       String compared =
-          "whose log %s; {p} has accepted no later entry".formatted(Commands.end(end));
+          "whose request says that its log %s; {p} has accepted no later entry"
+              .formatted(Commands.end(end));
       // A server that has ever changed its candidate doesn't stick to its first one.
       if (old == null || changesCandidate || old.candidate().equals(vote.candidateId())) {
         proof.add(
             now.sent()
-                .step("{p} asks for a vote: its log %s", Commands.end(end))
-                .label(end.index() == 0 ? "has no entry" : "has " + end));
+                .step("{p}'s RequestVote says that its log %s", Commands.end(end))
+                .label(Commands.claims(end)));
 
         now.cause(
-                "{p} denies its vote, although it hasn't voted in this term, and has accepted no later entry")
+                "{p} denies its vote, although it has granted none in this term, and has accepted no later entry")
             .label("rejects a good candidate")
             .decidedAt(".lastLogIndex()", ".lastLogTerm()")
             .breaks(
@@ -133,7 +134,7 @@ final class RefusedVotes {
       proof.add(
           requireNonNull(terms.get(first))
               .cause("Term %d begins, so {p} may vote again, but it rejects {other}", first)
-              .label("rejects without having voted"));
+              .label("denies its vote"));
       now.step("{p} still denies its vote in term %d", vote.term())
           .label("rejects again")
           .breaks(

@@ -37,7 +37,7 @@ final class SnapshotContents {
   private record Taken(Snapshot snapshot, String how, Moment since) {}
 
   private final ServerLogs<List<Integer>> logs;
-  private final Map<Place, Entry> entries = new HashMap<>();
+  private final SentEntries entries;
 
   /** By index. */
   private final List<After> states =
@@ -55,12 +55,13 @@ final class SnapshotContents {
   /** True if answers have shown that the servers keep another lab's machine, and no text. */
   private boolean onMachine;
 
-  private SnapshotContents(ServerLogs<List<Integer>> logs) {
+  private SnapshotContents(ServerLogs<List<Integer>> logs, SentEntries entries) {
     this.logs = logs;
+    this.entries = entries;
   }
 
-  static Law state(ServerLogs<List<Integer>> logs) {
-    SnapshotContents all = new SnapshotContents(logs);
+  static Law state(ServerLogs<List<Integer>> logs, SentEntries entries) {
+    SnapshotContents all = new SnapshotContents(logs, entries);
     return Law.of(
             "snapshot-state",
             "A snapshot holds the state machine's state and the duplicate table: each"
@@ -68,7 +69,6 @@ final class SnapshotContents {
         .from("Raft, section 7 and figure 12")
         .asks(
             "Does {p}'s snapshot hold all of its state, including the duplicate table, as of the snapshot's last entry?")
-        .sendsNew(EntriesArgs.class, (now, args) -> CommitLaws.read(args, all.entries))
         .answers(VoteArgs.class, (now, args, reply) -> all.terms.put(now.node(), reply.term()))
         .answers(EntriesArgs.class, (now, args, reply) -> all.terms.put(now.node(), reply.term()))
         .answers(SnapshotArgs.class, (now, args, reply) -> all.terms.put(now.node(), reply.term()))
@@ -115,8 +115,8 @@ final class SnapshotContents {
   private boolean knows(Moment now, int index) {
     if (index >= states.size()) {
       for (Place place : logs.upTo(logs.lastCommitted(now))) {
-        if (place.index() == states.size() && entries.containsKey(place)) {
-          apply(place, entries.get(place));
+        if (place.index() == states.size() && entries.has(place)) {
+          apply(place, entries.entry(place));
         }
       }
     }
@@ -140,31 +140,27 @@ final class SnapshotContents {
     Place last = states.get(index).place();
     if (snapshot.lastIncludedTerm() != last.term()) {
       now.cause(
-              "{p} creates a snapshot up to that entry, with the term %d",
-              snapshot.lastIncludedTerm())
+              "{p} has a snapshot up to that entry, with the term %d", snapshot.lastIncludedTerm())
           .label("snapshot of term %d", snapshot.lastIncludedTerm())
           .at("new Snapshot")
           .breaks(
               made
                   + "with the term %d, but that entry has the term %d."
                       .formatted(snapshot.lastIncludedTerm(), last.term()),
-              logs.evidence(last.term(), index).stream()
-                  .limit(1)
-                  .map(sent -> sent.step("{p} sends %s", last))
-                  .toList());
+              entries.step(last));
       return;
     }
     Optional<String> wrong = wrongText(snapshot).or(() -> wrongAnswer(snapshot));
     if (wrong.isEmpty()) {
       taken.remove(now.node());
     } else if (before.isEmpty()) {
-      now.cause("{p} creates a snapshot %s", wrong.get())
+      now.cause("{p} has a snapshot %s", wrong.get())
           .at("new Snapshot")
           .breaksByItself(made + wrong.get() + ".");
     } else {
       // Its state was right until then, so that is where to look.
       Taken since = before.get(before.size() - 1);
-      now.step("{p} created a snapshot up to entry %d %s", index, wrong.get())
+      now.step("{p} has a snapshot up to entry %d %s", index, wrong.get())
           .breaks(
               "%s created a wrong snapshot: it %s, and then created a snapshot up to entry %d %s."
                   .formatted(now.node(), since.how(), index, wrong.get()),

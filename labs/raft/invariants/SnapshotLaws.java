@@ -38,11 +38,11 @@ final class SnapshotLaws {
 
   private SnapshotLaws() {}
 
-  static List<Law> all(ServerLogs<List<Integer>> logs) {
+  static List<Law> all(ServerLogs<List<Integer>> logs, SentEntries entries) {
     return Stream.of(
             committed(logs),
             newerStays(),
-            SnapshotContents.state(logs),
+            SnapshotContents.state(logs, entries),
             SnapshotContents.restored(),
             covers(),
             onDiskFirst(logs),
@@ -77,17 +77,12 @@ final class SnapshotLaws {
           Place end = last.index() == 0 ? last : logs.lastCommitted(now);
           if (last.index() > end.index()) {
             now.cause(
-                    "{p} creates a snapshot up to entry %d, but entry %d is not committed",
+                    "{p} has a snapshot up to entry %d, but no leader has the acknowledgements to commit entry %d",
                     last.index(), end.index() + 1)
                 .at("new Snapshot")
                 .breaks(
-                    "%s created a snapshot up to entry %d, although %s."
-                        .formatted(
-                            now.node(),
-                            last.index(),
-                            end.index() == 0
-                                ? "no entry was committed"
-                                : "only the entries up to " + end.index() + " were committed"),
+                    "%s created a snapshot up to entry %d, although no leader had the acknowledgements to commit entry %d."
+                        .formatted(now.node(), last.index(), end.index() + 1),
                     logs.evidence(last.term(), last.index()));
           }
         };
@@ -173,7 +168,7 @@ final class SnapshotLaws {
                   if (its != null
                       && !reply.ok()
                       && reply.term() == args.term()
-                      && its.last().index() > 0
+                      && args.prevLogIndex() > 0
                       && args.prevLogIndex() <= its.last().index()
                       && now.follows(its.since())
                       && now.millisSince(its.since()) > TO_SYNC_MILLIS) {

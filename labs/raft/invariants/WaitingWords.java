@@ -1,8 +1,10 @@
 package raft.invariants;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
@@ -23,6 +25,9 @@ final class WaitingWords {
   /** By server and operation: when its request arrived, until the server sends its entry. */
   private final Map<List<Object>, Moment> unsent = new HashMap<>();
 
+  /** The same keys, for the entries that were sent. A retry of those makes no new entry wait. */
+  private final Set<List<Object>> sent = new HashSet<>();
+
   private int inARow;
   private @Nullable Wait latest;
 
@@ -40,8 +45,9 @@ final class WaitingWords {
   }
 
   private void sends(Moment now, Entry entry) {
-    Moment got = unsent.remove(List.of(now.node(), entry.clientId(), entry.opId()));
-    if (got != null) {
+    List<Object> operation = List.of(now.node(), entry.clientId(), entry.opId());
+    Moment got = unsent.remove(operation);
+    if (sent.add(operation) && got != null) {
       inARow = now.millisSince(got) > LONG ? inARow + 1 : 0;
       latest = new Wait(Commands.write(entry.word()), got, now);
     }

@@ -36,7 +36,8 @@ class ElectionLessons {
     raft.warnAboveRemoteCalls(before, 500);
     raft.expect(
         term(raft) == term,
-        "the leader of term " + term + " was replaced, although it is alive and connected");
+        "a server led term %d, although the leader of term %d was alive and connected"
+            .formatted(term(raft), term));
   }
 
   @Lesson(id = "T03", points = 3, title = "Two successive leaders crash")

@@ -336,11 +336,14 @@ public final class ServerLogs<O> {
 
   /** When a server put another leader's entry in the place of this one; empty if it didn't. */
   public Optional<Moment> replaced(String server, Place place) {
-    return got(server).entrySet().stream()
-        .filter(other -> other.getKey().index() == place.index())
-        .filter(other -> other.getKey().term() > place.term())
-        .max(Comparator.comparingInt(other -> other.getKey().term()))
-        .map(Map.Entry::getValue);
+    return replacement(server, place).map(got(server)::get);
+  }
+
+  /** That other entry. */
+  public Optional<Place> replacement(String server, Place place) {
+    return got(server).keySet().stream()
+        .filter(other -> other.index() == place.index() && other.term() > place.term())
+        .max(Comparator.comparingInt(Place::term));
   }
 
   /** The entry that a leader has at an index; empty if no message has shown it. */

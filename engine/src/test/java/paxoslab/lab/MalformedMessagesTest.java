@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.rules.HostRules;
+import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.wire.LabReply;
+import paxoslab.wire.Messages;
 
 /** A message that a test or an invariant can't read is the solution's bug, and not the lab's. */
 class MalformedMessagesTest {
@@ -58,11 +64,18 @@ class MalformedMessagesTest {
         EntriesArgs args = new EntriesArgs(currentTerm, me, -1, 0, List.of(), 0);
         if (env.random().nextBoolean()) return;""";
 
-    assertThat(
-            FaultyRun.mutated(folder, "raft", "RaftServer.java", args, negative, "T19")
-                .failure()
-                .map(Finding::text)
-                .orElse(""))
-        .doesNotContain("Exception");
+    SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", args, negative, "T19");
+    RunIndex index = new RunIndex(run.trace().events());
+    List<Reply> replies =
+        RunIndex.all(run.trace().events(), Reply.class)
+            .filter(reply -> reply.to() == 0)
+            .filter(
+                reply ->
+                    Messages.name(index.request(reply).orElseThrow().msg()).equals("EntriesArgs"))
+            .toList();
+
+    assertThat(replies).isNotEmpty().allMatch(reply -> ((LabReply) reply.msg()).isRefusal());
+    assertThat(run.failure().map(Finding::rule).orElse(""))
+        .isNotEqualTo(HostRules.EXCEPTION_ESCAPED.id());
   }
 }

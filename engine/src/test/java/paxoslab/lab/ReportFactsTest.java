@@ -39,6 +39,15 @@ class ReportFactsTest {
   }
 
   @Test
+  void rejectionOfPrevLogIndexZeroDeniesNoEntry() throws IOException {
+    String check = "ok = hasEntry(args.prevLogIndex(), args.prevLogTerm());";
+    SeedRun run =
+        mutated("raft", "RaftServer.java", check, "ok = env.random().nextBoolean();", "T02");
+
+    assertThat(run.failure().orElseThrow().rule()).isEqualTo("follows-leader");
+  }
+
+  @Test
   void clientIsNotBlamedForTheCrashOfAPrimaryWithoutABackup() throws IOException {
     String heard = "Duration last = heard.get(server);";
     String ignored =
