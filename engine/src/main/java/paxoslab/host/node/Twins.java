@@ -163,7 +163,9 @@ public final class Twins {
       Optional<String> wrong = otherState(twin, saved);
       if (wrong.isPresent()) {
         String how = "%s, and immediately differed from the original".formatted(restored.get());
-        return differs(twin, "restore", "doesn't replace the whole state", wrong.get(), how);
+        // In a new machine nothing is left to replace, and save may be the one that is wrong.
+        String bug = older ? "doesn't replace the whole state" : "and save don't agree";
+        return differs(twin, "restore", bug, wrong.get(), how);
       }
       List<Step> next = steps.subList(at + 1, Math.min(at + 1 + FOLLOWED, steps.size()));
       for (int i = 0; i < next.size(); i++) {
