@@ -28,6 +28,7 @@ final class BackupLaws {
         SentCopies.newVersion(),
         SentCopies.oneAnswer(),
         LaterCopy.law(),
+        ViewNumbers.law(),
         StuckView.law(),
         PrimaryLaws.lateView(),
         PrimaryLaws.onlyPrimary(),

@@ -184,6 +184,15 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().text()).contains("view 3", "view 2");
   }
 
+  @Nightly
+  @Test
+  void primaryIsNotBlamedForIgnoringAViewWithAnOldNumber() throws IOException {
+    String next = "view.number() + 1";
+    SeedRun run = mutated("backup", "ViewServer.java", next, "view.number() == 1 ? 2 : 1", "V04");
+
+    assertThat(run.failure().orElseThrow().rule()).isEqualTo("view-number");
+  }
+
   @Test
   void viewWithOneServerInBothRolesIsReportedWhenItBegins() throws IOException {
     SeedRun run = FaultyRun.of("backup", "view-service-makes-the-primary-its-own-backup", "V12", 1);
