@@ -127,7 +127,7 @@ final class VarsReport {
     String title =
         step.events().contains(at.event) || step.event() == at.event
             ? "Lines that %s ran"
-            : "Lines of %s's last step before event " + at.event;
+            : "Lines that %s last ran before event " + at.event;
     return sentence(step.event())
         + (step.events().contains(at.event) && at.event != step.event() ? sentence(at.event) : "")
         + "\n"
@@ -158,7 +158,8 @@ final class VarsReport {
     List<Wait> waits = debugger.record(at.node).waits(at.event);
     return waits.isEmpty()
         ? ""
-        : "\nTasks of %s that wait\n%s".formatted(index.name(at.node), text.waits(waits));
+        : "\nTasks of %s that wait after event %d\n%s"
+            .formatted(index.name(at.node), at.event, text.waits(waits));
   }
 
   /** Where the tasks of every node wait at the end of the run. */
