@@ -174,6 +174,8 @@ final class SnapshotLaws {
                       && now.millisSince(its.since()) > TO_SYNC_MILLIS) {
                     now.cause("{p} rejects prevLogIndex %d", args.prevLogIndex())
                         .decidedAt(".prevLogIndex()", ".prevLogTerm()")
+                        .asks(
+                            "What makes {p} accept AppendEntries, and does that hold if its snapshot covers the previous entry?")
                         .breaks(
                             "%s rejected prevLogIndex %d, although the snapshot on its disk covers all entries up to %d."
                                 .formatted(now.node(), args.prevLogIndex(), its.last().index()),

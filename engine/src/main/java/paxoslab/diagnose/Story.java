@@ -80,7 +80,9 @@ final class Story {
                 rows.stream()
                     .anyMatch(
                         row ->
-                            row.peer() == arrival.to() && row.id() > id && row.id() < arrival.id()))
+                            row.id() > id
+                                && row.id() < arrival.id()
+                                && (row.peer() == arrival.to() || rows.contains(arrival))))
         .ifPresent(arrival -> markInFlight(line, arrival));
   }
 
@@ -184,10 +186,11 @@ final class Story {
    */
   private void arrives(DeliverReply event, boolean proves) {
     Integer line = lineOf.get(event.send());
-    if (line != null && lastAt.getOrDefault(event.to(), -1) > line) {
-      markInFlight(line, event);
+    if (line == null) {
       add(Step.of(event, words), event);
-    } else if (line == null || (isCited(event) && line < steps.size() - 1)) {
+    } else if (lastAt.getOrDefault(event.to(), -1) > line
+        || (isCited(event) && line < steps.size() - 1)) {
+      markInFlight(line, event);
       add(Step.of(event, words), event);
     } else {
       lastAt.put(event.to(), line);

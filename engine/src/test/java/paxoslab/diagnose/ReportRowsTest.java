@@ -60,6 +60,21 @@ class ReportRowsTest {
   }
 
   @Test
+  void replyWhoseArrivalIsCitedLaterNamesIt() {
+    int prepare = run.sendPrepare(0, 1, 3);
+    run.deliver(prepare).promise(prepare, -1, null).start(2, "b");
+    int arrival = run.receive(prepare).last();
+
+    assertThat(
+            explained(Rules.LESSON, "Broken.", List.of(arrival))
+                .withWholeStory()
+                .story()
+                .get(0)
+                .outcome())
+        .endsWith(" " + arrival + ")");
+  }
+
+  @Test
   void droppedReplyIsOneRowThatSaysSo() {
     int prepare = run.sendPrepare(0, 1, 3);
     int reply = run.deliver(prepare).promise(prepare, -1, null).last();
