@@ -233,8 +233,8 @@ final class LaneHeads extends Marks {
 
   /**
    * The index of the event after which the state is shown. The rounds of a missed deadline go on
-   * after its proof, so ballots and disks are as drawn. A violation at an arrival comes with what
-   * its step writes.
+   * after its proof, so ballots and disks are as drawn. Once a violation is shown, an arrival comes
+   * with what its step writes.
    */
   private int shown() {
     int now = plan.present();
@@ -243,7 +243,7 @@ final class LaneHeads extends Marks {
     if (votes && kept != null && MissedDeadline.endsAt(now, timeline)) {
       return Math.max(0, kept.length() - 1);
     }
-    return timeline.findingIndexes().contains(now) ? Disks.of(timeline).afterWrites(now) : now;
+    return plan.focus().isPresent() ? Disks.of(timeline).afterWrites(now) : now;
   }
 
   private void head(int lane, double baseline, double size, boolean cells) {

@@ -106,6 +106,9 @@ final class Legend extends Marks {
     if (absent.size() > 2 || !view.lanes().containsAll(timeline.peerLanes())) {
       note("not shown: " + Brief.fit(String.join(", ", absent), 32));
     }
+    if (look.strip() == null && new OperationMarks(plan).omitsAny()) {
+      note("some operations omitted");
+    }
     boolean table = look.strip() == null && view.area().x() > LaneHeads.names(sketch, timeline);
     ServerLog log = ServerTable.of(timeline).log();
     if (!log.isEmpty()) {

@@ -65,14 +65,28 @@ final class OperationMarks extends Marks {
     }
   }
 
+  /** True if a client that is drawn has no bar for an operation during the drawn events. */
+  boolean omitsAny() {
+    return Operations.of(timeline).all().stream().anyMatch(one -> isInView(one) && !isShown(one));
+  }
+
+  private int end(ClientOperation one) {
+    return one.isPending() ? plan.present() : one.result();
+  }
+
+  private boolean isInView(ClientOperation one) {
+    return !plan.isHidden(one.call())
+        && !view.isFolded(one.client())
+        && view.shows(one.call(), end(one));
+  }
+
   private boolean isShown(ClientOperation one) {
-    int end = one.isPending() ? plan.present() : one.result();
-    if (plan.isHidden(one.call()) || view.isFolded(one.client()) || !view.shows(one.call(), end)) {
+    if (!isInView(one)) {
       return false;
     }
     // Without its bar, a client would seem idle at an event of its operation.
     return plan.isKept(one.call())
-        || IntStream.rangeClosed(one.call(), end)
+        || IntStream.rangeClosed(one.call(), end(one))
             .anyMatch(i -> plan.isKept(i) && timeline.lane(i) == one.client());
   }
 

@@ -10,12 +10,14 @@ import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.sample.Samples;
 
 /** A peer's row doesn't say that it holds nothing where that is wrong, or not known. */
@@ -71,6 +73,16 @@ class RowWordsTest {
     assertThat(texts(run, 114))
         .doesNotContain("crashed, disk only")
         .contains("restarted, disk only");
+  }
+
+  @Test
+  void whatARestartedPeerMayHaveReadFromItsDiskIsUnknown() throws IOException {
+    Holdings holdings = new Holdings(new Timeline(gallery("17-all-crash")), 0);
+    int crash = holdings.timeline().where(TraceEvent.Kill.class::isInstance).nextSetBit(0);
+    int lane = holdings.timeline().lane(crash);
+
+    assertThat(holdings.at(crash - 1, lane, 0)).containsOnlyDigits();
+    assertThat(holdings.at(crash, lane, 0)).isEqualTo(Holdings.UNKNOWN);
   }
 
   @Test

@@ -17,6 +17,11 @@ public record AcceptorState(
     int np, int na, @Nullable Object va, @Nullable Fate fate, @Nullable Object chosen) {
   public static final AcceptorState UNKNOWN = new AcceptorState(-1, -1, null, null, null);
 
+  /** Stands for a ballot that a restarted peer may have read from its disk, but has not stated. */
+  static final int UNSTATED = -2;
+
+  static final AcceptorState ON_DISK = new AcceptorState(UNSTATED, UNSTATED, null, null, null);
+
   public AcceptorState promised(int n) {
     return new AcceptorState(n, na, va, fate, chosen);
   }

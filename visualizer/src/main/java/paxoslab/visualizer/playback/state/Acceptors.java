@@ -59,9 +59,11 @@ public final class Acceptors {
 
   /** What a peer has told in a life that has ended says nothing of what it knows in the next. */
   private void forget(int crash) {
+    boolean saved = !Disks.of(timeline).at(crash, timeline.lane(crash)).isEmpty();
+    AcceptorState next = saved ? AcceptorState.ON_DISK : AcceptorState.UNKNOWN;
     states.keys().stream()
         .filter(acceptor -> acceptor.peer() == timeline.lane(crash))
-        .forEach(acceptor -> states.set(crash, acceptor, AcceptorState.UNKNOWN));
+        .forEach(acceptor -> states.set(crash, acceptor, next));
   }
 
   /** The indexes of the events that changed the state of a peer's acceptor. */

@@ -83,7 +83,7 @@ public record Holdings(Timeline timeline, int instance, boolean forgetting) {
     AcceptorState state = Acceptors.of(timeline).at(index, instance, lane);
     int ballot = column == 0 ? state.np() : state.na();
     return ballot < 0
-        ? NOTHING
+        ? (ballot == AcceptorState.UNSTATED ? UNKNOWN : NOTHING)
         : (column == 0 ? "" : ValueLabel.of(state.va(), Wording.LABEL_VALUE, timeline) + " at ")
             + ballot;
   }

@@ -132,7 +132,7 @@ final class LogColumns {
     int sent = timeline.sent(index);
     if (scripted.contains(timeline.laneName(got.to())) && sent >= 0) {
       Roles roles = Roles.of(timeline);
-      boolean stale = roles.at(sent, got.from()).number() < roles.at(index, got.to()).number();
+      boolean stale = roles.numberOf(sent, timeline) < roles.at(index, got.to()).number();
       inSnapshot(Records.body(timeline.carries(sent)))
           .filter(count -> !stale && count > log.at(index, got.to()).size())
           .ifPresent(count -> log.snapshot(index, got.to(), count));

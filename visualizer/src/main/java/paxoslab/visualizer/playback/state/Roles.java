@@ -218,6 +218,15 @@ public final class Roles {
     return roles.at(index, lane);
   }
 
+  /**
+   * The view or term of the message that leaves at an event, or else of its sender. The sender may
+   * have reached a later one while the message waited for the disk.
+   */
+  public int numberOf(int sent, Timeline timeline) {
+    int own = charge.after(Role.NONE, "", "", timeline.carries(sent)).number();
+    return own >= 0 ? own : at(sent, timeline.lane(sent)).number();
+  }
+
   /** True if an event brings a server to a later view or term. */
   public boolean rises(int index, int lane) {
     return at(index, lane).number() > at(index - 1, lane).number();

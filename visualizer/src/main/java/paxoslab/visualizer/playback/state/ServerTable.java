@@ -252,7 +252,7 @@ public final class ServerTable {
     Predicate<TraceEvent> asks =
         event -> event instanceof TraceEvent.Send && asksForVote(timeline.indexOf(event.id()));
     if (timeline.last(index, lane, asks).orElse(null) instanceof TraceEvent.Send asked
-        && Roles.of(timeline).at(timeline.indexOf(asked.id()), lane).number() == term) {
+        && Roles.of(timeline).numberOf(timeline.indexOf(asked.id()), timeline) == term) {
       List<String> names =
           Round.yes(asked, index, timeline, List.of()).stream()
               .map(vote -> timeline.laneName(vote.from()))
