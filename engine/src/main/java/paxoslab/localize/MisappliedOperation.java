@@ -17,6 +17,7 @@ import paxoslab.host.Stimulus;
 import paxoslab.localize.ChosenOperations.Write;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
@@ -108,17 +109,22 @@ record MisappliedOperation(
                 turns -> error(turns) < error && PeerReplay.goesOn(server.last(turns), before));
     // A server that never compares has no such condition.
     boolean repeats = wrong.isRepeated() && error > 0 && error != UNKNOWN;
-    return line.map(at -> misread(finding, PeerReplay.placeOf(at)))
-        .or(() -> repeats ? lineOfWrite(turn).map(at -> misread(finding, at)) : Optional.empty());
+    return line.map(at -> misread(finding, turn, PeerReplay.placeOf(at)))
+        .or(
+            () ->
+                repeats
+                    ? lineOfWrite(turn).map(at -> misread(finding, turn, at))
+                    : Optional.empty());
   }
 
-  private Finding misread(Finding finding, String place) {
+  private Finding misread(Finding finding, int turn, String place) {
     String text =
         wrong.isRepeated()
             ? " %s applied %s again in instance %d."
             : " %s didn't apply %s, which instance %d had chosen.";
     return told(
         finding,
+        reading(turn, wrong.seq()),
         place,
         isTold(finding) ? "" : text.formatted(name(), operation(), wrong.seq()),
         wrong.isRepeated() ? Cause.APPLIED_AGAIN : Cause.WRITE_LEFT_OUT);
@@ -145,15 +151,15 @@ record MisappliedOperation(
         .filter(turn -> !List.of(0, UNKNOWN).contains(error(server.upTo(turn))))
         .boxed()
         .findFirst()
-        .flatMap(turn -> reads.get(turn).stream().filter(this::isDecision).findFirst())
-        .map(
-            read ->
-                told(
-                    finding,
-                    read.at(),
-                    " %s had read the decision of instance %d more than once, at %s."
-                        .formatted(name(), wrong.seq(), read.at()),
-                    Cause.APPLIED_TWICE));
+        .map(turn -> appliedTwice(finding, turn));
+  }
+
+  private Finding appliedTwice(Finding finding, int turn) {
+    String at = reads.get(turn).stream().filter(this::isDecision).findFirst().orElseThrow().at();
+    String text =
+        " %s had read the decision of instance %d more than once, at %s."
+            .formatted(name(), wrong.seq(), at);
+    return told(finding, reading(turn, wrong.seq()), at, text, Cause.APPLIED_TWICE);
   }
 
   private boolean isDecision(PeerCalled read) {
@@ -193,6 +199,7 @@ record MisappliedOperation(
                 told(
                     finding.saying(
                         text.formatted(name(), value, right, operation(), finding.symptom())),
+                    reading(turn, wrong.seq()),
                     at,
                     "",
                     Cause.WRITE_MISAPPLIED));
@@ -207,6 +214,8 @@ record MisappliedOperation(
             reply ->
                 told(
                     finding.saying(text.formatted(operation(), finding.symptom())),
+                    new Finding.Step(
+                        reply.id(), index.name(reply.from()) + " answered " + operation()),
                     reply.at(),
                     "",
                     Cause.APPEND_AS_PUT));
@@ -253,20 +262,29 @@ record MisappliedOperation(
                 read ->
                     told(
                         finding,
+                        reading(turn, read.seq()),
                         read.at(),
                         " %s continued with instance %d at %s, without the decision of instance %d."
                             .formatted(name(), read.seq(), read.at(), wrong.seq()),
                         Cause.INSTANCE_SKIPPED));
   }
 
-  private Finding told(Finding finding, @Nullable String line, String text, Cause cause) {
-    return finding
-        .at(finding.at(), get.answer().from())
-        .extended(
-            finding.text() + text,
-            new Finding.Step(get.answer().id(), text.strip().replaceFirst("\\.$", "")).blamed(true))
-        .shownBy(finding.evidence(), line)
-        .because(cause.id());
+  private Finding.Step reading(int turn, int seq) {
+    String text = "%s read the decision of instance %d".formatted(name(), seq);
+    return new Finding.Step(server.heard(turn).event(), text);
+  }
+
+  /** The finding with a line, and the step in which that ran. */
+  private Finding told(
+      Finding finding, Finding.Step step, @Nullable String line, String text, Cause cause) {
+    Finding told =
+        finding
+            .at(finding.at(), get.answer().from())
+            .extended(finding.text() + text, step.blamed(true))
+            .because(cause.id());
+    return step.event() == TraceEvent.NONE
+        ? told.shownBy(finding.evidence(), line)
+        : told.shownBy(FailedRun.with(finding.evidence(), step.event()), line).blaming(line);
   }
 
   private String name() {

@@ -40,6 +40,9 @@ class MisappliedOperationTest {
 
     assertThat(found.cause()).isEqualTo(Cause.APPLIED_AGAIN.id());
     assertThat(found.where()).isEqualTo(WRITES);
+    assertThat(events.get(found.blamed().orElseThrow().event()))
+        .as("the turn in which that line ran")
+        .matches(event -> event instanceof TraceEvent.Result read && read.seq() == 1);
   }
 
   @Test
