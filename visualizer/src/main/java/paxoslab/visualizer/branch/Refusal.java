@@ -37,7 +37,7 @@ record Refusal(Reason reason, String words) {
           : new Refusal(Reason.PROMISED, ", as it has promised " + promised);
     } else if (run.isClient(asks.from())) {
       return UNKNOWN;
-    } else if (now.number() > Roles.of(run).at(asks.start(), asks.from()).number()) {
+    } else if (now.number() > Roles.of(run).numberOf(asks.start(), run)) {
       return new Refusal(
           Reason.LATER_TERM,
           ", as it has reached %s %d by then".formatted(now.time(), now.number()));

@@ -31,10 +31,10 @@ abstract class Marks {
   }
 
   /**
-   * The colour of a rejection, of the sender's term, or of the phase; in a lab, a copy stands out.
+   * The colour of a rejection, of the message's term, or of the phase; in a lab, a copy stands out.
    */
   int colour(Arrow arrow) {
-    int term = Roles.of(timeline).at(arrow.start(), arrow.from()).number();
+    int term = Roles.of(timeline).numberOf(arrow.start(), timeline);
     int plain = arrow.copy() && !timeline.isPaxos() ? theme.accept() : theme.phase(arrow.phase());
     return arrow.rejected() ? theme.reject() : term < 0 ? plain : theme.term(term);
   }

@@ -134,7 +134,7 @@ record Plan(
     boolean begun = index >= (shown == null ? 0 : Math.max(0, shown.nextSetBit(0)));
     // In a proof, what begins unseen during a pause begins at its sign.
     var pause = view.axis().pauses().stream().filter(p -> p.before() < index && index < p.after());
-    var sign = pause.mapToDouble(p -> (view.x(p.before()) + view.x(p.after())) / 2).findFirst();
+    var sign = pause.mapToDouble(view::x).findFirst();
     boolean unseen =
         sign.isPresent()
             && look.kept() != null

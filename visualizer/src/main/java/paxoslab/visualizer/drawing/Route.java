@@ -98,7 +98,7 @@ record Route(Arrow arrow, List<Point> points) {
    */
   Route beforePause(int ends, Viewport view) {
     for (Pause pause : view.axis().pauses()) {
-      double sign = (view.x(pause.before()) + view.x(pause.after())) / 2;
+      double sign = view.x(pause);
       double last = Math.max(sign - BEFORE_SIGN * view.scale(), (start().x() + sign) / 2);
       boolean over = ends >= 0 && ends < pause.after() && start().x() < sign && end().x() > last;
       if (over && isLoose() && points.size() == 2) {
@@ -113,7 +113,7 @@ record Route(Arrow arrow, List<Point> points) {
    *
    * @param cross the width of a cross, with the room around it
    */
-  static List<Route> apart(List<Route> routes, double cross) {
+  static List<Route> apart(List<Route> routes, double cross, Viewport view) {
     List<Route> placed = new ArrayList<>(routes);
     for (int i = 0; i < placed.size(); i++) {
       Route route = placed.get(i);
@@ -124,7 +124,11 @@ record Route(Arrow arrow, List<Point> points) {
         Point end = route.end().plus(steps * cross / 2, 0);
         Route moved = new Route(route.arrow, List.of(route.start(), end));
         Predicate<Route> meets = o -> o.isCrossedOut(moved, cross) || moved.isCrossedOut(o, cross);
-        if (end.x() > route.start().x() && others.stream().noneMatch(meets)) {
+        boolean passesPause =
+            view.axis().pauses().stream()
+                .mapToDouble(view::x)
+                .anyMatch(sign -> route.end().x() <= sign && sign < end.x());
+        if (end.x() > route.start().x() && !passesPause && others.stream().noneMatch(meets)) {
           placed.set(i, moved);
           break;
         }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.layout.Axis;
+import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.LaneOrder;
@@ -159,6 +160,11 @@ record Viewport(
   /** The middle of an event's column; one past the last event is the diagram's end. */
   double x(int index) {
     return area.x() + (axis.at(index) - firstColumn) * columnWidth;
+  }
+
+  /** The place of a pause's sign. */
+  double x(Pause pause) {
+    return (x(pause.before()) + x(pause.after())) / 2;
   }
 
   /** The middle of a lane. */

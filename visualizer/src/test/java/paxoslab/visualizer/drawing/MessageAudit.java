@@ -74,10 +74,13 @@ final class MessageAudit {
         && reply.body().fields().stream().anyMatch(it -> it.value().toString().equals("true"));
   }
 
-  /** A step that sends a message to another node has an arrow. */
+  /** A step that sends a message to another lane has an arrow. */
   private void checkCard(ProofPoint card) {
     int index = card.index();
-    boolean sends = run.arrows().leaving(index).anyMatch(arrow -> !arrow.loopback());
+    boolean sends =
+        run.arrows()
+            .leaving(index)
+            .anyMatch(arrow -> !arrow.loopback() && !view.isFolded(arrow.to()));
     boolean drawn =
         layout.routes().stream()
             .map(route -> route.arrow().start())
