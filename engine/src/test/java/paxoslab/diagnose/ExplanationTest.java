@@ -9,6 +9,7 @@ import paxoslab.api.PrepareReply;
 import paxoslab.check.Checks;
 import paxoslab.check.TraceBuilder;
 import paxoslab.rules.Cause;
+import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
@@ -136,6 +137,12 @@ class ExplanationTest {
     assertThat(LineLabel.of(broken.shownBy(broken.evidence(), "Log.java:5"), index))
         .isEqualTo(LineLabel.RELATED);
     assertThat(broken.shownBy(broken.evidence(), TraceEvent.PLAYED).line()).isNull();
+
+    Finding kept =
+        Finding.of(Rules.VALUES_RELEASED, "p1 still holds it.")
+            .at(broken.at(), 1)
+            .shownBy(List.of(broken.at()), broken.line());
+    assertThat(LineLabel.of(kept, index)).isEqualTo(LineLabel.RELATED);
   }
 
   @Test
