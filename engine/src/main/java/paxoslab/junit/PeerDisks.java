@@ -1,5 +1,7 @@
 package paxoslab.junit;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -62,10 +64,11 @@ public final class PeerDisks {
         String text =
             String.format(
                 Locale.ROOT,
-                "%s's disk still holds values of %,d characters, although their instances are"
+                "%s's disk still holds values of about %,d characters, although their instances are"
                     + " forgotten, for example under the name \"%s\"",
                 supervisor.name(peer),
-                held,
+                // Numbers and records count as one each, so the last digits mean nothing.
+                BigDecimal.valueOf(held).round(new MathContext(2)).longValue(),
                 write.name());
         fail(Rules.VALUES_RELEASED, text, write, write.at());
       }
