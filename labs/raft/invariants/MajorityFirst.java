@@ -93,9 +93,11 @@ final class MajorityFirst {
     if (last.isPresent()) {
       breaks(now, last.get(), requireNonNull(its.get(last.get())), deed, "replies");
     } else if (write.equals(awaited.get(write.clientId()))) {
-      now.breaksByItself(
-          "%s %s too early: it had sent no entry with that clientId and opId."
-              .formatted(now.node(), deed));
+      now.asks(
+              "What makes {p} treat this operation as executed, and when does it send a new entry?")
+          .breaksByItself(
+              "%s %s too early: it had sent no entry with that clientId and opId."
+                  .formatted(now.node(), deed));
     }
   }
 
