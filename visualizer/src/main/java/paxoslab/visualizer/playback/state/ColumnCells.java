@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Value;
 
@@ -18,6 +19,11 @@ final class ColumnCells {
   private static final Cell UNKNOWN = new Cell(Holdings.UNKNOWN, Integer.MAX_VALUE);
 
   private final Roles roles;
+  private final Disks disks;
+
+  /** True for votes that the disks may hold in a form that isn't recognized. */
+  private final boolean isHidden;
+
   private final ChangingValues<Integer, Cell> cells = new ChangingValues<>(EMPTY);
   private final Map<Integer, String> news = new HashMap<>();
 
@@ -31,11 +37,15 @@ final class ColumnCells {
   /** Merges the writes with {@code sent}: by the index of a message, the value that it states. */
   ColumnCells(Timeline run, SortedMap<Integer, Cell> sent, boolean isVote) {
     roles = Roles.of(run);
+    disks = Disks.of(run);
     SortedMap<Integer, Value> votes = new TreeMap<>();
     sent.forEach((index, cell) -> votes.put(index, new Value.Text(cell.text())));
     Optional<SavedField> field = isVote ? SavedField.find(run, votes) : Optional.empty();
+    isHidden = isVote && field.isEmpty();
     Map<Integer, Cell> lastSent = new HashMap<>();
     Map<Integer, Value> onDisk = new HashMap<>();
+    // By lane, the beginning of the last step that saved another value.
+    Map<Integer, Integer> saving = new HashMap<>();
     for (int i = 0; i < run.size(); i++) {
       TraceEvent event = run.event(i);
       int lane = run.lane(i);
@@ -45,12 +55,17 @@ final class ColumnCells {
         if (!cell.equals(lastSent.put(lane, cell)) && sent.containsKey(i)) {
           news.put(i, cell.text());
         }
-        // A message may have waited for the disk while its term ended.
-        if (cell.until() >= roles.at(i, lane).number()) {
+        // A message may have waited for the disk while its term ended, or its vote was replaced.
+        boolean replaced =
+            sent.containsKey(i) && Origins.trigger(run, i) < saving.getOrDefault(lane, -1);
+        if (cell.until() >= roles.at(i, lane).number() && !replaced) {
           cells.set(i, lane, cell);
         }
       } else if (written != null) {
         boolean changed = !written.equals(onDisk.put(lane, written));
+        if (changed) {
+          saving.put(lane, Origins.trigger(run, i));
+        }
         if (written instanceof Value.Text whom && run.laneNames().contains(whom.text())) {
           cells.set(i, lane, new Cell(whom.text(), roles.at(i, lane).number()));
         } else if (changed || cells.at(i, lane).equals(UNKNOWN)) {
@@ -62,7 +77,10 @@ final class ColumnCells {
 
   String at(int index, int lane) {
     Cell cell = cells.at(index, lane);
-    return roles.at(index, lane).number() > cell.until() ? Holdings.NOTHING : cell.text();
+    if (!cell.equals(EMPTY) && roles.at(index, lane).number() <= cell.until()) {
+      return cell.text();
+    }
+    return isHidden && !disks.at(index, lane).isEmpty() ? Holdings.UNKNOWN : Holdings.NOTHING;
   }
 
   /** The value that the message of an event states, unless its sender's last one did so too. */

@@ -112,6 +112,16 @@ class OnlyProvenStateTest {
   }
 
   @Test
+  void aVoteIsUnknownIfNoMessageShowsWhereItIsSaved() throws IOException {
+    Timeline whole = recorded(ONE_WORD);
+    int asks =
+        whole.where(e -> e instanceof TraceEvent.Send && !whole.isClient(e.peer())).nextSetBit(0);
+
+    assertThat(ServerTable.of(until(whole, asks - 1)).at(asks - 1, whole.lane(asks), 0))
+        .isEqualTo(Holdings.UNKNOWN);
+  }
+
+  @Test
   void aTermInAReplyThatItsReceiverIgnoresIsNotItsOwn() throws IOException {
     Timeline run =
         edited(
