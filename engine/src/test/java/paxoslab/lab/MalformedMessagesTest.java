@@ -75,7 +75,6 @@ class MalformedMessagesTest {
             .toList();
 
     assertThat(replies).isNotEmpty().allMatch(reply -> ((LabReply) reply.msg()).isRefusal());
-    assertThat(run.failure().map(Finding::rule).orElse(""))
-        .isNotEqualTo(HostRules.EXCEPTION_ESCAPED.id());
+    assertThat(run.failure().orElseThrow().rule()).isEqualTo("next-index");
   }
 }
