@@ -43,7 +43,7 @@ class CrashLessons {
                 executed
                     .map("the latest reply to a heartbeat reports %d executed slots"::formatted)
                     .orElse("no heartbeat has had a reply")),
-        "What does a follower know after a restart, and what does the leader send to one whose last executed slot has fallen?");
+        "How does a follower learn what was chosen, and what does the leader send to one whose last executed slot has fallen after a restart?");
   }
 
   @Lesson(id = "H13", points = 5, seeds = 6, title = "An acceptor crashes after each reply")
