@@ -35,6 +35,9 @@ final class OperationMarks extends Marks {
   /** So far a bar covers the ends of its messages. */
   private static final double OVER = 4;
 
+  /** No result shows the first value, and a blank would read as an empty one. */
+  private static final String INITIAL = "initial value";
+
   private final ObjectHistory object;
 
   OperationMarks(Plan plan) {
@@ -246,6 +249,10 @@ final class OperationMarks extends Marks {
     ClientOperation by = held.by();
     String text = fit(held.value(), font, room);
     sketch.words(box.x() + sketch.px(PAD), baseline, text, font, theme.text());
+    Font small = sketch.font(14, false);
+    if (by == null && held.value().isEmpty() && sketch.width(INITIAL, small) <= room) {
+      sketch.words(box.x() + sketch.px(PAD), baseline, INITIAL, small, theme.muted());
+    }
     if (by != null && isShown(by)) {
       Point from = new Point(box.x(), view.y(by.client()) + sketch.px(Sizes.BAR) / 2);
       int ink = held.again() ? theme.violation() : theme.muted();
