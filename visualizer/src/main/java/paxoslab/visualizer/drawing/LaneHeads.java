@@ -8,8 +8,6 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.Fate;
-import paxoslab.rules.Rules;
-import paxoslab.trace.Finding;
 import paxoslab.trace.Header.Group;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -17,7 +15,6 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.playback.MissedDeadline;
-import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -317,36 +314,8 @@ final class LaneHeads extends Marks {
     }
   }
 
-  /**
-   * The words beside a peer's name that replace the dashes of an empty acceptor. Dashes would say
-   * that the peer holds nothing, where that is wrong or not known.
-   */
-  private record RowWords(String text, int ink) {}
-
   private Optional<RowWords> rowWords(int lane) {
-    AcceptorState state = Acceptors.of(timeline).at(shown(), instance, lane);
-    Finding kept =
-        plan.focus().filter(f -> f.rule().equals(Rules.VALUES_RELEASED.id())).orElse(null);
-    if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() == lane) {
-      return Optional.of(new RowWords("still holds a value", theme.violation()));
-    } else if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() < lane) {
-      // The peers are searched in their order, and the first value that is found ends the run.
-      return Optional.of(new RowWords("not checked", theme.muted()));
-    }
-    boolean silent = state.np() < 0 && state.na() < 0 && state.chosen() == null;
-    var disk = Disks.of(timeline).at(shown(), lane);
-    boolean holds = disk.stream().anyMatch(entry -> entry.safe() != null);
-    return silent && holds
-        ? crash(lane).map(its -> new RowWords(its + ", disk only", theme.muted()))
-        : Optional.empty();
-  }
-
-  /** The fate of a peer that has lost its memory, in a few words; empty for all others. */
-  private Optional<String> crash(int lane) {
-    return timeline
-        .last(shown(), lane, Origins::isCrash)
-        .filter(event -> !(event instanceof TraceEvent.Restart back && back.memory()))
-        .map(e -> e instanceof TraceEvent.Kill ? EventMarks.stopped(e, timeline) : "restarted");
+    return RowWords.of(plan, shown(), instance, lane);
   }
 
   /** What a peer's store and disk hold. */

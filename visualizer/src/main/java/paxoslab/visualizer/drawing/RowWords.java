@@ -1,0 +1,48 @@
+package paxoslab.visualizer.drawing;
+
+import java.util.Optional;
+import paxoslab.api.Fate;
+import paxoslab.rules.Rules;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.state.AcceptorState;
+import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.Disks;
+
+/**
+ * The words beside a peer's name that replace the dashes of an empty acceptor. Dashes would say
+ * that the peer holds nothing, where that is wrong or not known.
+ */
+record RowWords(String text, int ink) {
+
+  static Optional<RowWords> of(Plan plan, int index, int instance, int lane) {
+    Timeline timeline = plan.timeline();
+    Theme theme = plan.sketch().theme();
+    AcceptorState state = Acceptors.of(timeline).at(index, instance, lane);
+    Finding kept =
+        plan.focus().filter(f -> f.rule().equals(Rules.VALUES_RELEASED.id())).orElse(null);
+    if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() == lane) {
+      return Optional.of(new RowWords("still holds a value", theme.violation()));
+    } else if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() < lane) {
+      // The peers are searched in their order, and the first value that is found ends the run.
+      return Optional.of(new RowWords("not checked", theme.muted()));
+    }
+    boolean silent = state.np() < 0 && state.na() < 0 && state.chosen() == null;
+    var disk = Disks.of(timeline).at(index, lane);
+    boolean holds = disk.stream().anyMatch(entry -> entry.safe() != null);
+    return silent && holds
+        ? crash(timeline, index, lane).map(its -> new RowWords(its + ", disk only", theme.muted()))
+        : Optional.empty();
+  }
+
+  /** The fate of a peer that has lost its memory, in a few words; empty for all others. */
+  private static Optional<String> crash(Timeline timeline, int index, int lane) {
+    return timeline
+        .last(index, lane, Origins::isCrash)
+        .filter(event -> !(event instanceof TraceEvent.Restart back && back.memory()))
+        .map(e -> e instanceof TraceEvent.Kill ? EventMarks.stopped(e, timeline) : "restarted");
+  }
+}
