@@ -117,7 +117,7 @@ final class StoppedRun {
             finding
                 .saying("%s; %s waits at %s".formatted(finding.text(), name(node), line))
                 .at(finding.at(), node)
-                .shownBy(lastTry(), line));
+                .shownBy(lastTry(events, node), line));
   }
 
   /** The line at which most tasks wait. */
@@ -156,19 +156,29 @@ final class StoppedRun {
     return lines.entrySet().stream().sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()));
   }
 
-  /** A client's operation, its last request, and what became of that. */
-  private List<Integer> lastTry() {
-    Optional<TraceEvent> sent = last(e -> e instanceof TraceEvent.Send && e.peer() == node);
+  /**
+   * A client's operation, the last reply that it got, its last request, and what became of that.
+   */
+  static List<Integer> lastTry(List<TraceEvent> events, int client) {
+    Optional<TraceEvent> call =
+        last(events, e -> e instanceof TraceEvent.Call && e.peer() == client);
+    int since = call.map(TraceEvent::id).orElse(TraceEvent.NONE);
+    Optional<TraceEvent> sent =
+        last(events, e -> e instanceof TraceEvent.Send && e.peer() == client);
     return Stream.of(
-            last(e -> e instanceof TraceEvent.Call && e.peer() == node),
+            call,
+            last(
+                events,
+                e -> e instanceof TraceEvent.DeliverReply && e.peer() == client && e.id() > since),
             sent,
-            sent.flatMap(send -> last(event -> event.send() == send.id())))
+            sent.flatMap(send -> last(events, event -> event.send() == send.id())))
         .flatMap(Optional::stream)
         .map(TraceEvent::id)
+        .sorted()
         .toList();
   }
 
-  private Optional<TraceEvent> last(Predicate<TraceEvent> which) {
+  private static Optional<TraceEvent> last(List<TraceEvent> events, Predicate<TraceEvent> which) {
     return events.stream().filter(which).reduce((earlier, later) -> later);
   }
 
