@@ -170,11 +170,13 @@ final class IdleLeader {
     Moment sent = requireNonNull(all.get(held.get()));
     if (index <= committed) {
       now.step("{p} has announced entry %d as committed, but returns no result", index)
+          .asks(
+              "What does {p} do with a committed entry, and what does its handler wait for before it replies ok?")
           .breaks(
               "%s doesn't reply ok to %s, although it has announced that command's entry %d as committed."
                   .formatted(now.node(), word, index),
               sent.step("{p} sends %s as entry %d", word, index),
-              asked.last().step("{other} retries"));
+              asked.last().cause("{other} retries"));
     } else if (have >= now.majority() && held.get().term() == term) {
       now.breaks(
           "%s doesn't announce entry %d as committed, although the entry is from its current term, and %d of the other servers acknowledged it: a majority is %d, itself included."

@@ -38,11 +38,13 @@ record LawViolations(Header header, RunIndex index) {
         deed.asStep().isPresent() || steps.isEmpty()
             ? plain.saying(text, steps)
             : plain.extended(text, steps.toArray(Finding.Step[]::new));
-    String line =
+    // If the cause has no line, the symptom's would be shown as if it belonged to the cause.
+    TraceEvent cause =
         told.blamed()
             .flatMap(step -> index.event(step.event()))
-            .map(cause -> line(cause instanceof DeliverReply ? request(cause) : cause))
-            .orElseGet(() -> line(shows));
+            .map(event -> event instanceof DeliverReply ? request(event) : event)
+            .orElse(shows);
+    String line = line(cause);
     return () -> adapted(told.shownBy(evidence, line).marking(evidence), deed, others);
   }
 

@@ -47,6 +47,18 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().rule()).isEqualTo("follows-leader");
   }
 
+  @Nightly
+  @Test
+  void handlerThatNeverRepliesIsNotGivenTheLineOfAHeartbeat() throws IOException {
+    String isNew = "if (!hasDone(entry.clientId(), entry.opId())) {";
+    SeedRun run = mutated("raft", "SharedText.java", isNew, isNew.replace("!", ""), "T09");
+    Finding failure = run.failure().orElseThrow();
+    TraceEvent heartbeat = new RunIndex(run.trace().events()).event(failure.at()).orElseThrow();
+
+    assertThat(failure.rule()).isEqualTo("leader-serves");
+    assertThat(failure.where()).isNotEqualTo(heartbeat.at());
+  }
+
   @Test
   void clientIsNotBlamedForTheCrashOfAPrimaryWithoutABackup() throws IOException {
     String heard = "Duration last = heard.get(server);";
