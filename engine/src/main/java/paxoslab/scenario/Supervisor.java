@@ -201,11 +201,11 @@ public final class Supervisor implements Consumer<TraceEvent> {
     PeerFault fault = world().fault();
     if (fault != null && !faultReported) {
       faultReported = true;
-      List<Integer> proof = fault.at() < 0 ? List.of() : List.of(fault.at());
+
       findings.add(
           finding(fault.fault().rule(), fault.fault().text())
               .at(fault.at(), fault.peer())
-              .shownBy(proof, where(fault))
+              .shownBy(evidence(fault), where(fault))
               .because(fault.fault().cause()));
     }
     for (Finding finding : findings) {
@@ -222,6 +222,23 @@ public final class Supervisor implements Consumer<TraceEvent> {
     } else if (load() >= LONGEST_RUN) {
       throw new LessonFailed(inspector().tooLong());
     }
+  }
+
+  /**
+   * The latest event, unless that is only what the network did to a message of the failing turn.
+   */
+  private List<Integer> evidence(PeerFault fault) {
+    RunIndex run = new RunIndex(events);
+    return run.event(fault.at())
+        .flatMap(
+            last ->
+                last instanceof TraceEvent.Drop || last instanceof TraceEvent.Duplicate
+                    ? run.event(last.send())
+                        .filter(sent -> sent.peer() == fault.peer())
+                        .flatMap(sent -> run.event(sent.cause()))
+                    : Optional.of(last))
+        .map(event -> List.of(event.id()))
+        .orElse(List.of());
   }
 
   /**

@@ -60,6 +60,21 @@ class ReportFactsTest {
   }
 
   @Test
+  void lostMessageIsNoEvidenceOfAnException() throws IOException {
+    String waits = "env.sleep(HEARTBEAT);";
+    String throwing =
+        "env.sleep(HEARTBEAT); others().forEach(this::sendEntries); if (env.now().toMillis() > 1_500) throw new IllegalStateException();";
+    SeedRun run = mutated("raft", "RaftServer.java", waits, throwing, "T04");
+    Finding failure = run.failure().orElseThrow();
+    RunIndex index = new RunIndex(run.trace().events());
+
+    assertThat(index.event(failure.at())).containsInstanceOf(TraceEvent.Drop.class);
+    assertThat(failure.evidence())
+        .singleElement()
+        .matches(id -> index.event(id).orElseThrow().peer() == failure.peer());
+  }
+
+  @Test
   void clientIsNotBlamedForTheCrashOfAPrimaryWithoutABackup() throws IOException {
     String heard = "Duration last = heard.get(server);";
     String ignored =
