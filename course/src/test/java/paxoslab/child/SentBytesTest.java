@@ -1,7 +1,7 @@
 package paxoslab.child;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -42,7 +42,7 @@ class SentBytesTest {
 
   @Test
   void childGetsClassesNamesPeerSeedsAndStimuliAlone() throws Exception {
-    assumeThat(TEE).as("a tool that copies a pipe").isExecutable();
+    assumeTrue(Files.isExecutable(TEE), "a tool that copies a pipe");
     LessonMethod lesson =
         GradedSuite.lessons().stream().filter(l -> l.id().equals("B05")).findFirst().orElseThrow();
     Path sent = dir.resolve("sent");

@@ -2,7 +2,7 @@ package paxoslab.child;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
@@ -134,9 +134,9 @@ class JailTest {
   /** Without the lab's own locale a child JVM takes the names of files for ASCII. */
   @Test
   void childStartsInAFolderWithAnUmlaut() throws IOException {
-    assumeThat(Charset.forName(System.getProperty("sun.jnu.encoding")).newEncoder().canEncode('Ü'))
-        .as("the lab's own Java can name such a folder")
-        .isTrue();
+    assumeTrue(
+        Charset.forName(System.getProperty("sun.jnu.encoding")).newEncoder().canEncode('Ü'),
+        "the lab's own Java can name such a folder");
     Path folder = Files.createDirectory(tools.resolve("Übung"));
     List<String> entries = new ArrayList<>();
     for (Path entry : ChildJvm.classPath()) {
@@ -159,7 +159,7 @@ class JailTest {
   @Test
   void jailedChildSeesNoFileNoNetworkAndNoOtherProcess() throws IOException {
     Jail jail = Jail.best();
-    assumeThat(jail.isSandboxed()).as("this machine has a bwrap that works").isTrue();
+    assumeTrue(jail.isSandboxed(), "this machine has a bwrap that works");
     Path secret = Files.writeString(tools.resolve("secret"), "42");
     Finding seen =
         failureOf(
@@ -235,7 +235,7 @@ class JailTest {
     Jail.Probe noBwrap =
         jail -> jail.isSandboxed() ? Optional.of("it is left out") : Jail.probe(jail);
     Jail jail = Jail.best(System.getenv("PATH"), Jail.isRoot(), noBwrap);
-    assumeThat(jail.isOtherUser()).as("this is root, and setpriv works").isTrue();
+    assumeTrue(jail.isOtherUser(), "this is root, and setpriv works");
     Path secret = Files.writeString(tools.resolve("secret"), "42");
     Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
     Path results = Files.createDirectory(tools.resolve("results"));

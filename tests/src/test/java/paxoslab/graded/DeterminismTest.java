@@ -1,7 +1,7 @@
 package paxoslab.graded;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,9 +28,9 @@ class DeterminismTest {
 
   @BeforeAll
   static void playTheSuite() {
-    assumeThat(ROOT.resolve("reference-solution/src/main/java/paxoslab/reference"))
-        .as("this tree holds no reference solution to play the graded suite with")
-        .isDirectory();
+    assumeTrue(
+        Files.isDirectory(ROOT.resolve("reference-solution/src/main/java/paxoslab/reference")),
+        "this tree holds no reference solution to play the graded suite with");
     hashes = GradedHashes.lines(ROOT, SEEDS, STEP);
   }
 

@@ -2,7 +2,7 @@ package paxoslab.course.grading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -247,7 +247,7 @@ class GradingRoundTest {
   /** Peers may run as another user where the lab is root. */
   @Test
   void newFolderOfRootsIsClosedToOthers() throws IOException {
-    assumeThat(Jail.isRoot()).as("this is root").isTrue();
+    assumeTrue(Jail.isRoot(), "this is root");
     results.lock().close();
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(results.root())))
         .isEqualTo("rwx------");

@@ -1,7 +1,7 @@
 package paxoslab.course.grading;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -149,9 +149,9 @@ class HostileSubmissionsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("graded")
   void attackEarnsNothingAndASentenceSaysWhy(Attack attack) throws IOException {
-    assumeThat(jail.isSandboxed() || !attack.head.containsKey("sandbox"))
-        .as("a sandbox, should this get past the scan")
-        .isTrue();
+    assumeTrue(
+        jail.isSandboxed() || !attack.head.containsKey("sandbox"),
+        "a sandbox, should this get past the scan");
     List<ProcessHandle> before = ProcessHandle.current().descendants().toList();
 
     GradeResult result = grade(attack.handIn(folder));
