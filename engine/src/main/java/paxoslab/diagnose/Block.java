@@ -47,7 +47,7 @@ record Block(Explanation told) {
     String stars = table.hasStars() ? "; * marks the evidence" : "";
     return paragraph("Scripted", told.played())
         + (told.run.isEmpty() ? "" : paragraph("Shortest run", told.run + stars))
-        + (told.whole || steps.isEmpty() ? "" : MARGIN + "Key events\n")
+        + (told.whole || steps.isEmpty() ? "" : MARGIN + told.keyEvents() + "\n")
         + table.text()
         + (told.legend().isEmpty() ? "" : StoryTable.INDENT + "(" + told.legend() + ")\n")
         + paragraph("In detail", told.numbers())

@@ -218,6 +218,15 @@ public final class Explanation {
     return steps;
   }
 
+  /** The heading of the rows, unless they are the whole run. */
+  String keyEvents() {
+    long omitted = KeyEvents.omittedCrashes(finding, evidence, trace);
+    return omitted == 0
+        ? "Key events"
+        : "Key events (without %d more crash%s of these nodes)"
+            .formatted(omitted, omitted == 1 ? "" : "es");
+  }
+
   /** Explains the numbers behind clients' requests, if a row has one; else empty. */
   String legend() {
     boolean numbered =

@@ -39,18 +39,35 @@ final class KeyEvents {
         .limit(MOST_EVIDENCE);
   }
 
+  /** The number of crashes amid the evidence that get no row. */
+  static long omittedCrashes(Finding finding, List<TraceEvent> evidence, Trace trace) {
+    List<TraceEvent> shown = of(finding, evidence, trace);
+    return isThrown(finding)
+        ? 0
+        : allCrashes(finding, evidence, trace).stream()
+            .filter(event -> event instanceof TraceEvent.Kill && !shown.contains(event))
+            .count();
+  }
+
+  private static boolean isThrown(Finding finding) {
+    return finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
+  }
+
   private static Stream<TraceEvent> crashes(
+      Finding finding, List<TraceEvent> evidence, Trace trace) {
+    List<TraceEvent> all = allCrashes(finding, evidence, trace);
+    return all.stream().skip(Math.max(0, all.size() - (isThrown(finding) ? 1 : MOST_CRASHES)));
+  }
+
+  private static List<TraceEvent> allCrashes(
       Finding finding, List<TraceEvent> evidence, Trace trace) {
     Set<Integer> nodes = new HashSet<>();
     evidence.forEach(event -> nodes.add(event.peer()));
     // An exception has no earlier evidence, but the node's fields date from its last restart.
-    boolean throwing = finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
-    int first = throwing || evidence.isEmpty() ? TraceEvent.NONE : evidence.get(0).id();
-    List<TraceEvent> all =
-        trace.events().stream()
-            .filter(e -> e instanceof TraceEvent.Kill || e instanceof TraceEvent.Restart)
-            .filter(e -> nodes.contains(e.peer()) && e.id() > first && e.id() < finding.at())
-            .toList();
-    return all.stream().skip(Math.max(0, all.size() - (throwing ? 1 : MOST_CRASHES)));
+    int first = isThrown(finding) || evidence.isEmpty() ? TraceEvent.NONE : evidence.get(0).id();
+    return trace.events().stream()
+        .filter(e -> e instanceof TraceEvent.Kill || e instanceof TraceEvent.Restart)
+        .filter(e -> nodes.contains(e.peer()) && e.id() > first && e.id() < finding.at())
+        .toList();
   }
 }

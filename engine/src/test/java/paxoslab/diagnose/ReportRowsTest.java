@@ -131,6 +131,18 @@ class ReportRowsTest {
   }
 
   @Test
+  void crashesWithoutARowAreCounted() {
+    int promise = run.prepare(0, 1, 5).last() - 1;
+    for (int crash = 0; crash < 9; crash++) {
+      run.kill(1).restart(1);
+    }
+    int later = run.prepare(0, 1, 3).last() - 1;
+
+    assertThat(explained(Rules.PROMISE_KEPT, "Broken.", List.of(promise, later)).keyEvents())
+        .contains(" 7 ");
+  }
+
+  @Test
   void hintsNoneHideTheLinesInASentence() {
     run.tick(1);
     String text = "p1 waits at Peer.run, Peer.java:12, and at Timer.java:3.";
