@@ -1,6 +1,5 @@
 package raft.invariants;
 
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -236,13 +235,15 @@ final class AppliedEntries {
         .asks("Which entries does {p} apply to its state, and when does it skip one?")
         .explains(
             now,
-            "%s's reply lacks %s, which is entry %d of the leader's log.%s"
+            "%s's reply lacks %s: %s had sent it as entry %d, and the requests of term %d build on that entry.%s"
                 .formatted(
                     now.node(),
                     entries.name(place),
+                    entries.first(place).node(),
                     place.index(),
+                    latest.get(now.node()),
                     now.crashedSince(entries.first(place))
-                        ? " It had crashed since that entry was sent."
+                        ? " %s had crashed since that entry was sent.".formatted(now.node())
                         : ""),
             entries.step(place));
   }

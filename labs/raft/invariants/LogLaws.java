@@ -21,8 +21,9 @@ final class LogLaws {
   private record Linked(Place place, Entry entry, int termBefore) {
     @Override
     public String toString() {
-      return "%s with clientId %d and opId %d, after an entry of term %d"
-          .formatted(Commands.inFull(place, entry), entry.clientId(), entry.opId(), termBefore);
+      String after = termBefore == 0 ? "" : ", after an entry of term " + termBefore;
+      return "%s with clientId %d and opId %d%s"
+          .formatted(Commands.inFull(place, entry), entry.clientId(), entry.opId(), after);
     }
   }
 
