@@ -149,7 +149,7 @@ final class KvLaws {
                             .at(".opId()")
                             .explains(
                                 now,
-                                "{p} returned a value that contains %s's %s twice: %s received that request, %s received it again, and {p} returned \"%s\"."
+                                "{p} returned a value that contains %s's %s twice: that request arrived at %s and later at %s, and {p} returned \"%s\"."
                                     .formatted(
                                         first.other(),
                                         first.operation(),
@@ -157,7 +157,7 @@ final class KvLaws {
                                         again.node(),
                                         answer.value()),
                                 first.step("{p} gets {other}'s %s", first.operation()),
-                                again.step("{p} gets the same operation again"));
+                                again.step("The same operation arrives again, at {p}"));
                       }
                     }));
   }
