@@ -214,7 +214,12 @@ final class Framing {
   Set<Integer> proof(int present, ViewFilter look) {
     Finding found = Evidence.about(timeline, present).orElse(null);
     Map<Integer, Integer> steps = found == null ? Map.of() : Evidence.of(found, timeline).numbers();
-    boolean shows = found != null && (look.proof() != null || timeline.indexOf(found) == present);
+    // A report's command opens the violating event, which may lie long before a missed deadline.
+    boolean shows =
+        found != null
+            && (look.proof() != null
+                || timeline.indexOf(found) == present
+                || timeline.indexOf(found.at()) == present);
     return shows || steps.getOrDefault(present, 0) > 0 ? steps.keySet() : Set.of();
   }
 }

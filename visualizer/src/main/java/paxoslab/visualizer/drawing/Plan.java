@@ -113,10 +113,17 @@ record Plan(
     return index >= 0 && timeline.column(index) == timeline.column(other);
   }
 
-  /** True for a message that has both its ends here, or that is sent now. */
+  /**
+   * True for a message that has both its ends here, that is sent now, or at a later step of a
+   * proof.
+   */
   boolean isDrawn(Arrow arrow) {
     boolean now = hasPresent() && isWith(arrow.start(), present);
-    return isKept(arrow.start()) && (now || arrow.end() < 0 || isKept(arrow.end()));
+    boolean later =
+        arrow.start() > present
+            && !look.endsNow()
+            && proof.numbers().getOrDefault(arrow.start(), 0) > 0;
+    return isKept(arrow.start()) && (now || later || arrow.end() < 0 || isKept(arrow.end()));
   }
 
   /**

@@ -59,7 +59,8 @@ record StepLabel(Kind kind, String text) {
     String words = says ? EventWords.inShort(event, timeline) : "";
     // A number at an answer stands for the step that it confirms.
     int asked = says && words.isEmpty() && stops == null ? Origins.trigger(timeline, index) : -1;
-    return of(asked < 0 ? words : ServerTable.of(timeline).told(asked));
+    boolean confirms = event instanceof TraceEvent.Reply || plan.isWith(asked, index);
+    return of(asked < 0 || !confirms ? words : ServerTable.of(timeline).told(asked));
   }
 
   /** The same for a step that is told beside the diagram: what is sent there says most. */

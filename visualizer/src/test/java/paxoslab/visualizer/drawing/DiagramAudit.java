@@ -135,6 +135,12 @@ final class DiagramAudit {
           "message: %s is drawn beyond a pause in which it ends",
           name(sent));
     }
+    if (event instanceof TraceEvent.Send
+        && run.isClient(event.peer())
+        && view.shows(sent)
+        && !view.isFolded(event.peer())) {
+      checkBar(event.peer(), sent);
+    }
     int request = event instanceof TraceEvent.Reply ? facts.request(sent) : -1;
     if (request >= 0 && view.shows(sent)) {
       boolean drawn = layout.routes().stream().anyMatch(other -> other.arrow().start() == request);
@@ -468,14 +474,17 @@ final class DiagramAudit {
   private void checkOpenOperation() {
     int lane = run.lane(present);
     if (run.isClient(lane) && !view.isFolded(lane) && !view.dense() && view.shows(present)) {
-      indexes()
-          .filter(i -> i <= present && run.lane(i) == lane)
-          .filter(i -> Operations.isAskedOrDone(run.event(i)))
-          .max()
-          .stream()
-          .filter(i -> run.event(i) instanceof TraceEvent.Call)
-          .forEach(i -> require(isCallDrawn(i), "bar: the call at %s has none", name(i)));
+      checkBar(lane, present);
     }
+  }
+
+  private void checkBar(int client, int index) {
+    IntStream.rangeClosed(0, index)
+        .filter(i -> run.lane(i) == client && Operations.isAskedOrDone(run.event(i)))
+        .max()
+        .stream()
+        .filter(i -> run.event(i) instanceof TraceEvent.Call)
+        .forEach(i -> require(isCallDrawn(i), "bar: the call at %s has none", name(i)));
   }
 
   /** A call is a box on its lane: a client's bar, or the sign of start or done. */

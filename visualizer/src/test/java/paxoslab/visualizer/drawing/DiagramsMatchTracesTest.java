@@ -100,6 +100,25 @@ class DiagramsMatchTracesTest {
     assertThat(problems(new Timeline(b.build()))).isEmpty();
   }
 
+  @Test
+  void aSentenceAboutTheEndOfARunHasNoNumberAtAnEarlierEvent() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    int start = b.start(0, 0, "x");
+    b.after(50_000).timer(0, start);
+    b.finding(
+        "values-released",
+        start,
+        0,
+        "p0's disk still holds values of 130,079 characters, although their instances are"
+            + " forgotten, for example under the name state",
+        List.of(start));
+    Timeline run = new Timeline(b.build());
+
+    assertThat(ProofPoint.of(run.trace().findings().get(0), run))
+        .extracting(ProofPoint::number)
+        .containsExactly(1, 0);
+  }
+
   /** What is wrong in the proof, in the whole run at some events, and at each stop of a lecture. */
   static List<String> problems(Timeline run) {
     List<String> problems = new ArrayList<>();
@@ -122,9 +141,15 @@ class DiagramsMatchTracesTest {
     views.check("export", end, ViewFilter.ALL, List.of());
     // A report's command opens the violating event, which may lie long before a missed deadline.
     Findings.main(run.trace())
-        .map(finding -> run.indexOf(finding.at()))
-        .filter(at -> at >= 0)
-        .ifPresent(at -> views.check("large export", at, ViewFilter.ALL, List.of(), LARGE));
+        .filter(finding -> run.indexOf(finding.at()) >= 0)
+        .ifPresent(
+            finding ->
+                views.check(
+                    "large export",
+                    run.indexOf(finding.at()),
+                    ViewFilter.ALL,
+                    ProofPoint.of(finding, run),
+                    LARGE));
     views.checkState(end);
     views.checkObject();
     views.checkMoves();

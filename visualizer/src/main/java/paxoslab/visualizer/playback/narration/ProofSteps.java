@@ -67,9 +67,25 @@ record ProofSteps(Finding finding, Timeline timeline) {
       int index = step.get(missing ? 0 : step.size() - 1);
       words.put(index, caption(index));
     }
-    words.put(shows, reason.isEmpty() && shows >= 0 ? caption(shows) : reason);
+    if (shows >= 0 && (reason.isEmpty() || isDetectedAfter(shows))) {
+      words.put(shows, caption(shows));
+      words.put(-1, reason);
+    } else {
+      words.put(shows, reason);
+    }
     words.remove(-1, "");
     return words;
+  }
+
+  /**
+   * True if the run failed later, so that the violation's sentence may not yet hold at an event.
+   */
+  private boolean isDetectedAfter(int index) {
+    boolean ofResult =
+        finding.kind() == Finding.Kind.WRONG_ANSWER || finding.kind() == Finding.Kind.REPEATED;
+    boolean later =
+        finding.facts().waited() > 0 || timeline.time(timeline.size() - 1) > timeline.time(index);
+    return later && !ofResult && timeline.trace().failure().filter(finding::equals).isPresent();
   }
 
   /** True if the only event of a node's violation is whatever another node did last. */

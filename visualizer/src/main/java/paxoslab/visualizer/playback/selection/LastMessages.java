@@ -4,9 +4,12 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerStores;
 
 /**
@@ -36,17 +39,24 @@ final class LastMessages {
       return events;
     }
     int end = run.indexOf(finding);
+    Set<Integer> clients =
+        events.stream().map(run::lane).filter(run::isClient).boxed().collect(Collectors.toSet());
     List<Arrow> requests =
         run.arrows().stream()
             .filter(theirs.and(a -> a.kind() == Arrow.Kind.REQUEST && a.end() <= end))
             .filter(a -> !run.foldsPaxos() || a.isOfClient(run))
+            .filter(a -> clients.isEmpty() || !run.isClient(a.from()) || clients.contains(a.from()))
             .toList();
     var last = Set.copyOf(requests.subList(Math.max(0, requests.size() - LAST), requests.size()));
     events.or(run.arrows().withAnswers(last::contains).get(0, end + 1));
+    // A client's request comes out of the bar of its operation.
+    Operations.of(run)
+        .at(last.stream().filter(a -> run.isClient(a.from())).map(Arrow::start).toList())
+        .forEach(one -> events.set(one.call()));
     if (run.foldsPaxos() && finding.peer() >= 0) {
       // Where Paxos is folded, a decision stands for the messages between the servers.
       ServerStores.of(run).changes().get(0, end + 1).stream()
-          .filter(i -> run.lane(i) == finding.peer())
+          .filter(i -> run.lane(i) == finding.peer() && run.event(i) instanceof TraceEvent.Result)
           .max()
           .ifPresent(events::set);
     }
