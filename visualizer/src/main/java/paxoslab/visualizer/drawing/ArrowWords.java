@@ -58,7 +58,7 @@ final class ArrowWords extends Marks {
         return (isYes(arrow) ? YES : plan.label(arrow)) + ", lost";
       }
       String reply = label.kind() == MessageLabel.Kind.RETRY ? '"' + label.text() + '"' : "reply";
-      return arrow.kind() == Kind.REPLY ? reply + " lost" : lost(arrow);
+      return arrow.kind() == Kind.REPLY ? reply + earlier(arrow) + " lost" : lost(arrow);
     } else if (arrow.copy()) {
       boolean whole = timeline.isPaxos() || label.kind() == MessageLabel.Kind.REFUSAL;
       return "duplicate of " + (isYes(arrow) ? YES : whole ? plan.label(arrow) : label.brief());
@@ -66,6 +66,15 @@ final class ArrowWords extends Marks {
       return plan.number(arrow);
     }
     return (isSlow(arrow) ? "slow " : "") + (isYes(arrow) ? YES : content(arrow, label));
+  }
+
+  /** Names a reply's operation if that is complete: the bar below may be of the next one. */
+  private String earlier(Arrow reply) {
+    return Operations.of(timeline)
+        .at(reply.start())
+        .filter(one -> !one.isPending() && one.result() < reply.start())
+        .map(one -> " to an earlier " + one.verb())
+        .orElse("");
   }
 
   /** A lab's label for an acknowledgement says what it should mean; a proof may show otherwise. */

@@ -157,8 +157,11 @@ record Route(Arrow arrow, List<Point> points) {
     double far = (passed + (bar ? BEFORE_BAR : LOST_AT)) * lane;
     double least = SHORTEST * view.scale();
     boolean meets = least > AT_NEXT * lane && way > (1 + LOST_AT) * lane;
-    // None gets through a cut.
-    return far >= least || isCut(arrow, view.timeline())
+    if (isCut(arrow, view.timeline())) {
+      // None gets through a cut, whose wall lies halfway between two lanes.
+      return Math.min(far, (passed + 0.5) * lane);
+    }
+    return far >= least
         ? far
         : meets ? (1 + LOST_AT) * lane : Math.max(far, Math.min(least, AT_NEXT * AT_NEXT * way));
   }
@@ -169,13 +172,14 @@ record Route(Arrow arrow, List<Point> points) {
     return sides != null && sides[arrow.from()] != sides[arrow.to()];
   }
 
-  /** On which side of the cut each lane is while a message is sent; null without one. */
+  /** On which side of the cut each lane is when a message is sent, or lost; null without one. */
   private static int @Nullable [] sides(Arrow arrow, Timeline timeline) {
     return cut(arrow, timeline).map(cut -> cut.sides(timeline)).orElse(null);
   }
 
   private static Optional<Cut> cut(Arrow arrow, Timeline timeline) {
-    Predicate<Cut> stands = cut -> cut.start() <= arrow.start() && arrow.start() < cut.end();
+    int at = arrow.isLost() ? Math.max(arrow.start(), arrow.end()) : arrow.start();
+    Predicate<Cut> stands = cut -> cut.start() <= at && at < cut.end();
     return timeline.cuts().stream().filter(stands.and(cut -> cut.groups().size() > 1)).findFirst();
   }
 

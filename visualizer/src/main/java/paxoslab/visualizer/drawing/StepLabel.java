@@ -59,7 +59,7 @@ record StepLabel(Kind kind, String text) {
     String words = says ? EventWords.inShort(event, timeline) : "";
     // A number at an answer stands for the step that it confirms.
     int asked = says && words.isEmpty() && stops == null ? Origins.trigger(timeline, index) : -1;
-    boolean confirms = event instanceof TraceEvent.Reply || plan.isWith(asked, index);
+    boolean confirms = event instanceof TraceEvent.Reply;
     return of(asked < 0 || !confirms ? words : ServerTable.of(timeline).told(asked));
   }
 

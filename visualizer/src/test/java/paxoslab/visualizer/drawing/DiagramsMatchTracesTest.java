@@ -15,6 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
+import paxoslab.rules.Severity;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
@@ -24,6 +27,7 @@ import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.ObjectHistory;
@@ -117,6 +121,22 @@ class DiagramsMatchTracesTest {
     assertThat(ProofPoint.of(run.trace().findings().get(0), run))
         .extracting(ProofPoint::number)
         .containsExactly(1, 0);
+  }
+
+  @Test
+  void ofTwoFindingsAtOneEventADiagramShowsTheOneThatFailedTheRun() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    int start = b.start(0, 0, "x");
+    b.finding("max-law", start, 0, "The violation.", List.of(start));
+    Trace trace = b.build();
+    Finding failure = trace.findings().get(0);
+    Finding warning =
+        new Finding("ballot-fresh", Severity.ADVICE, start, 0, "A warning.", List.of(start), null);
+    Timeline run =
+        new Timeline(
+            new Trace(trace.header(), List.of(), trace.events(), List.of(warning, failure)));
+
+    assertThat(Evidence.about(run, start)).hasValue(failure);
   }
 
   /** What is wrong in the proof, in the whole run at some events, and at each stop of a lecture. */

@@ -33,7 +33,14 @@ public final class EventWords {
       return "done " + call.seq();
     }
     int index = timeline.indexOf(event.id());
-    String told = labelled(index, timeline).orElseGet(() -> ServerTable.of(timeline).told(index));
+    // A request of a faulty server needn't match its state, so its arrow's label has to do.
+    boolean unproven =
+        event instanceof TraceEvent.Send
+            && timeline.trace().failure().isPresent()
+            && Stops.of(timeline).notes().isEmpty();
+    String told =
+        labelled(index, timeline)
+            .orElseGet(() -> unproven ? "" : ServerTable.of(timeline).told(index));
     if (event instanceof TraceEvent.Reply reply && timeline.trace().failure().isPresent()) {
       return told.isEmpty() && !Replies.isOk(reply.msg()) ? "rejects" : told;
     } else if (event instanceof TraceEvent.Disk disk) {

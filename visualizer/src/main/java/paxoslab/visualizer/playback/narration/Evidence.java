@@ -51,9 +51,11 @@ public record Evidence(Map<Integer, Integer> numbers, String verdict, Map<Intege
         findings.isEmpty() ? Optional.empty() : Findings.main(timeline.trace());
     return findings.size() < 2
         ? main
-        : findings.stream()
-            .filter(finding -> timeline.indexOf(finding) == present)
-            .findFirst()
+        : main.filter(
+                finding ->
+                    timeline.indexOf(finding.at()) == present
+                        || timeline.indexOf(finding) == present)
+            .or(() -> findings.stream().filter(f -> timeline.indexOf(f) == present).findFirst())
             .or(() -> main.filter(finding -> proves(present, finding, timeline)))
             .or(() -> findings.stream().filter(f -> proves(present, f, timeline)).findFirst())
             .or(() -> main);
