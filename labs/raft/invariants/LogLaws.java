@@ -27,6 +27,14 @@ final class LogLaws {
     }
   }
 
+  /** Makes its text only if a proof needs it. */
+  private record Named(Place place, Entry entry) {
+    @Override
+    public String toString() {
+      return Commands.inFull(place, entry);
+    }
+  }
+
   private LogLaws() {}
 
   static Place end(VoteArgs vote) {
@@ -53,7 +61,7 @@ final class LogLaws {
                           "%s sent %s after %s, but terms never decrease along a log."
                               .formatted(now.node(), place, new Place(index - 1, before)));
                 }
-                now.step("{p} sends %s", place)
+                now.step("{p} sends %s", new Named(place, entry))
                     .mustStay(
                         place,
                         new Linked(place, entry, before),
