@@ -1,11 +1,15 @@
 package multipaxos.invariants;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import multipaxos.api.AcceptArgs;
+import multipaxos.api.AcceptReply;
 import multipaxos.api.Command;
 import multipaxos.api.Entry;
 import multipaxos.api.HeartbeatArgs;
@@ -23,6 +27,10 @@ final class LearnerLaws {
 
   private final Votes votes;
   private final Map<Integer, Announced> announced = new HashMap<>();
+
+  /** By leader and command, then by acceptor: the latest reply to an accept with that command. */
+  private final Map<List<Object>, Map<String, Moment>> replies = new HashMap<>();
+
   private final Set<Snapshot> checked = new HashSet<>();
 
   LearnerLaws(Votes votes) {
@@ -37,6 +45,7 @@ final class LearnerLaws {
                     + " slot and ballot.")
             .from("Paxos Made Simple, 2.2 and 2.3")
             .asks("Which replies did {p} count for this command?")
+            .receivesAnswer(AcceptArgs.class, this::recordReply)
             .sendsNew(HeartbeatArgs.class, this::checkAnnouncement)
             .answers(SubmitArgs.class, this::checkResult),
         Law.of("agreement", "At most one command is chosen in each slot.")
@@ -54,12 +63,29 @@ final class LearnerLaws {
                 PrepareArgs.class, (now, args, reply) -> checkSnapshot(now, reply.snapshot())));
   }
 
+  private void recordReply(Moment now, AcceptArgs args, AcceptReply reply) {
+    Moment step =
+        now.step(
+            "{p} gets {other}'s %s of ballot %d",
+            reply.ok() ? "acceptance" : "rejection", args.ballot());
+    for (Entry entry : args.entries()) {
+      replies
+          .computeIfAbsent(List.of(now.node(), entry.command()), any -> new TreeMap<>())
+          .put(now.other(), step);
+    }
+  }
+
+  private Collection<Moment> repliesFor(Moment now, Command command) {
+    return replies.getOrDefault(List.of(now.node(), command), Map.of()).values();
+  }
+
   private void checkAnnouncement(Moment now, HeartbeatArgs args) {
     for (Entry entry : args.chosen()) {
       if (votes.learned(now, entry.slot(), entry.command()::equals).isEmpty()) {
-        now.breaksByItself(
+        now.breaks(
             "{p} announced %s as chosen in slot %d, but no majority had acknowledged that command in that slot."
-                .formatted(Votes.name(entry.command()), entry.slot()));
+                .formatted(Votes.name(entry.command()), entry.slot()),
+            repliesFor(now, entry.command()));
       }
     }
   }
@@ -67,9 +93,10 @@ final class LearnerLaws {
   /** A read needs no slot, if the server can tell by other means that its state is current. */
   private void checkResult(Moment now, SubmitArgs args, SubmitReply reply) {
     if (reply.ok() && !args.text().isEmpty() && !votes.learnedAnywhere(now, args.text())) {
-      now.breaksByItself(
+      now.breaks(
           "{p} replied ok to %s for %s, but no majority had acknowledged that command in any slot."
-              .formatted(now.other(), Votes.name(args.command())));
+              .formatted(now.other(), Votes.name(args.command())),
+          repliesFor(now, args.command()));
     }
   }
 
