@@ -26,7 +26,7 @@ public record Cut(int start, int end, String text) {
 
   private static final Pattern GROUPS = Pattern.compile("[\\s|]*(\\d{1,6}([\\s|]+|$))*");
 
-  /** All partitions of a run. */
+  /** All partitions of a run, except those that put everybody on one side. */
   static List<Cut> all(Timeline run) {
     // A one-way cut adds to the others; a partition replaces them.
     BitSet ends =
@@ -34,6 +34,8 @@ public record Cut(int start, int end, String text) {
     ends.set(run.size());
     return run.where(Partition.class::isInstance).stream()
         .mapToObj(i -> new Cut(i, ends.nextSetBit(i + 1), ((Partition) run.event(i)).groups()))
+        .filter(
+            cut -> cut.groups().isEmpty() || IntStream.of(cut.sides(run)).distinct().count() > 1)
         .toList();
   }
 
@@ -123,13 +125,23 @@ public record Cut(int start, int end, String text) {
     return seen.isEmpty() ? all : seen;
   }
 
-  /** The lanes of the side with fewer servers; none if there are more than two sides. */
+  /**
+   * The lanes of the side with fewer servers; none if there are more than two sides. Of equal sides
+   * it is the one without the clients that reach all.
+   */
   public List<Integer> cutOff(Timeline timeline) {
     int[] sides = sides(timeline);
     Map<Integer, List<Integer>> lanes =
         IntStream.range(0, sides.length).boxed().collect(Collectors.groupingBy(l -> sides[l]));
     Comparator<List<Integer>> size = Comparator.comparing(side -> servers(side, timeline));
-    return lanes.size() == 2 ? Collections.min(lanes.values(), size) : List.of();
+    Predicate<Integer> reachesAll =
+        lane -> timeline.isClient(lane) && groups().stream().noneMatch(side -> side.contains(lane));
+    return lanes.size() != 2
+        ? List.of()
+        : lanes.values().stream()
+            .filter(side -> side.stream().noneMatch(reachesAll))
+            .min(size)
+            .orElse(List.of());
   }
 
   private static long servers(List<Integer> side, Timeline timeline) {

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.sample.Samples;
+import paxoslab.visualizer.sample.TraceBuilder;
 
 class CutTest {
   private static final String HEAL = "";
@@ -41,5 +42,22 @@ class CutTest {
     assertThat(isCut(1, 0, "0 1 | 2", "0 > 1")).isFalse();
     assertThat(isCut(0, 1, "0 > 1", "0 1 | 2")).isFalse();
     assertThat(isCut(0, 1, "0 > 1", HEAL)).isFalse();
+  }
+
+  @Test
+  void aClientThatReachesAllServersIsNotCutOff() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 4, 1);
+    b.partition("0 1 | 2 3");
+    Timeline run = new Timeline(b.build());
+
+    assertThat(run.cuts().get(0).cutOff(run)).containsExactly(2, 3);
+  }
+
+  @Test
+  void aPartitionWithEverybodyOnOneSideIsNoCut() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    b.partition("0 1 2 | ");
+
+    assertThat(new Timeline(b.build()).cuts()).isEmpty();
   }
 }

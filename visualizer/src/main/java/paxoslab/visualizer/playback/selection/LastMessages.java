@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import paxoslab.trace.Finding;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Operations;
@@ -56,9 +55,13 @@ final class LastMessages {
     if (run.foldsPaxos() && finding.peer() >= 0) {
       // Where Paxos is folded, a decision stands for the messages between the servers.
       ServerStores.of(run).changes().get(0, end + 1).stream()
-          .filter(i -> run.lane(i) == finding.peer() && run.event(i) instanceof TraceEvent.Result)
+          .filter(i -> run.lane(i) == finding.peer())
           .max()
-          .ifPresent(events::set);
+          .ifPresent(
+              decided -> {
+                events.set(decided);
+                run.arrows().ending(decided).forEach(arrow -> arrow.addTo(events));
+              });
     }
     return ProofEvents.withRequests(events, run);
   }

@@ -47,7 +47,10 @@ final class ProofEvents {
     kept.or(run.arrows().events(a -> a.end() >= first && proof.numbers().containsKey(a.end())));
     if (finding.kind() == Finding.Kind.REPEATED) {
       // The requests that bring the same operation twice matter, and not who else gets it.
-      kept.andNot(run.arrows().events(a -> !a.isOfClient(run) && a.to() != finding.peer()));
+      Predicate<Arrow> isStep = a -> a.kind() == Arrow.Kind.REPLY && steps.contains(a.start());
+      kept.andNot(
+          run.arrows()
+              .events(isStep.negate().and(a -> !a.isOfClient(run) && a.to() != finding.peer())));
       var arrivals = steps.stream().map(i -> Origins.trigger(run, i)).filter(i -> i >= 0);
       kept.or(around(arrivals.toList(), last, run));
     } else {
