@@ -41,6 +41,9 @@ record LineText(Finding finding, TraceIndex index) {
       return Objects.requireNonNullElse(line, "");
     } else if (line == null) {
       String check = Explanation.isAssertion(finding) ? "the test," : "the check";
+      if (isEvidence() && isBound() && index.event(finding.at()).isPresent()) {
+        return check + " after event " + index.lastEvent();
+      }
       return (isEvidence() ? "event " : check + " after event ") + finding.at();
     }
     String text = line + anchor(line).map(this::dated).orElseGet(this::undated);

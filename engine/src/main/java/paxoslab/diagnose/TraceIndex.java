@@ -24,6 +24,11 @@ public final class TraceIndex extends RunIndex {
     this.trace = trace;
   }
 
+  /** The id of the last event; the trace must have one. */
+  int lastEvent() {
+    return trace.events().get(trace.events().size() - 1).id();
+  }
+
   ReplicatedCommands commands() {
     if (commands == null) {
       commands = new ReplicatedCommands(trace);

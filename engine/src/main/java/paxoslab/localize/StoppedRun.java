@@ -135,7 +135,7 @@ final class StoppedRun {
     String wait = tasks == 1 ? "one task waits" : "a total of " + tasks + " tasks wait";
     return finding
         .saying("%s; %s at %s".formatted(finding.text(), wait, line))
-        .shownBy(List.of(), line);
+        .shownBy(node == TraceEvent.NONE ? List.of() : lastTry(events, node), line);
   }
 
   private List<WaitingTask> waiting(Predicate<WaitingTask> which) {

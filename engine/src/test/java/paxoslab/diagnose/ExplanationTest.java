@@ -341,6 +341,14 @@ class ExplanationTest {
     assertThat(Explanation.of(unsearched, trace, A07).where()).doesNotContain("(event");
   }
 
+  @Test
+  void missedDeadlineIsDetectedAtTheEndAndNotAtItsEvidence() {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").tick(1).tick(2);
+    Finding late = Finding.of(Rules.DECIDES_AFTER_HEAL, "Late.").at(0, 0).shownBy(List.of(0), null);
+
+    assertThat(Explanation.of(late, run.trace(), A07).where()).endsWith("event " + run.last());
+  }
+
   private static String searched(Finding finding, Finding.Step blamed, Trace trace) {
     Finding found = finding.saying(finding.text(), List.of(blamed)).blaming("Log.java:5");
     return Explanation.of(found, trace, A07).where();
