@@ -82,7 +82,8 @@ public record Holdings(Timeline timeline, int instance, boolean forgetting) {
     }
     AcceptorState state = Acceptors.of(timeline).at(index, instance, lane);
     int ballot = column == 0 ? state.np() : state.na();
-    return ballot < 0
+    // A buggy peer may report a value without its ballot.
+    return ballot < 0 && (column == 0 || state.va() == null)
         ? (ballot == AcceptorState.UNSTATED ? UNKNOWN : NOTHING)
         : (column == 0 ? "" : ValueLabel.of(state.va(), Wording.LABEL_VALUE, timeline) + " at ")
             + ballot;

@@ -130,6 +130,13 @@ class AcceptorsTest {
   }
 
   @Test
+  void aValueThatIsReportedWithoutItsBallotIsShown() {
+    int promise = answer(new PrepareArgs(0, 5), new PrepareReply(true, 5, -1, X));
+
+    assertThat(new Holdings(new Timeline(builder.build()), 0).at(promise, 1, 1)).contains("-1");
+  }
+
+  @Test
   void aValueIsGoneFromTheStepOnInWhichThePeerLostIt() {
     int accepted = answer(new AcceptArgs(0, 3, X), new AcceptReply(true, 3));
     int loses = answer(new PrepareArgs(0, 6), new PrepareReply(true, 6, 3, X));
