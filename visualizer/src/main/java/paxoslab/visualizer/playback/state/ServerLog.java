@@ -3,8 +3,10 @@ package paxoslab.visualizer.playback.state;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -21,6 +23,9 @@ public sealed class ServerLog permits SlotLog {
   private final String time;
   private final ChangingValues<Integer, List<Entry>> logs = new ChangingValues<>(List.of());
   private final ChangingValues<Integer, Integer> commits = new ChangingValues<>(0);
+
+  /** By lane, the highest commit index so far, whatever has become of its entries. */
+  private final Map<Integer, Integer> highest = new HashMap<>();
 
   /** How many of its first entries a server has replaced by a snapshot. */
   private final ChangingValues<Integer, Integer> snapshots = new ChangingValues<>(0);
@@ -202,7 +207,8 @@ public sealed class ServerLog permits SlotLog {
    * @param own true if it is the first to say so, as the one that decides it
    */
   void commit(int index, int lane, int count, boolean own) {
-    decides.set(index, decides.get(index) || (own && count > committed(index, lane)));
+    decides.set(index, decides.get(index) || (own && count > highest.getOrDefault(lane, 0)));
+    highest.merge(lane, count, Math::max);
     // A late message takes nothing back.
     commits.set(index, lane, own ? count : Math.max(count, committed(index, lane)));
   }
@@ -279,8 +285,9 @@ public sealed class ServerLog permits SlotLog {
       return new Update(
           Action.LOSES, entry, "loses " + (lost > 1 ? lost + " entries" : '"' + entry + '"'));
     }
-    int count = Math.min(now.size(), committed(index, lane));
-    if (decides.get(index) && count > 0) {
+    int count = committed(index, lane);
+    // A buggy server's commit index may be beyond its log, and then names no entry.
+    if (decides.get(index) && count > 0 && count <= now.size()) {
       String entry = now.get(count - 1).text();
       return new Update(Action.COMMITS, entry, "commits \"" + entry + '"');
     }

@@ -152,6 +152,22 @@ class OnlyProvenStateTest {
   }
 
   @Test
+  void aCommitIndexBeyondTheLogCommitsNoParticularEntry() throws IOException {
+    Timeline run =
+        edited(
+            ONE_WORD,
+            line ->
+                line.replace(
+                    "\"leaderCommit\":{\"type\":\"int\",\"value\":1",
+                    "\"leaderCommit\":{\"type\":\"int\",\"value\":9"));
+    ServerLog log = ServerTable.of(run).log();
+    BitSet sends = run.where(TraceEvent.Send.class::isInstance);
+
+    assertThat(sends.stream().mapToObj(i -> log.update(i, run.lane(i)).action()))
+        .doesNotContain(ServerLog.Action.COMMITS);
+  }
+
+  @Test
   void aViolationThatIsOnlyDetectedAtAResultDoesNotMakeThatResultWrong() throws IOException {
     Timeline run = recorded("counter/gallery/01-one-client");
     ClientOperation last = Operations.of(run).all().get(1);
