@@ -62,7 +62,7 @@ final class ChildChannel {
 
   FrameReader read() throws IOException {
     // Each peer gets strings of its own, so that the lab can see which peer still holds a value.
-    return FrameReader.read(in, mostBytes, null);
+    return FrameReader.read(in, mostBytes, null).fromTheLab();
   }
 
   void hello() throws IOException {

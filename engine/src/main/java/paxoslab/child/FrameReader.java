@@ -24,7 +24,7 @@ final class FrameReader {
   private final @Nullable StringInterner texts;
   final int kind;
   final long token;
-  private int parts;
+  private int partsLeft = MOST_PARTS;
   private int nesting;
 
   private FrameReader(byte[] frame, @Nullable StringInterner texts) throws BrokenFrameException {
@@ -65,6 +65,12 @@ final class FrameReader {
       throw new EOFException();
     }
     return bytes;
+  }
+
+  /** Lifts the limit on parts for a frame from the lab, which may hold a node's whole run. */
+  FrameReader fromTheLab() {
+    partsLeft = Integer.MAX_VALUE;
+    return this;
   }
 
   int size() {
@@ -168,7 +174,7 @@ final class FrameReader {
 
   /** Counts a part, which takes more memory here than bytes in the frame. */
   private void part() throws BrokenFrameException {
-    if (++parts > MOST_PARTS) {
+    if (--partsLeft < 0) {
       throw new BrokenFrameException("a frame of more than " + MOST_PARTS + " parts");
     }
   }

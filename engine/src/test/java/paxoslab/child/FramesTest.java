@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -176,6 +177,16 @@ class FramesTest {
       }
     }
     assertThat(refused).isGreaterThan(15_000);
+  }
+
+  @Test
+  void onlyTheLabMaySendMillionsOfParts() throws Exception {
+    int parts = 2_000_001;
+    byte[] list = ByteBuffer.allocate(Integer.BYTES + parts).putInt(parts).array();
+
+    assertThatThrownBy(() -> new FrameReader(list).list(FrameReader::u8))
+        .isInstanceOf(BrokenFrameException.class);
+    assertThat(new FrameReader(list).fromTheLab().list(FrameReader::u8)).hasSize(parts);
   }
 
   @Test
