@@ -8,6 +8,7 @@ import backup.api.PingArgs;
 import backup.api.PingReply;
 import backup.api.Teller;
 import backup.api.View;
+import backup.api.ViewReply;
 import backup.api.ViewService;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,9 @@ public final class BackupLab implements Lab {
         CopyReply.class,
         "acknowledged",
         PingReply.class,
-        "current view {view.number}");
+        "current view {view.number}",
+        ViewReply.class,
+        "view {view.number}, primary {view.primary} | view {view.number}, no primary");
   }
 
   @Override
