@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
@@ -37,6 +37,9 @@ final class IdleLeader {
     }
   }
 
+  /** The first reply that acknowledged a follower's last entry. */
+  private record Confirmed(int index, Moment since) {}
+
   /** When a client first and last asked for an operation. */
   private record Asked(Moment first, Moment last) {}
 
@@ -49,7 +52,7 @@ final class IdleLeader {
   private int committed;
   private final List<Moment> entries = new ArrayList<>();
   private final Map<String, Stuck> followers = new TreeMap<>();
-  private final Map<String, Integer> confirmed = new HashMap<>();
+  private final Map<String, Confirmed> confirmed = new TreeMap<>();
   private final Map<WriteArgs, Asked> open = new LinkedHashMap<>();
 
   private IdleLeader(ServerLogs<List<Integer>> logs) {
@@ -120,7 +123,12 @@ final class IdleLeader {
               old.ok() == its.ok() && (its.ok() ? index <= old.index() : index >= old.index())
                   ? new Stuck(old.ok(), old.index(), old.first(), now)
                   : its);
-      confirmed.merge(now.other(), reply.ok() ? index : 0, Math::max);
+      if (reply.ok()) {
+        confirmed.merge(
+            now.other(),
+            new Confirmed(index, now),
+            (old, its) -> its.index() > old.index() ? its : old);
+      }
     }
   }
 
@@ -166,7 +174,11 @@ final class IdleLeader {
       return;
     }
     int index = held.get().index();
-    long have = 1 + confirmed.values().stream().filter(its -> its >= index).count();
+    List<Moment> acknowledgements =
+        confirmed.values().stream()
+            .filter(its -> its.index() >= index)
+            .map(its -> its.since().cause("{p} gets {other}'s acknowledgement of entry %d", index))
+            .toList();
     Moment sent = requireNonNull(all.get(held.get()));
     if (index <= committed) {
       now.step("{p} has announced entry %d as committed, but returns no result", index)
@@ -177,11 +189,17 @@ final class IdleLeader {
                   .formatted(now.node(), word, index),
               sent.step("{p} sends %s as entry %d", word, index),
               asked.last().cause("{other} retries"));
-    } else if (have >= now.majority() && held.get().term() == term) {
-      now.breaks(
-          "%s doesn't announce entry %d as committed, although the entry is from its current term, and %d of the other servers acknowledged it: a majority is %d, itself included."
-              .formatted(now.node(), index, have - 1, now.majority()),
-          logs.evidence(term, index));
+    } else if (acknowledgements.size() + 1 >= now.majority() && held.get().term() == term) {
+      now.step("{p} still hasn't announced entry %d as committed", index)
+          .asks(
+              "Whose copies of an entry does {p} count, and what makes it advance its commit index?")
+          .breaks(
+              "%s doesn't announce entry %d as committed, although the entry is from its current term, and %d of the other servers acknowledged it: a majority is %d, itself included."
+                  .formatted(now.node(), index, acknowledgements.size(), now.majority()),
+              Stream.concat(
+                      Stream.of(sent.step("{p} sends %s as entry %d", word, index)),
+                      acknowledgements.stream())
+                  .toList());
     } else if (logs.at(term, entries.size()).filter(last -> last.term() < term).isPresent()) {
       now.step("{p} leads term %d, and can commit nothing without an entry of that term", term)
           .breaks(
