@@ -69,7 +69,7 @@ class ForgottenInstancesLessons {
     PeerGroup.forgetBelow(cluster, instances);
     cluster.clearRules();
     cluster.settle(Duration.ofMinutes(1));
-    cluster.expectNoTaskLeak(before, instances);
+    cluster.expectNoTaskLeak(before, instances + 1); // forgetBelow has decided one more.
     cluster.expectValuesReleased();
   }
 

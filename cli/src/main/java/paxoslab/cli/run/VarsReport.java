@@ -23,6 +23,7 @@ import paxoslab.debug.Variable;
 import paxoslab.debug.Wait;
 import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
+import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
@@ -33,6 +34,9 @@ import paxoslab.trace.TraceEvent;
 final class VarsReport {
   /** A node at an event. */
   record Position(int node, int event) {}
+
+  private static final Set<String> WAITS_FOREVER =
+      Set.of(HostRules.STUCK.id(), HostRules.HANDLER_DEADLOCK.id(), HostRules.TASK_LEAK.id());
 
   private final Trace trace;
   private final Debugger debugger;
@@ -82,7 +86,8 @@ final class VarsReport {
             failure ->
                 failure.kind() == Finding.Kind.PROGRESS
                     || failure.facts().waited() > 0
-                    || failure.severity() == Severity.BOUND)
+                    || failure.severity() == Severity.BOUND
+                    || WAITS_FOREVER.contains(failure.rule()))
         .isPresent();
   }
 
