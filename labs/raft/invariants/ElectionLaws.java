@@ -351,7 +351,7 @@ final class ElectionLaws {
                     .label("votes for the older log")
                     .decidedAt(".lastLogIndex()", ".lastLogTerm()")
                     .breaks(
-                        "%s voted for %s, whose request shows a less up-to-date log: it says that %2$s's log %s, but %1$s had %s."
+                        "%s voted for a less up-to-date log: %s says that its log %s, but %1$s had %s."
                             .formatted(now.node(), vote.candidateId(), log, Commands.shown(its)),
                         its.since()
                             .step("{p} %s", Commands.shown(its))
