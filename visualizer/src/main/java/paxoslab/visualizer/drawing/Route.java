@@ -80,6 +80,9 @@ record Route(Arrow arrow, List<Point> points) {
           case UNHEARD -> UNHEARD_AT;
         };
     double end = stays ? start.x() + (endX - start.x()) * share / LOST_AT : endX;
+    if (arrow.isLost() && endX <= view.area().right()) {
+      end = Math.min(end, view.area().right());
+    }
     // What a cut stops is lost before that heals.
     int heals = cut(arrow, run).filter(any -> arrow.isLost()).map(Cut::end).orElse(run.size());
     double last = heals == run.size() ? end : view.x(heals) - SHORTEST * view.scale();
@@ -150,8 +153,10 @@ record Route(Arrow arrow, List<Point> points) {
     double lane = view.laneHeight();
     List<Integer> ahead = between(arrow, view);
     int[] sides = sides(arrow, view.timeline());
-    // It passes the lanes on its side of a cut; without one, none.
-    Predicate<Integer> own = other -> sides != null && sides[other] == sides[arrow.from()];
+    // A lost message ends before its receiver or at a wall, or it would seem meant for another.
+    boolean passesAll = arrow.isLost() && !isCut(arrow, view.timeline());
+    Predicate<Integer> own =
+        other -> passesAll || (sides != null && sides[other] == sides[arrow.from()]);
     int passed = (int) ahead.stream().takeWhile(own).count();
     boolean bar = passed < ahead.size() && view.timeline().isClient(ahead.get(passed));
     double far = (passed + (bar ? BEFORE_BAR : LOST_AT)) * lane;
@@ -195,7 +200,8 @@ record Route(Arrow arrow, List<Point> points) {
   /** The same to the edge of a bar or a round sign, which would hide its head. */
   Route endingAt(double edge, boolean round) {
     double way = round ? start().distance(end()) : Math.abs(end().y() - start().y());
-    boolean meets = arrow.isHeard() && !arrow.loopback() && edge > 0 && way > edge;
+    boolean reaches = arrow.isHeard() || (!round && arrow.outcome() == Outcome.IN_FLIGHT);
+    boolean meets = reaches && !arrow.loopback() && edge > 0 && way > edge;
     return meets ? new Route(arrow, List.of(start(), along(1 - edge / way))) : this;
   }
 

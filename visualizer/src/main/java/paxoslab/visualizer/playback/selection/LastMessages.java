@@ -30,11 +30,11 @@ final class LastMessages {
     Predicate<Arrow> theirs =
         a ->
             !a.loopback()
-                && a.end() >= 0
                 && (named.isEmpty() || named.contains(a.from()) || named.contains(a.to()));
     if (!finding.marks().isEmpty()
         || run.arrows().stream()
-            .anyMatch(theirs.and(a -> events.get(a.start()) && events.get(a.end())))) {
+            .anyMatch(
+                theirs.and(a -> a.end() >= 0 && events.get(a.start()) && events.get(a.end())))) {
       return events;
     }
     int end = run.indexOf(finding);
@@ -42,7 +42,9 @@ final class LastMessages {
         events.stream().map(run::lane).filter(run::isClient).boxed().collect(Collectors.toSet());
     List<Arrow> requests =
         run.arrows().stream()
-            .filter(theirs.and(a -> a.kind() == Arrow.Kind.REQUEST && a.end() <= end))
+            .filter(
+                theirs.and(
+                    a -> a.kind() == Arrow.Kind.REQUEST && Math.max(a.start(), a.end()) <= end))
             .filter(a -> !run.foldsPaxos() || a.isOfClient(run))
             .filter(a -> clients.isEmpty() || !run.isClient(a.from()) || clients.contains(a.from()))
             .toList();
