@@ -132,6 +132,11 @@ final class Legend extends Marks {
     if (view.ribbon() > 0) {
       Roles roles = Roles.of(timeline);
       note((columns ? "bands, table: " : "bands: " + roles.time() + " ") + roles.source());
+      // A leader that gives up without a write or a message leaves no event.
+      IntStream begins = roles.begins(timeline).filter(i -> !plan.isHidden(i));
+      if (begins.anyMatch(i -> !view.isFolded(timeline.lane(i)))) {
+        note("frame: took charge, may have stepped down");
+      }
     } else if (columns) {
       note("table: " + holdings.source());
       if (holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {

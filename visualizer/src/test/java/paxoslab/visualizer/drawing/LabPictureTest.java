@@ -42,7 +42,7 @@ import paxoslab.wire.Words;
 class LabPictureTest {
   private static final Theme THEME = Theme.DARK;
 
-  private static Timeline run(String lab, String name) throws IOException {
+  static Timeline run(String lab, String name) throws IOException {
     Path root = ProjectRoot.ofProcess();
     Labs.use(lab, root);
     Path file = root.resolve("labs").resolve(lab).resolve("gallery").resolve(name + ".jsonl");
@@ -58,7 +58,7 @@ class LabPictureTest {
     return diagram.draw(DrawingOptions.of(1920, 1080, THEME), present);
   }
 
-  private static List<String> texts(Drawing drawing) {
+  static List<String> texts(Drawing drawing) {
     return drawing.marks(Mark.Words.class).stream().map(Mark.Words::text).toList();
   }
 
@@ -463,6 +463,11 @@ class LabPictureTest {
   void aValueThatAGroupMayNeverHaveStoredIsOnlyExpected(@TempDir Path folder) throws IOException {
     assertThat(texts(draw(new Timeline(ShardRuns.withoutKeys(folder)))))
         .containsAnyOf("should be \"1\"", "\"1\"?");
+  }
+
+  @Test
+  void theLegendExplainsTheFrameOfALeader() throws IOException {
+    assertThat(texts(draw(run("backup", "split-brain")))).anyMatch(t -> t.startsWith("frame:"));
   }
 
   @Test
