@@ -154,15 +154,18 @@ final class ShardMarks extends Marks {
     boolean wrong = false;
     for (int i = 0; i <= bends.size(); i++) {
       double end = i < bends.size() ? bends.get(i).left() : view.area().right();
+      int leaves = i < bends.size() ? bends.get(i).move().leaves() : timeline.size();
       for (Effect effect : parts.effects()) {
-        double x = view.x(effect.index());
+        int at = effect.index();
         boolean its = effect.object().equals(object) && effect.group() == group;
         boolean changes = effect.again() || !effect.value().equals(value);
-        if (its && changes && x >= left && x < end && !plan.isHidden(effect.index())) {
+        if (its && changes && at > from && at < leaves && !plan.isHidden(at)) {
+          // A write counts even if its place is out of sight, or under a bend.
+          double x = Math.max(left, Math.min(view.x(at), end));
           held.add(new Held(value, from, group, left, x, wrong));
           left = x;
           value = effect.value();
-          from = effect.index();
+          from = at;
           wrong = effect.again() && from <= plan.present();
         }
       }
@@ -171,6 +174,7 @@ final class ShardMarks extends Marks {
         Move move = bends.get(i).move();
         group = move.to();
         left = bends.get(i).right();
+        from = move.arrives();
         value = move.values().getOrDefault(object, value);
       }
     }
@@ -182,7 +186,7 @@ final class ShardMarks extends Marks {
   private void replace(List<Held> held, Difference its) {
     for (int i = held.size() - 1; i >= 0; i--) {
       Held should = held.get(i);
-      if (should.group() == its.group() && should.left() <= view.x(its.index())) {
+      if (should.group() == its.group() && should.from() <= its.index()) {
         double left = Math.max(should.left(), view.x(its.since()));
         if (its.client() >= 0 || !should.value().equals(its.value())) {
           int group = its.group();

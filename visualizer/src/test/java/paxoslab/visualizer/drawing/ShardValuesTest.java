@@ -9,6 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.faults.FaultFile;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
@@ -26,6 +29,19 @@ class ShardValuesTest {
       reply.ok() || openSwaps().contains(swap)
       --- end
       """;
+
+  @Test
+  void aValueStaysWhenTheOperationThatWroteItIsOutOfSight() throws IOException {
+    Timeline run = LabPictureTest.run("shards", "half-a-swap");
+    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
+    DrawingOptions frame = DrawingOptions.of(900, 600, Theme.DARK).zoomed(8);
+    DiagramLayout layout = diagram.layOut(frame, run.size() - 1, ViewFilter.ALL);
+    ShardHistory history = ShardHistory.of(run).orElseThrow();
+
+    assertThat(history.effects()).allMatch(effect -> layout.x(effect.index()) < 0);
+    assertThat(LabPictureTest.texts(layout.drawing()))
+        .contains("a = \"" + history.value("a", run.size()) + '"');
+  }
 
   /** The test swaps three keys and appends "+" to the third, but a diagram has room for two. */
   @EnabledIfSystemProperty(named = "lab.nightly", matches = "true")
