@@ -17,8 +17,9 @@ final class ViewNumbers {
 
   static Law law() {
     ViewNumbers all = new ViewNumbers();
-    return Law.of("view-number", "The first view has number 1, and each new view the next number.")
-        .from("the documentation of View")
+    return Law.of(
+            "view-number", "The first view has number 1, and each new view has the next number.")
+        .from("handout, \"Views\"")
         .asks("Which number does {p} give a view when it changes the primary or the backup?")
         .answers(PingArgs.class, (now, ping, answer) -> all.announced(now, answer.view()))
         .stalls(end -> all.stalled());
