@@ -88,6 +88,7 @@ public final class Verdict {
           Map.entry(Cause.DONE_BLOCKED.id(), "{p} doesn't send its done number to every peer"),
           Map.entry(Cause.DONE_LOST.id(), "{p}'s done number didn't reach every peer"),
           Map.entry(Cause.DONE_TOLD_ONCE.id(), "{p} doesn't resend a lost done number"),
+          Map.entry(Cause.NO_HANDLER.id(), "{p} got a request that it can't handle"),
           Map.entry(Cause.MACHINE_UNFIT.id(), "{p}'s state machine can't restore what it saves"),
           Map.entry(Cause.DUEL.id(), "Proposers keep preempting each other (a livelock)"),
           Map.entry(Cause.TOO_FEW_ASKED.id(), "{p} asks fewer peers than a majority"),

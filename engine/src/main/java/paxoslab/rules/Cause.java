@@ -190,6 +190,7 @@ public enum Cause {
   CHANGED_IN_LOOP(
       "What changes the collection during the loop, perhaps in a callback or during a wait?"),
   BAD_INDEX("Where does this index come from, and what may have changed since it was computed?"),
+  NO_HANDLER("Which node handles this type of request, and which address does its sender use?"),
   MACHINE_UNFIT(
       "Which fields does the machine's apply read, and do save and restore cover each of them?"),
   NO_COMMANDS("Does the server replicate a state machine, and does the test submit commands?"),

@@ -60,6 +60,11 @@ public record RuleEntry(
             + " brings all of it back.");
   }
 
+  /** The rule as it applies to a request without a handler, for which the simulator throws. */
+  public RuleEntry ofReceiver() {
+    return says("A request is sent only to a node that has a handler for its type.");
+  }
+
   RuleEntry says(String text) {
     return new RuleEntry(id, title, severity, text, source, handout, question);
   }

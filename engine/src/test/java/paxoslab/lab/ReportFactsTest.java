@@ -12,6 +12,7 @@ import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.Verdict;
 import paxoslab.junit.Nightly;
+import paxoslab.rules.Cause;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
@@ -218,6 +219,13 @@ class ReportFactsTest {
     SeedRun run = mutated("backup", "ViewServer.java", next, "view.number() == 1 ? 2 : 1", "V04");
 
     assertThat(run.failure().orElseThrow().rule()).isEqualTo("view-number");
+  }
+
+  @Test
+  void requestToTheWrongKindOfServerIsNoExceptionInAHandler() throws IOException {
+    SeedRun run = mutated("backup", "BankServer.java", "servers.get(0)", "servers.get(1)", "V01");
+
+    assertThat(run.failure().orElseThrow().cause()).isEqualTo(Cause.NO_HANDLER.id());
   }
 
   @Test

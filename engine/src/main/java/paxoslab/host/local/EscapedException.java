@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.NoReplyException;
 import paxoslab.host.Effect;
 import paxoslab.host.Limits;
+import paxoslab.host.node.NoHandlerException;
 import paxoslab.host.node.UnfitMachineException;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
@@ -59,6 +60,10 @@ final class EscapedException {
         && String.valueOf(message(thrown)).startsWith(NOT_IMPLEMENTED)) {
       String text = message(thrown) + unwritten(thrown, where);
       return new Effect.Fault(HostRules.NOT_IMPLEMENTED.id(), text, where, frames);
+    } else if (thrown instanceof NoHandlerException) {
+      String text = String.valueOf(message(thrown));
+      return new Effect.Fault(
+          HostRules.EXCEPTION_ESCAPED.id(), text, null, List.of(), Cause.NO_HANDLER.id());
     }
     Optional<Throwable> unfit =
         causes(thrown).filter(UnfitMachineException.class::isInstance).findFirst();

@@ -39,7 +39,7 @@ record LabObject(Object student, Class<?> type) {
   @Nullable Record handle(Object request) {
     Method handler = handler(request);
     if (handler == null) {
-      throw noSuchMethod();
+      throw new NoHandlerException(request, student);
     }
     return (Record) call(handler, request);
   }

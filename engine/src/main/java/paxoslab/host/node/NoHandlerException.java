@@ -1,0 +1,15 @@
+package paxoslab.host.node;
+
+/** A request went to the wrong kind of node. It has no stack, because the receiver is innocent. */
+public final class NoHandlerException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  NoHandlerException(Object request, Object receiver) {
+    super(
+        "a request of type %s was sent to a %s, which has no handler for it"
+            .formatted(request.getClass().getSimpleName(), receiver.getClass().getSimpleName()),
+        null,
+        false,
+        false);
+  }
+}
