@@ -53,7 +53,7 @@ class SnapshotLessons {
                 paxos.name(server),
                 covered == 0 ? "no Snapshot" : "a snapshot up to slot " + covered,
                 Snapshot.MOST_SLOTS),
-        "When does this server create a snapshot or install the leader's, and where does it store it?");
+        "When does this server create a snapshot, when does the leader send it one, and where does it store them?");
     long kept = paxos.onDisk(server, Command.class).stream().distinct().count();
     paxos.expect(
         kept <= Snapshot.MOST_SLOTS,
