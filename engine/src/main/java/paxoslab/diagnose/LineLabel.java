@@ -3,6 +3,7 @@ package paxoslab.diagnose;
 import java.util.stream.Stream;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
+import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -30,11 +31,12 @@ public enum LineLabel {
     } else if (finding.origin().proved()) {
       return CAUSE;
     }
-    // A deadline passes at no line, a write was right until its instance was forgotten, and an
-    // arrival is not where its handler later returns.
+    // A deadline or a budget is missed at no line, a write was right until its instance was
+    // forgotten, and an arrival is not where its handler later returns.
     boolean ofEvent =
         finding.facts().waited() == 0
             && !finding.rule().equals(Rules.VALUES_RELEASED.id())
+            && (finding.law() != null || finding.severity() != Severity.BOUND)
             && !(run.event(finding.at()).orElse(null) instanceof TraceEvent.Deliver)
             && finding.evidence().contains(finding.at())
             && run.eventOfLine(finding) == finding.at()

@@ -143,6 +143,7 @@ class ExplanationTest {
             .at(broken.at(), 1)
             .shownBy(List.of(broken.at()), broken.line());
     assertThat(LineLabel.of(kept, index)).isEqualTo(LineLabel.RELATED);
+    assertThat(LineLabel.of(broken.asBound(), index)).isEqualTo(LineLabel.RELATED);
   }
 
   @Test
