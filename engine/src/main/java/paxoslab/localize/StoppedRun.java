@@ -184,17 +184,16 @@ final class StoppedRun {
 
   // ---- causes that were noticed before
 
-  /** A wrong answer of min that shows that a peer has forgotten what others need. */
+  /**
+   * A wrong answer of min, if a peer has forgotten what others need. Only the first wrong answer is
+   * reported, and it may be about earlier instances.
+   */
   Optional<Finding> forgotten() {
-    RunIndex index = new RunIndex(events);
-    return noticed(
-        Rules.MIN_BOUND,
-        finding ->
-            instance != TraceEvent.NONE
-                && index
-                    .event(finding.at())
-                    .filter(e -> e instanceof TraceEvent.Result min && min.number() > instance)
-                    .isPresent());
+    boolean isForgotten =
+        instance != TraceEvent.NONE
+            && RunIndex.all(events, TraceEvent.Result.class)
+                .anyMatch(min -> min.op().equals("min") && min.number() > instance);
+    return noticed(Rules.MIN_BOUND, any -> isForgotten);
   }
 
   /** Advice about a request for the same instance. */
