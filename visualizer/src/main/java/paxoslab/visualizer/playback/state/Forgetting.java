@@ -29,13 +29,16 @@ public final class Forgetting {
           .map(RuleEntry::id)
           .collect(Collectors.toSet());
 
+  /** Stands for no answer to min(); a buggy peer may well return -1. */
+  static final int UNASKED = Integer.MIN_VALUE;
+
   private final Timeline timeline;
 
   /** The index of the first event at which an application is done with an instance. */
   private int begins = Integer.MAX_VALUE;
 
   /** By lane, the last answer to min(). */
-  private final ChangingValues<Integer, Integer> min = new ChangingValues<>(TraceEvent.NONE);
+  private final ChangingValues<Integer, Integer> min = new ChangingValues<>(UNASKED);
 
   /** By a peer and another one, up to which instance the first knows the second to be done. */
   private final ChangingValues<List<Integer>, Integer> done = new ChangingValues<>(TraceEvent.NONE);
@@ -65,7 +68,7 @@ public final class Forgetting {
     return done.at(index, List.of(lane, lane));
   }
 
-  /** A peer's last answer to {@code min()} up to an event; -1 if it wasn't asked. */
+  /** A peer's last answer to {@code min()} up to an event; {@link #UNASKED} for none. */
   public int min(int index, int lane) {
     return min.at(index, lane);
   }
@@ -108,10 +111,10 @@ public final class Forgetting {
     String missing = keeps > 0 ? "done " + keeps : "done";
     boolean some = !silent.isEmpty() && silent.size() < timeline.peerLanes().size();
     String waits = some ? "no %s from %s".formatted(missing, Names.listed(silent)) : "";
-    if (isTopic(present) || min(present, lane) < 0) {
+    if (isTopic(present) || min(present, lane) == UNASKED) {
       return waits; // The columns show min, or it is unknown.
     }
-    return "min " + keeps + (waits.isEmpty() ? "" : ", " + waits);
+    return "min " + min(present, lane) + (waits.isEmpty() ? "" : ", " + waits);
   }
 
   /** True where a peer may forget more than before. */

@@ -76,7 +76,8 @@ public record Holdings(Timeline timeline, int instance, boolean forgetting) {
     if (forgetting) {
       Forgetting peers = Forgetting.of(timeline);
       int number = column == 0 ? peers.done(index, lane) : peers.min(index, lane);
-      return number >= 0 ? String.valueOf(number) : column == 0 ? NOTHING : UNKNOWN;
+      boolean known = column == 0 ? number >= 0 : number != Forgetting.UNASKED;
+      return known ? String.valueOf(number) : column == 0 ? NOTHING : UNKNOWN;
     } else if (!areVotes(timeline)) {
       return ServerTable.of(timeline).at(index, lane, column);
     }

@@ -20,6 +20,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.sample.TraceBuilder;
 
 /** A diagram doesn't credit a server with what a correct one would have done. */
 class OnlyProvenStateTest {
@@ -50,6 +51,17 @@ class OnlyProvenStateTest {
   private static String withNumber(String line, String field, int number) {
     return line.replaceFirst(
         "(\"" + field + "\":\\{\"type\":\"int\",\"value\":)\\d+", "$1" + number);
+  }
+
+  @Test
+  void aNegativeMinIsShownAsReturned() {
+    TraceBuilder trace = new TraceBuilder("F01", "min", 2);
+    int last = trace.number(0, "min", -1);
+    Timeline run = new Timeline(trace.build());
+    Holdings table = new Holdings(run, 0, true);
+
+    assertThat(table.at(run.indexOf(last), 0, 1)).isEqualTo("-1");
+    assertThat(table.at(run.indexOf(last), 1, 1)).isEqualTo(Holdings.UNKNOWN);
   }
 
   @Test
