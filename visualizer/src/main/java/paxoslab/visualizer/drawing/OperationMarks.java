@@ -232,7 +232,8 @@ final class OperationMarks extends Marks {
     List<Held> values = object.values();
     Held held = values.get(i);
     double left = plan.left(held.from());
-    boolean over = i + 1 < values.size() && values.get(i + 1).from() <= plan.present();
+    // Where later events are drawn, a value mustn't outlast the write that replaces it.
+    boolean over = i + 1 < values.size() && !plan.isHidden(values.get(i + 1).from());
     double right = over ? plan.left(values.get(i + 1).from()) : view.area().right();
     return new Box(left, top, Math.max(0, right - left - sketch.px(2)), sketch.px(BAND));
   }

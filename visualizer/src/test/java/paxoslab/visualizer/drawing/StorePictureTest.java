@@ -28,6 +28,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.sample.StoreSample;
 import paxoslab.visualizer.sample.TraceBuilder;
@@ -63,6 +64,20 @@ class StorePictureTest {
         .contains("k", "\"\"", "\"a\"", "\"ab\"")
         .doesNotContain("promised", "accepted");
     assertThat(red(drawing)).isZero();
+  }
+
+  @Test
+  void aValueEndsWhereALaterWriteReplacesIt() {
+    Timeline run = new Timeline(StoreSample.healthy());
+    int written = ObjectHistory.of(run).values().get(1).from();
+    Diagram diagram = new Diagram(run, MEASURE);
+    DrawingOptions frame = new DrawingOptions(1400, 700, THEME, 1);
+    DiagramLayout layout = diagram.layOut(frame, written - 1, ViewFilter.ALL);
+
+    assertThat(layout.drawing().marks(Mark.Box.class))
+        .filteredOn(box -> box.ink() == THEME.panel())
+        .isNotEmpty()
+        .allMatch(box -> box.x() + box.width() <= layout.x(written));
   }
 
   @Test
