@@ -42,8 +42,9 @@ final class Legend extends Marks {
     if (ShardHistory.of(timeline).isPresent() && look.strip() == null) {
       int faint = theme.faint(theme.muted(), 0.3);
       line("another " + ShardHistory.of(timeline).get().declared().word(), faint, 0);
-      // The values are computed from the operations: a server may have lost one of them.
-      note("values that the replies imply; a server may hold others");
+      // A server may have dropped a part without a handover, or lost an operation.
+      note("moves as sent, values as answered writes imply; a server may hold others");
+      omitted();
       return;
     }
     BitSet shown = plan.shown();
@@ -106,9 +107,7 @@ final class Legend extends Marks {
     if (absent.size() > 2 || !view.lanes().containsAll(timeline.peerLanes())) {
       note("not shown: " + Brief.fit(String.join(", ", absent), 32));
     }
-    if (look.strip() == null && new OperationMarks(plan).omitsAny()) {
-      note("some operations omitted");
-    }
+    omitted();
     boolean table = look.strip() == null && view.area().x() > LaneHeads.names(sketch, timeline);
     ServerLog log = ServerTable.of(timeline).log();
     if (!log.isEmpty()) {
@@ -142,6 +141,12 @@ final class Legend extends Marks {
       if (holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {
         note("#%d: instance %<d".formatted(plan.lastInstance()));
       }
+    }
+  }
+
+  private void omitted() {
+    if (look.strip() == null && new OperationMarks(plan).omitsAny()) {
+      note("some operations omitted");
     }
   }
 

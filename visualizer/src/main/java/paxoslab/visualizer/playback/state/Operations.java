@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.StoreText;
 import paxoslab.history.ClientLog;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Header.Group;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
@@ -38,6 +39,9 @@ public final class Operations {
 
   /** So many requests for one operation are told. */
   private static final int OFTEN = 4;
+
+  /** So many receivers of these requests have room in a bar. */
+  private static final int NAMED = 2;
 
   private final Timeline timeline;
   private final List<ClientOperation> all = new ArrayList<>();
@@ -225,17 +229,18 @@ public final class Operations {
         bySend.keySet().stream()
             .filter(sent -> sent <= present && at(sent).equals(Optional.of(operation)))
             .map(sent -> ((Send) timeline.event(sent)).to())
+            .sorted()
             .toList();
     if (asked.size() < OFTEN) {
       return "";
     }
     List<String> servers = asked.stream().map(timeline::laneName).distinct().toList();
-    var groups = asked.stream().map(timeline::group).distinct().toList();
-    boolean grouped = groups.size() == 1 && timeline.trace().header().groups().size() > 1;
+    boolean grouped = servers.size() > 1 && timeline.trace().header().groups().size() > 1;
+    Stream<Group> groups = asked.stream().distinct().flatMap(to -> timeline.group(to).stream());
+    List<String> names = grouped ? groups.map(Group::name).distinct().toList() : servers;
+    // The client may also have asked others, such as a view service, which aren't counted.
     String whom =
-        servers.size() == 1
-            ? " to " + servers.get(0)
-            : grouped ? groups.get(0).map(group -> " to " + group.name()).orElse("") : "";
+        names.isEmpty() || names.size() > NAMED ? "" : " to " + String.join(" and ", names);
     return asked.size() + " requests" + whom + (waits ? ", no result" : "");
   }
 
