@@ -14,6 +14,7 @@ import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Drop;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
@@ -93,11 +94,23 @@ final class ClientRequests {
     }
     Send last = asked.get(0);
     String text = "%s asked %s at %s and has asked no server since";
-    return operation.diagnosis(
-        Cause.CLIENT_IDLE,
-        text.formatted(who, operation.name(last.to()), VirtualTime.of(last.t())),
-        operation.client,
-        last);
+    // The client stopped in the step in which that call ended.
+    Stream<TraceEvent> end =
+        operation
+            .sinceTheCall(TraceEvent.class)
+            .filter(event -> event instanceof Timeout || event instanceof DeliverReply)
+            .filter(event -> operation.run.request(event).equals(Optional.of(last)))
+            .limit(1);
+    return Optional.of(last)
+        .filter(operation::isOld)
+        .map(
+            old ->
+                Diagnosis.of(
+                    Cause.CLIENT_IDLE,
+                    text.formatted(who, operation.name(last.to()), VirtualTime.of(last.t())),
+                    operation.client,
+                    last.at(),
+                    Stream.concat(Stream.of(operation.call, last), end)));
   }
 
   private Optional<Diagnosis> renumbered() {

@@ -145,6 +145,17 @@ class LabDiagnosisTest {
   }
 
   @Test
+  void clientThatNeverAsksAgainIsShownWhereItsLastCallEnded() {
+    calls(CLIENT, "get", 0);
+    sends(0, 2_000);
+    events.add(new TraceEvent.Timeout(next(), 502_000, 1, CLIENT, 1));
+    events.add(new TraceEvent.Note(next(), 5_000_000, "the bound is missed"));
+
+    assertThat(StalledOperation.byClient(events, CLIENT, HEADER).orElseThrow().evidence())
+        .containsExactly(0, 1, 2);
+  }
+
+  @Test
   void clientThatAsksNobodyButADeadServerIsNamed() {
     calls(CLIENT, "get", 0);
     events.add(new Kill(next(), 1_000, 0));
