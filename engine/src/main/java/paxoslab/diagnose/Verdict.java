@@ -55,7 +55,7 @@ public final class Verdict {
    */
   private static final Map<String, String> CAUSES =
       Map.ofEntries(
-          Map.entry(Cause.GAVE_UP.id(), "{p} has stopped sending requests"),
+          Map.entry(Cause.GAVE_UP.id(), "{p} has stopped proposing"),
           Map.entry(Cause.NO_PREPARE.id(), "{p} has sent no prepare"),
           Map.entry(
               Cause.MAJORITY_WAITS.id(), "{p} has a majority of promises, but sent no accept"),
