@@ -231,7 +231,9 @@ final class ShardMarks extends Marks {
       double x = one.left() + sketch.px(tight ? 5 : first ? 10 : 20);
       int calm = one.value().isEmpty() ? theme.muted() : theme.text();
       int ink = past(one.from(), one.wrong() ? theme.violation() : calm);
-      sketch.fitted(x, y + font.size() * 0.36, room, text, font, ink);
+      // Appended values differ at their ends, and a question mark stands there too.
+      String told = first ? text : sketch.fitEnd(text, font, room);
+      sketch.fitted(x, y + font.size() * 0.36, room, told.isEmpty() ? text : told, font, ink);
     }
   }
 

@@ -13,7 +13,10 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.state.Difference;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.sample.ShardRuns;
 
 class ShardValuesTest {
   private static final String FAULT =
@@ -41,6 +44,16 @@ class ShardValuesTest {
     assertThat(history.effects()).allMatch(effect -> layout.x(effect.index()) < 0);
     assertThat(LabPictureTest.texts(layout.drawing()))
         .contains("a = \"" + history.value("a", run.size()) + '"');
+  }
+
+  @Test
+  void aRepetitionThatNoReplyShowsEndsTheImpliedValue(@TempDir Path folder) throws IOException {
+    ShardRuns.withoutKeys(folder);
+    Path file = folder.resolve("run.jsonl");
+    String once = Files.readString(file).replace("\"linearizable\"", "\"once\"");
+    Timeline run = new Timeline(TraceFile.open(Files.writeString(file, once)).trace());
+
+    assertThat(Difference.of(run, ShardHistory.of(run).orElseThrow())).isPresent();
   }
 
   /** The test swaps three keys and appends "+" to the third, but a diagram has room for two. */

@@ -36,9 +36,11 @@ public record Difference(
   public static Optional<Difference> of(Timeline run, ShardHistory parts) {
     Finding finding = Findings.main(run.trace()).orElse(null);
     TraceEvent event = finding == null ? null : run.run().event(finding.at()).orElse(null);
+    // A second effect explains a wrong result, but within one group no reply shows it.
+    boolean twice = parts.effects().stream().anyMatch(ShardHistory.Effect::again);
     if (event instanceof TraceEvent.Result result
         && finding != null
-        && !finding.rule().equals(LabRules.ONCE.id())
+        && !(twice && finding.rule().equals(LabRules.ONCE.id()))
         && Findings.accusesResult(finding, run.indexOf(result.id()), run)
         && result.value() instanceof Value.Text answer) {
       return run.run()
