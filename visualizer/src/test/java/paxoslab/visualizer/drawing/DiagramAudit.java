@@ -399,8 +399,7 @@ final class DiagramAudit {
                       end.from().x() == end.to().x()
                           && end.ink() == theme.text()
                           && Box.around(side.to(), 2, 2).isCutBy(end.from(), end.to()));
-      boolean ends =
-          indexes().anyMatch(i -> facts.endsCuts(i) && Math.abs(view.x(i) - right) <= near);
+      boolean ends = indexes().anyMatch(i -> facts.endsCuts(i) && isAt(i, right, near));
       require(!closed || ends, "heal: a partition seems to end near %s", name(indexAt(right)));
       indexes()
           .filter(
@@ -410,6 +409,14 @@ final class DiagramAudit {
                       && view.x(i) < right - near)
           .forEach(i -> require(false, "heal: a wall outlasts the heal at %s", name(i)));
     }
+  }
+
+  /** An event during a pause may stand at the pause's sign. */
+  private boolean isAt(int index, double x, double near) {
+    return Math.abs(view.x(index) - x) <= near
+        || view.axis().pauses().stream()
+            .anyMatch(
+                p -> p.before() < index && index < p.after() && Math.abs(view.x(p) - x) <= near);
   }
 
   private boolean isParted(Arrow arrow, int index) {

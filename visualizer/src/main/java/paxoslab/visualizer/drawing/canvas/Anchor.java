@@ -142,7 +142,10 @@ sealed interface Anchor {
       DoubleStream along =
           DoubleStream.iterate(0, x -> x <= ribbon.right() - start.x(), x -> x + step);
       DoubleStream before = DoubleStream.iterate(0, x -> -x < size.width() / 2, x -> x - step);
-      return DoubleStream.concat(along, before)
+      // If it can, it begins where the stretch does, and so doesn't reach over the one before.
+      DoubleStream flush =
+          DoubleStream.of(size.width() / 2).filter(x -> x <= ribbon.right() - start.x());
+      return DoubleStream.concat(flush, DoubleStream.concat(along, before))
           .boxed()
           .flatMap(x -> Stream.of(start.plus(x, -off), start.plus(x, off)))
           .map(at -> new Spot(place(at), place(start), null, false));

@@ -198,18 +198,18 @@ public record MessageLabel(
     String template = Words.template(body).orElse(null);
     // Where a label with a remark has no room, the diagram omits the remark.
     boolean remarks = template != null && ASIDE.matcher(template).find();
-    String text = Brief.fit(StoreText.request(request), remarks ? WITH_REMARK : OTHER);
+    String text = fit(StoreText.request(request), remarks ? WITH_REMARK : OTHER);
     if (template != null) {
       return declared(Kind.REQUEST, text, template, body);
     }
     var unnumbered = body.fields().stream().filter(field -> !field.name().equals("opId")).toList();
     String brief = StoreText.request(new LabRequest(new Value.Struct(body.type(), unnumbered)));
-    return plain(Kind.REQUEST, Brief.fit(brief, OTHER)).as(Kind.REQUEST, text);
+    return plain(Kind.REQUEST, fit(brief, OTHER)).as(Kind.REQUEST, text);
   }
 
   private static MessageLabel reply(LabReply reply) {
     Value.Struct body = reply.body();
-    String text = Brief.fit(StoreText.outcome(reply), OTHER);
+    String text = fit(StoreText.outcome(reply), OTHER);
     if (reply.isRefusal() && !Words.tellRefusal(body)) {
       List<String> fields = body.fields().stream().map(Value.Field::name).toList();
       return new MessageLabel(Kind.REFUSAL, text, "rejected", "rejected", "", -1, fields);
@@ -242,11 +242,23 @@ public record MessageLabel(
     return new MessageLabel(
         kind,
         text,
-        Brief.fit(Words.fill(brief, body), OTHER),
-        Brief.fit(Words.fill(name, body), OTHER),
+        fit(Words.fill(brief, body), OTHER),
+        fit(Words.fill(name, body), OTHER),
         "",
         -1,
         remark.map(part -> part.group(2)).toList());
+  }
+
+  /** Cuts a label short, but not inside a number, whose rest would read as another one. */
+  private static String fit(String text, int length) {
+    int end = length - 1;
+    while (text.length() > length
+        && end > 0
+        && Character.isDigit(text.charAt(end))
+        && Character.isDigit(text.charAt(end - 1))) {
+      end--;
+    }
+    return Brief.fit(text, end + 1);
   }
 
   /** The ballot that a peer was asked for, whatever it writes into its reply, if that is known. */

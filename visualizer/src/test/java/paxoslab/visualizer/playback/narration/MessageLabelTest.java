@@ -21,6 +21,15 @@ class MessageLabelTest {
   }
 
   @Test
+  void aLongLabelIsNotCutInsideANumber() {
+    Words.add("LabelTestSlots", "chosen: slots 26, 27, 28, {next}");
+    Value.Field next = new Value.Field("next", new Value.Scalar(2900));
+    LabRequest request = new LabRequest(new Value.Struct("LabelTestSlots", List.of(next)));
+
+    assertThat(MessageLabel.of(request).text()).endsWith("28, …");
+  }
+
+  @Test
   void aReplyThatHasOnlyATermIsNoYes() {
     assertThat(Replies.isPlainYes(reply("term", 3))).isFalse();
     assertThat(Replies.isPlainYes(reply("ok", true))).isTrue();
