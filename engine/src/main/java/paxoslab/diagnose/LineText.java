@@ -41,8 +41,8 @@ record LineText(Finding finding, TraceIndex index) {
       return Objects.requireNonNullElse(line, "");
     } else if (line == null) {
       String check = Explanation.isAssertion(finding) ? "the test," : "the check";
-      if (isEvidence() && isBound() && index.event(finding.at()).isPresent()) {
-        return check + " after event " + index.lastEvent();
+      if (isEvidence() && isBound()) {
+        return check + " after event " + last();
       }
       return (isEvidence() ? "event " : check + " after event ") + finding.at();
     }
@@ -94,7 +94,10 @@ record LineText(Finding finding, TraceIndex index) {
   }
 
   private String undated() {
-    if (LineLabel.isOfTask(finding)) {
+    if (LineLabel.isOfTask(finding) && finding.rule().equals(HostRules.TASK_LEAK.id())) {
+      // The tasks are counted at the end, whichever event explains them.
+      return ", after event " + last();
+    } else if (LineLabel.isOfTask(finding)) {
       // A task fails at no event of its own, so the violation has the run's latest one.
       boolean thrown = finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
       boolean handling = thrown && isEvidence() && !isElsewhere() && !isOutput(finding.at());
@@ -119,6 +122,11 @@ record LineText(Finding finding, TraceIndex index) {
   /** A deadline or a budget is missed at no event: the violation has one that explains it. */
   private boolean isBound() {
     return finding.severity() == Severity.BOUND || finding.facts().waited() > 0;
+  }
+
+  /** The run's last event, which a trace that was cut short lacks. */
+  private int last() {
+    return Math.max(finding.at(), index.lastEvent());
   }
 
   private boolean isEvidence() {

@@ -1,6 +1,7 @@
 package paxoslab.diagnose;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 
 /** The account of a run with the names of those who take part. */
 public final class TraceIndex extends RunIndex {
@@ -24,9 +26,10 @@ public final class TraceIndex extends RunIndex {
     this.trace = trace;
   }
 
-  /** The id of the last event; the trace must have one. */
+  /** The id of the last event, or NONE. */
   int lastEvent() {
-    return trace.events().get(trace.events().size() - 1).id();
+    List<TraceEvent> events = trace.events();
+    return events.isEmpty() ? TraceEvent.NONE : events.get(events.size() - 1).id();
   }
 
   ReplicatedCommands commands() {

@@ -283,7 +283,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   /** Expects that the number of tasks has not grown with the operations since an earlier count. */
   public void expectNoTaskLeak(int before, int operations) {
-    cluster.expectNoTaskLeak(before, operations, explored == null ? "instances" : "operations");
+    cluster.expectNoTaskLeak(before, operations, "operations");
   }
 
   /** Waits until all requested operations are complete, within the lesson's bound. */
