@@ -66,6 +66,7 @@ final class LaterCopy {
     Copy had = its.had();
     Copy copy = its.copy();
     if (balance != had.least(deposit)
+        || balance == deposit.amount() // A server without any state returns that, too.
         || balance == copy.least(deposit)
         || copy.least(deposit) == Integer.MIN_VALUE) {
       return;

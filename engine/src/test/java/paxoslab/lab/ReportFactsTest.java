@@ -228,6 +228,15 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().cause()).isEqualTo(Cause.NO_HANDLER.id());
   }
 
+  @Nightly
+  @Test
+  void backupThatKeepsNoStateIsNotSaidToKeepAnOlderOne() throws IOException {
+    String newer = "args.view() > stateView || args.version() > version";
+    SeedRun run = mutated("backup", "BankServer.java", newer, "false", "V11");
+
+    assertThat(run.failure().orElseThrow().rule()).isNotEqualTo("later-copy");
+  }
+
   @Test
   void viewWithOneServerInBothRolesIsReportedWhenItBegins() throws IOException {
     SeedRun run = FaultyRun.of("backup", "view-service-makes-the-primary-its-own-backup", "V12", 1);
