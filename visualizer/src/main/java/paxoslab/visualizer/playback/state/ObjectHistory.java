@@ -51,7 +51,7 @@ public record ObjectHistory(String name, List<Held> values) {
     List<ClientOperation> writes =
         Operations.of(timeline).on(key).stream()
             .filter(one -> !one.isRead() && replay.effect(one) >= 0)
-            .sorted(Comparator.comparingInt(replay::effect))
+            .sorted(replay.order())
             .toList();
     for (ClientOperation one : writes) {
       String got = wrong.test(one) ? replay.rightAnswer(one) : answer(timeline, one);

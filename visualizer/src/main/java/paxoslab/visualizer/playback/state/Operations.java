@@ -55,6 +55,9 @@ public final class Operations {
   /** By operation: the index of the first event at which a server knows its instance. */
   private final Map<ClientOperation, Integer> chosen = new HashMap<>();
 
+  /** By operation: how many were chosen before it, also in the same instance. */
+  private final Map<ClientOperation, Integer> ranks = new HashMap<>();
+
   public static Operations of(Timeline timeline) {
     return timeline.cached(Operations.class, () -> new Operations(timeline));
   }
@@ -83,6 +86,7 @@ public final class Operations {
       if (fact != null) {
         for (RequestedOperation asked : ofValue(fact.value())) {
           chosen.computeIfAbsent(asked.operation(), any -> fact.since(timeline, index));
+          ranks.putIfAbsent(asked.operation(), ranks.size());
         }
       }
     }
@@ -153,10 +157,18 @@ public final class Operations {
   // ---- from a value to the operations that it stands for ----
 
   private List<RequestedOperation> resolve(Value value, int call) {
-    // Several operations may share an instance.
-    List<Value> items = value instanceof Value.Sequence s ? s.items() : List.of();
+    // Several operations may share an instance, as a list or a record's field. Deeper lists are
+    // data, such as the duplicate table of a shard.
+    Stream<Value> parts =
+        value instanceof Value.Struct record
+            ? record.fields().stream().map(Value.Field::value)
+            : Stream.of(value);
     List<RequestedOperation> shared =
-        items.stream().flatMap(item -> named(item, call).stream()).toList();
+        parts
+            .flatMap(part -> part instanceof Value.Sequence s ? s.items().stream() : Stream.empty())
+            .flatMap(item -> named(item, call).stream())
+            .distinct()
+            .toList();
     return shared.isEmpty() ? named(value, call).or(() -> handled(call)).stream().toList() : shared;
   }
 
@@ -312,6 +324,11 @@ public final class Operations {
   /** The index of the event at which a server first knows the instance of an operation, or -1. */
   public int chosenAt(ClientOperation operation) {
     return chosen.getOrDefault(operation, -1);
+  }
+
+  /** Orders the operations that are chosen at one event. */
+  int rank(ClientOperation operation) {
+    return ranks.getOrDefault(operation, 0);
   }
 
   /**

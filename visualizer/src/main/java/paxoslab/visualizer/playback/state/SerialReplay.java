@@ -28,6 +28,11 @@ record SerialReplay(Timeline timeline) {
     return timeline.cached(List.of(SerialReplay.class, operation), () -> findEffect(operation));
   }
 
+  /** The order of the effects; within one instance, that of its batch. */
+  Comparator<ClientOperation> order() {
+    return Comparator.comparingInt(this::effect).thenComparingInt(Operations.of(timeline)::rank);
+  }
+
   private int findEffect(ClientOperation operation) {
     Operations operations = Operations.of(timeline);
     int chosen = operations.chosenAt(operation);
@@ -77,7 +82,7 @@ record SerialReplay(Timeline timeline) {
   private List<ClientOperation> between(int first, int end) {
     return Operations.of(timeline).all().stream()
         .filter(one -> effect(one) >= first && effect(one) < end)
-        .sorted(Comparator.comparingInt(this::effect))
+        .sorted(order())
         .toList();
   }
 

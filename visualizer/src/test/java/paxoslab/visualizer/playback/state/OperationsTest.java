@@ -146,6 +146,26 @@ class OperationsTest {
   }
 
   @Test
+  void aBatchInARecordTakesEffectInItsOwnOrder() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 1, 2);
+    for (int client = 1; client < 3; client++) {
+      String name = "c" + (client - 1);
+      int ask = b.asks(client, "append", 0, "k", name);
+      b.deliver(b.send(client, 0, new AppendArgs("k", name, name, 1), ask));
+    }
+    Value both =
+        new Value.Sequence(List.of(StoreSample.op("c1", 1, null), StoreSample.op("c0", 1, null)));
+    Value batch = new Value.Struct("Batch", List.of(new Value.Field("ops", both)));
+    b.knows(0, 0, batch, b.proposes(0, 0, batch, TraceEvent.NONE));
+    Timeline timeline = new Timeline(b.build());
+
+    assertThat(ServerStores.of(timeline).at(timeline.size() - 1, 0)).containsEntry("k", "c1c0");
+    assertThat(ObjectHistory.of(timeline).values())
+        .extracting(ObjectHistory.Held::value)
+        .endsWith("\"c1c0\"");
+  }
+
+  @Test
   void oneJumpsFromAnOperationToItsInstanceAndBack() {
     ClientOperation append = one("append(k, \"b\")");
     int instance = operations.counterpart(append.call());
