@@ -134,8 +134,11 @@ final class ScriptedLeaders {
             .formatted(ballot, first.map(HeartbeatReply::ballot).orElse(0)));
     paxos.expect(
         executed == expected,
-        "s0 reports %d as its last executed slot, but it was told that slots 1 to %d are chosen, and not that slot %d is"
-            .formatted(executed, expected, expected + 1),
+        "s0 reports %d as its last executed slot, but it was told that %s chosen, and not that slot %d is"
+            .formatted(
+                executed,
+                expected == 1 ? "slot 1 is" : "slots 1 to " + expected + " are",
+                expected + 1),
         "When does a replica execute a chosen command, and what does it do with a command or a snapshot that arrives out of order?");
   }
 
