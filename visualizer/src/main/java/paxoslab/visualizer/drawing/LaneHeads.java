@@ -325,7 +325,15 @@ final class LaneHeads extends Marks {
     store.replaceAll((key, value) -> ServerStores.of(timeline).quoted(value, VALUE));
     // The trace shows what a server has learned, and not whether it has applied that.
     store.forEach((key, value) -> line("log", key + " = " + value, false, theme.text()));
-    for (Disks.Entry entry : Disks.of(timeline).at(shown(), lane)) {
+    List<Disks.Entry> files = Disks.of(timeline).at(shown(), lane);
+    for (int i = 0; i < files.size(); i++) {
+      boolean isLastLine = next + sketch.px(LINE) >= bottom;
+      if (isLastLine && i > 0 && i + 1 < files.size() && !timeline.isPaxos()) {
+        // A list that just ends would read as the whole disk.
+        line("", "and " + (files.size() - i) + " more", false, theme.muted());
+        return;
+      }
+      Disks.Entry entry = files.get(i);
       boolean changed = entry.changed() >= plan.present();
       if (entry.safe() != null && !timeline.isPaxos()) {
         String kind = "disk";
