@@ -50,7 +50,10 @@ record SavedField(List<String> path) {
       }
     }
     int most = agreements.values().stream().reduce(0, Math::max);
-    var best = agreements.keySet().stream().filter(path -> agreements.get(path) == most).toList();
+    var best =
+        agreements.keySet().stream()
+            .filter(path -> agreements.getOrDefault(path, 0) == most)
+            .toList();
     return best.size() == 1
             && most > 0
             && 2 * most > compared.size() - blanks.getOrDefault(best.get(0), 0)
