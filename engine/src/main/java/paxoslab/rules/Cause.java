@@ -191,6 +191,10 @@ public enum Cause {
       "What changes the collection during the loop, perhaps in a callback or during a wait?"),
   BAD_INDEX("Where does this index come from, and what may have changed since it was computed?"),
   NO_HANDLER("Which node handles this type of request, and which address does its sender use?"),
+  NULL_REPLY("In which case does this handler return null, and what should it reply then?"),
+  NULL_STATUS("What should {p}'s status return for an instance that it knows nothing about?"),
+  UNKNOWN_ADDRESS("Where does this address come from, and was it set before the call?"),
+  NEGATIVE_BALLOT("How does {p} compute this ballot, and from which number does it start?"),
   MACHINE_UNFIT(
       "Which fields does the machine's apply read, and do save and restore cover each of them?"),
   NO_COMMANDS("Does the server replicate a state machine, and does the test submit commands?"),

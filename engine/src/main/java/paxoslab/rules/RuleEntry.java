@@ -1,5 +1,8 @@
 package paxoslab.rules;
 
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A rule of correct Paxos.
  *
@@ -22,6 +25,23 @@ public record RuleEntry(
     String handout,
     String question) {
   private static final String API = "the API";
+
+  /** By cause, what was required where a mistake counts as an exception, but none was thrown. */
+  private static final Map<String, String> NOT_THROWN =
+      Map.of(
+          Cause.MACHINE_UNFIT.id(),
+          "A state machine's save returns all of its state, as a value that can be sent, and restore"
+              + " brings all of it back.",
+          Cause.NO_HANDLER.id(),
+          "A request is sent only to a node that has a handler for its type.",
+          Cause.NULL_REPLY.id(),
+          "A handler returns a reply, never null.",
+          Cause.NULL_STATUS.id(),
+          "status returns a Status with a fate, never null.",
+          Cause.UNKNOWN_ADDRESS.id(),
+          "A request is sent only to a node that exists.",
+          Cause.NEGATIVE_BALLOT.id(),
+          "The ballot of a prepare or accept request is at least 0.");
 
   /** Begins an entry, whose source is the lab's API unless it is {@link #from} another. */
   static RuleEntry rule(Severity severity, String handout, String id, String title) {
@@ -50,19 +70,9 @@ public record RuleEntry(
     return new RuleEntry(id, title, severity, sentence, source, "", question);
   }
 
-  /**
-   * The rule as it applies to a state machine's save and restore. The lab's check of these ends a
-   * run with an exception, which the solution hasn't thrown.
-   */
-  public RuleEntry ofSavedState() {
-    return says(
-        "A state machine's save returns all of its state, as a value that can be sent, and restore"
-            + " brings all of it back.");
-  }
-
-  /** The rule as it applies to a request without a handler, for which the simulator throws. */
-  public RuleEntry ofReceiver() {
-    return says("A request is sent only to a node that has a handler for its type.");
+  /** The rule as it applies to a violation with the cause that has this id. */
+  public RuleEntry asBrokenBy(@Nullable String cause) {
+    return cause == null ? this : says(NOT_THROWN.getOrDefault(cause, sentence));
   }
 
   RuleEntry says(String text) {

@@ -331,10 +331,7 @@ public record Finding(
   /** The same as it is told where it was broken; {@code partB} if by a store. */
   public Optional<RuleEntry> ruleInWords(boolean partB) {
     Optional<RuleEntry> entry = Optional.ofNullable(law).or(() -> Rules.find(rule, partB));
-    if (Cause.NO_HANDLER.id().equals(cause)) {
-      return entry.map(RuleEntry::ofReceiver);
-    }
-    return Cause.MACHINE_UNFIT.id().equals(cause) ? entry.map(RuleEntry::ofSavedState) : entry;
+    return entry.map(it -> it.asBrokenBy(cause));
   }
 
   /** A finding about a rule of the catalogue, whose cause isn't known. */

@@ -1,13 +1,39 @@
 package paxoslab.junit;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.diagnose.Question;
+import paxoslab.diagnose.TraceIndex;
+import paxoslab.diagnose.Verdict;
+import paxoslab.host.PeerSource;
+import paxoslab.runner.SeedRun;
+import paxoslab.trace.Finding;
 
 /** Peers that break the law in a step: locks, exceptions, messages, what is refused. */
 class BrokenPeersTest extends MisbehavingPeers {
   static Stream<Case> cases() {
     return Stream.of(locks(), exceptions(), messages(), answers(), refusals())
         .flatMap(List::stream);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"handlerReturnsNull", "statusNull", "unknownPeer", "ballotBelowZero"})
+  void noExceptionIsReportedIfThePeerThrewNone(String fact) {
+    Case broken = cases().filter(c -> c.fact().equals(fact)).findFirst().orElseThrow();
+    SeedRun run = play(PeerSource.peer(broken.construct(), broken.code()));
+    Finding failure = run.failure().orElseThrow();
+
+    assertThat(
+            List.of(
+                failure.text(),
+                Verdict.of(failure, run.trace()),
+                failure.ruleInWords().orElseThrow().sentence(),
+                Question.of(failure, new TraceIndex(run.trace()))))
+        .noneMatch(words -> words.matches("(?i).*(exception|throw).*"));
   }
 
   private static List<Case> locks() {

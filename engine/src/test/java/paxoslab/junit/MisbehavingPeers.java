@@ -70,7 +70,7 @@ abstract class MisbehavingPeers {
     assertThat(pool.idle()).isEqualTo(pool.live());
   }
 
-  private SeedRun play(Solution solution) {
+  SeedRun play(Solution solution) {
     return new LessonRunner(solution, pool).run(OneStart.LESSON, 1);
   }
 

@@ -64,6 +64,10 @@ final class EscapedException {
       String text = String.valueOf(message(thrown));
       return new Effect.Fault(
           HostRules.EXCEPTION_ESCAPED.id(), text, null, List.of(), Cause.NO_HANDLER.id());
+    } else if (thrown instanceof Watches.NoFateException) {
+      String text = String.valueOf(message(thrown));
+      return new Effect.Fault(
+          HostRules.EXCEPTION_ESCAPED.id(), text, where, frames, Cause.NULL_STATUS.id());
     }
     Optional<Throwable> unfit =
         causes(thrown).filter(UnfitMachineException.class::isInstance).findFirst();

@@ -12,7 +12,7 @@ import paxoslab.guard.TaskFuture;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.host.node.StudentObjects;
-import paxoslab.rules.HostRules;
+import paxoslab.rules.Cause;
 import paxoslab.solution.Solution;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.LabRequest;
@@ -125,7 +125,7 @@ final class Messenger {
     }
     if (reply == null) {
       String text = "the handler for " + Messages.name(request) + " requests returned null";
-      node.effects.fault(HostRules.EXCEPTION_ESCAPED, text, at);
+      node.effects.misuse(Cause.NULL_REPLY, text, at);
       return;
     }
     try {

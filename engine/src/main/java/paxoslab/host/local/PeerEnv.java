@@ -96,7 +96,7 @@ final class PeerEnv implements NodeEnv {
     int to = peer == null ? -1 : peers.indexOf(peer);
     if (to < 0) {
       String text = "there is no peer \"" + peer + "\"; the peers are " + peers;
-      throw node.effects.fault(HostRules.EXCEPTION_ESCAPED, text, at);
+      throw node.effects.misuse(Cause.UNKNOWN_ADDRESS, text, at);
     } else if (request == null) {
       throw node.effects.fault(HostRules.UNSENDABLE_VALUE, "the request of a call is null", at);
     }
@@ -120,8 +120,8 @@ final class PeerEnv implements NodeEnv {
       // A sum that overflows is far below 0; one from "no ballot yet" is just below.
       String why = Messages.ballot(request) < -1_000 ? "did it overflow?" : "ballots begin at 0";
       String text = "ballot %d of %s is below 0: " + why;
-      throw node.effects.fault(
-          HostRules.EXCEPTION_ESCAPED,
+      throw node.effects.misuse(
+          Cause.NEGATIVE_BALLOT,
           text.formatted(Messages.ballot(request), Messages.name(request)),
           at);
     } else if (node.cast.isClient(node.me) && !Messages.isOfStore(request)) {

@@ -81,6 +81,12 @@ final class TurnEffects {
     return fault(new Effect.Fault(rule.id(), text, where, List.of()));
   }
 
+  /** The same for a misuse of the API that counts as an exception, though none was thrown. */
+  Error misuse(Cause cause, String text, @Nullable String where) {
+    String rule = HostRules.EXCEPTION_ESCAPED.id();
+    return fault(new Effect.Fault(rule, text, where, List.of(), cause.id()));
+  }
+
   /** The same for a value that can't travel. */
   Error unsendable(Encoder.UnsendableException e, @Nullable String where) {
     String text = String.valueOf(e.getMessage());

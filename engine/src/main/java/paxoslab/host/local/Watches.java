@@ -140,10 +140,19 @@ final class Watches {
     }
   }
 
+  /** A status is null, or its fate is. The student's code has thrown nothing. */
+  static final class NoFateException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    NoFateException(String message) {
+      super(message);
+    }
+  }
+
   private void askStatus(Paxos peer, int seq, List<Effect> effects) {
     Status status = status(peer, seq);
     if (status == null || status.fate() == null) {
-      throw new IllegalStateException("status(" + seq + ") returned " + status);
+      throw new NoFateException("status(" + seq + ") returned " + status);
     }
     Fate fate = status.fate();
     if (fate == Fate.CHOSEN && status.value() == null) {
