@@ -35,6 +35,11 @@ public record Diagnosis(
     return new Diagnosis(cause, text, peer, evidence, where, List.of(proof), headline);
   }
 
+  /** The same with a further clause. */
+  public Diagnosis and(String clause) {
+    return new Diagnosis(cause, text + "; " + clause, peer, evidence, where, steps, headline);
+  }
+
   public Diagnosis headed(String words) {
     return new Diagnosis(cause, text, peer, evidence, where, steps, words);
   }

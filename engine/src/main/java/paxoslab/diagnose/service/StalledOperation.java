@@ -99,9 +99,9 @@ public final class StalledOperation {
   }
 
   /**
-   * A server that waits for an instance which its peer has forgotten, and so will never answer some
-   * request: not that of the client that waits now, which may have asked another server since.
-   * Nothing is said of other labs, whose requests can't be recognized in what servers agree on.
+   * A server that has not answered some request, whose instance its peer has forgotten since: not
+   * that of the client that waits now, which may have asked another server since. Nothing is said
+   * of other labs, whose requests can't be recognized in what servers agree on.
    */
   public static Optional<Diagnosis> forgotten(List<TraceEvent> events, Header header) {
     if (!header.lab().isEmpty() || header.nodes().size() == header.peers()) {
@@ -117,6 +117,7 @@ public final class StalledOperation {
       } else if (event instanceof Deliver request
           && run.answer(request.id()).isEmpty()
           && calls.containsKey(request.from())
+          && calls.get(request.from()).id() < request.send()
           && requests++ < MOST_REQUESTS) {
         Call call = calls.get(request.from());
         Optional<Diagnosis> why =
@@ -147,9 +148,12 @@ public final class StalledOperation {
         .map(
             passed -> {
               Call done = decisions.doneTooEarly(start);
-              return done == null
-                  ? waits(name(server), start, passed)
-                  : gaveUp(name(server), start, done);
+              Diagnosis waits = waits(name(server), start, passed);
+              // The run doesn't show whether a task still asks for the instance: it may have been
+              // applied, with nobody woken.
+              return done != null
+                  ? gaveUp(name(server), start, done)
+                  : unanswered(request).map(owed -> owed.and(waits.text())).orElse(waits);
             });
   }
 
@@ -178,10 +182,17 @@ public final class StalledOperation {
     return TraceIndex.all(events, type).filter(event -> event.id() > call.id());
   }
 
-  /** The arrivals of this operation's requests, without late copies of earlier ones. */
+  /** The arrivals of this operation's requests, without those of earlier and later ones. */
   Stream<Deliver> arrivals(int server) {
+    int next =
+        sinceTheCall(Call.class)
+            .filter(later -> later.peer() == client)
+            .mapToInt(Call::id)
+            .findFirst()
+            .orElse(Integer.MAX_VALUE);
     return sinceTheCall(Deliver.class)
-        .filter(it -> it.from() == client && it.to() == server && it.send() > call.id());
+        .filter(it -> it.from() == client && it.to() == server)
+        .filter(it -> it.send() > call.id() && it.send() < next);
   }
 
   /** The reason that one server shows, if it does. */

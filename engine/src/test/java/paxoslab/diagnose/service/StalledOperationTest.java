@@ -194,6 +194,22 @@ class StalledOperationTest {
   }
 
   @Test
+  void taskThatIsLeftAfterItsOperationWasChosenOwesAReplyWhateverWasForgottenSince() {
+    calls();
+    asks(0);
+    start(0, 0, "append k a c0 1");
+    chosen(0, 0, "append k a c0 1");
+    done(0, 0);
+    add(TraceEvent.Result.number(id(), now, 0, "min", 1, NONE));
+    after(4_000);
+    calls();
+    isSentAway(); // That is another operation.
+
+    assertThat(StalledOperation.forgotten(events, HEADER).map(Diagnosis::cause))
+        .contains(Cause.UNANSWERED);
+  }
+
+  @Test
   void operationThatLostItsInstanceAndWasNotProposedAgainIsNamedWithTheWinner() {
     calls();
     asks(0);
