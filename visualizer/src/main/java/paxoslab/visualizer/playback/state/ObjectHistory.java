@@ -2,7 +2,9 @@ package paxoslab.visualizer.playback.state;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -19,7 +21,7 @@ import paxoslab.wire.Value;
 /**
  * The values of one object of a service, as its clients were told: a store's key, an account, or
  * all there is. Each value begins where a server answered the operation that made it, or knew that
- * it was chosen.
+ * it was chosen and all writes before it.
  *
  * @param name that of the object; "" if the service has only one
  * @param values in their order; none if the answers don't tell them
@@ -47,18 +49,26 @@ public record ObjectHistory(String name, List<Held> values) {
     // Where a repetition explains all results, the object really held what the clients were told.
     Predicate<ClientOperation> wrong = one -> repetition.isEmpty() && one.isWrong(timeline);
     List<Held> effects = new ArrayList<>(repetition.stream().toList());
+    // Instances may be learned in any order. Those of another lab's groups can't be compared.
+    Map<ClientOperation, ClientOperation> logged =
+        timeline.isPaxos() ? ServerStores.of(timeline).logged() : Map.of();
+    Map<ClientOperation, Integer> places = new HashMap<>();
+    logged.keySet().forEach(one -> places.put(one, places.size()));
+    Comparator<ClientOperation> byLog = Comparator.comparing(one -> places.getOrDefault(one, -1));
     String written = "";
+    int from = -1;
     List<ClientOperation> writes =
         Operations.of(timeline).on(key).stream()
             .filter(one -> !one.isRead() && replay.effect(one) >= 0)
-            .sorted(replay.order())
+            .sorted(byLog.thenComparing(replay.order()))
             .toList();
     for (ClientOperation one : writes) {
       String got = wrong.test(one) ? replay.rightAnswer(one) : answer(timeline, one);
       if (!got.isEmpty()) {
-        written = one.after(written);
+        written = logged.getOrDefault(one, one).after(written);
+        from = Math.max(from, replay.effect(one));
         String value = timeline.isPaxos() ? Wording.quoted(written, Integer.MAX_VALUE) : got;
-        effects.add(new Held(value, replay.effect(one), one, false));
+        effects.add(new Held(value, from, one, false));
       }
     }
     effects.sort(Comparator.comparingInt(Held::from));

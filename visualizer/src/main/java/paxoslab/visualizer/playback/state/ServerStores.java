@@ -108,6 +108,17 @@ public final class ServerStores {
     return Wording.quotedEnd(told, told.equals(value) ? limit : told.length());
   }
 
+  /** The clients' operations in the order of their first instances, each as it was proposed. */
+  Map<ClientOperation, ClientOperation> logged() {
+    Map<ClientOperation, ClientOperation> logged = new LinkedHashMap<>();
+    for (Known known : learned) {
+      for (RequestedOperation asked : known.operations()) {
+        logged.putIfAbsent(asked.operation(), asked.asProposedIn(known.value()));
+      }
+    }
+    return logged;
+  }
+
   /** The value of each key by a server's log, right after an event. */
   public Map<String, String> at(int index, int lane) {
     Map<String, String> store = new LinkedHashMap<>();

@@ -166,6 +166,34 @@ class OperationsTest {
   }
 
   @Test
+  void valuesOfAKeyFollowTheInstancesAndWhatWasProposedInThem() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 1, 2);
+    for (int client = 1; client < 3; client++) {
+      String name = "c" + (client - 1);
+      int ask = b.asks(client, "append", 0, "k", "a" + client);
+      b.deliver(b.send(client, 0, new AppendArgs("k", "a" + client, name, 1), ask));
+    }
+    Value first = StoreSample.op("c0", 1, null);
+    Value changed =
+        new Value.Struct(
+            "Op",
+            List.of(
+                new Value.Field("key", new Value.Text("k")),
+                new Value.Field("text", new Value.Text("other")),
+                new Value.Field("clientId", new Value.Text("c1")),
+                new Value.Field("opId", new Value.Scalar(1L))));
+    b.knows(0, 1, changed, b.proposes(0, 1, changed, TraceEvent.NONE));
+    int both = b.knows(0, 0, first, b.proposes(0, 0, first, TraceEvent.NONE));
+    Timeline timeline = new Timeline(b.build());
+
+    List<ObjectHistory.Held> values = ObjectHistory.of(timeline).values();
+    assertThat(values)
+        .extracting(ObjectHistory.Held::value)
+        .containsExactly("\"\"", "\"a1\"", "\"a1other\"");
+    assertThat(values.get(2).from()).isEqualTo(timeline.indexOf(both));
+  }
+
+  @Test
   void oneJumpsFromAnOperationToItsInstanceAndBack() {
     ClientOperation append = one("append(k, \"b\")");
     int instance = operations.counterpart(append.call());
