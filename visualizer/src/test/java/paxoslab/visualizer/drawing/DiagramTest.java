@@ -354,6 +354,29 @@ class DiagramTest {
   }
 
   @Test
+  void aPartitionThatBeginsDuringAPauseBeginsAtItsBreak() {
+    TraceBuilder b = new TraceBuilder("A03", "Both are needed", 4);
+    b.start(0, 0, "a");
+    b.after(1_000).start(1, 1, "b");
+    b.after(2_000_000).partition("0 1 | 2 3");
+    b.after(500_000).start(2, 2, "c");
+    b.after(1_000).start(3, 3, "d");
+    Trace run = b.build();
+    Drawing drawing = draw(run, run.events().size() - 1);
+
+    List<Mark.Line> lines = drawing.marks(Mark.Line.class);
+    Mark.Line sign =
+        lines.stream()
+            .filter(line -> line.from().x() < line.to().x() && line.from().y() > line.to().y())
+            .findFirst()
+            .orElseThrow();
+    assertThat(lines)
+        .filteredOn(line -> line.ink() == Theme.DARK.faint(Theme.DARK.text(), 0.3))
+        .isNotEmpty()
+        .allSatisfy(wall -> assertThat(wall.from().x()).isGreaterThan(sign.from().x()));
+  }
+
+  @Test
   void thePromiseThatDecidesTheNextValueSaysSo() throws IOException {
     assertThat(texts(draw(gallery("02-adoption"), 69))).contains("reports 3 \"first\"");
   }
