@@ -234,37 +234,6 @@ final class ElectionLaws {
     }
   }
 
-  /** A call to a dead server takes half a second. */
-  private static final Duration ONE_BY_ONE = Duration.ofMillis(400);
-
-  static Law asksAtOnce() {
-    Map<List<Object>, Moment> first = new HashMap<>();
-    Set<List<Object>> asked = new HashSet<>();
-    return Law.of("asks-at-once", "A candidate requests all votes in parallel.")
-        .from("Raft, section 5.2")
-        .asks("What does {p} wait for between the vote requests of one election?")
-        .sends(
-            VoteArgs.class,
-            (now, vote) -> {
-              if (now.other().equals(now.node())
-                  || !asked.add(List.of(now.node(), vote.term(), now.other()))) {
-                return;
-              }
-              Moment before = first.putIfAbsent(List.of(now.node(), vote.term()), now);
-              if (before != null && now.time().minus(before.time()).compareTo(ONE_BY_ONE) > 0) {
-                now.step("{p} doesn't ask {other} until %d ms later", now.millisSince(before))
-                    .breaks(
-                        "%s didn't ask %s for its vote until %d ms after it had asked %s."
-                            .formatted(
-                                now.node(),
-                                now.other(),
-                                now.time().minus(before.time()).toMillis(),
-                                before.other()),
-                        before.cause("{p} asks {other} for its vote").label("asks {other}"));
-              }
-            });
-  }
-
   static Law followsLeader(ServerLogs<List<Integer>> logs) {
     Map<List<Object>, Moment> stood = new HashMap<>();
     // By server that was neither a candidate nor a follower in that term: its rejection only

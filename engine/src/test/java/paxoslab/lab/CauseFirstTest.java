@@ -60,6 +60,15 @@ class CauseFirstTest {
         .doesNotContain("enough votes");
   }
 
+  @Test
+  void candidateThatAsksTooFewServersIsNotSentToItsTimer() throws IOException {
+    String all = "    int[] votes = {0};\n    for (String server : servers) {";
+    String itself = all.replace("servers", "List.of(me)");
+    SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", all, itself, "T01");
+
+    assertThat(run.failure().orElseThrow().rule()).isEqualTo("asks-at-once");
+  }
+
   @Nightly
   @Test
   void leaderOfTermZeroIsNotDenied() throws IOException {
