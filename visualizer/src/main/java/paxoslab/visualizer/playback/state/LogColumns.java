@@ -72,6 +72,11 @@ final class LogColumns {
     return saved != null && !scripted.contains(timeline.laneName(lane));
   }
 
+  /** True if only its messages suggest what a server of the solution has in its log. */
+  boolean isInferred(int lane) {
+    return saved == null && !log.hasSlots() && !scripted.contains(timeline.laneName(lane));
+  }
+
   /** True for a request that has room for entries, but carries none. */
   boolean isEmpty(Record message) {
     Span span = span(message);

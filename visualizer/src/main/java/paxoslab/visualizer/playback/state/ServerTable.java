@@ -192,9 +192,18 @@ public final class ServerTable {
         .orElseGet(() -> Operations.of(timeline).told(index));
   }
 
-  /** If a message is the first sign of an entry of an earlier term, its sender had it before. */
+  /**
+   * A message doesn't show whether or when a server stored an entry. If it is the first sign of one
+   * of an earlier term, its sender had that before.
+   */
   private String logged(int index, int lane) {
     ServerLog.Update update = log.update(index, lane);
+    boolean stores =
+        update.action() == ServerLog.Action.ADDS || update.action() == ServerLog.Action.REPLACES;
+    if (stores && entries.isInferred(lane)) {
+      String verb = timeline.event(index) instanceof TraceEvent.Send ? "sends" : "acknowledges";
+      return verb + " \"" + update.entry() + '"';
+    }
     boolean earlier =
         update.action() == ServerLog.Action.ADDS
             && !log.hasSlots()

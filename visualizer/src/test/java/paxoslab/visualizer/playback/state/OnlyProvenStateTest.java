@@ -157,6 +157,23 @@ class OnlyProvenStateTest {
   }
 
   @Test
+  void aServerIsSaidToAddAnEntryOnlyIfItWritesIt() throws IOException {
+    Timeline written = recorded(ONE_WORD);
+    Timeline unwritten =
+        edited(ONE_WORD, line -> line.contains("\"disk\"") ? line.replace("Entry", "Own") : line);
+
+    assertThat(labels(written)).anyMatch(label -> label.startsWith("adds"));
+    assertThat(labels(unwritten))
+        .noneMatch(label -> label.startsWith("adds"))
+        .anyMatch(label -> label.startsWith("sends"))
+        .anyMatch(label -> label.startsWith("acknowledges"));
+  }
+
+  private static List<String> labels(Timeline run) {
+    return IntStream.range(0, run.size()).mapToObj(ServerTable.of(run)::told).toList();
+  }
+
+  @Test
   void aFollowerCommitsNothingBeyondTheEntriesOfTheRequest() throws IOException {
     Timeline run = edited(ONE_WORD, line -> withNumber(line, "leaderCommit", 9));
     ServerLog log = ServerTable.of(run).log();
