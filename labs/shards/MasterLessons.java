@@ -98,14 +98,14 @@ class MasterLessons {
     store.expect(
         sizes.stream().mapToInt(Integer::intValue).sum() == Config.SHARDS
             && sizes.get(0) - sizes.get(sizes.size() - 1) <= 1,
-        "the master's latest reply has the groups %s and the shards' owners %s: each shard must belong to one of these groups, and their shard counts may differ by at most one"
+        "the master's latest reply isn't balanced: it has the groups %s and the shards' owners %s. Each shard must belong to one of these groups, and their shard counts may differ by at most one"
             .formatted(after.groups(), after.owners()));
     int moved = moved(before, after);
     int enough = enough(before, after.groups());
     store.expect(
         moved <= enough,
-        "%d shards moved (the owners were %s, and are now %s), but moving %d would have balanced the groups"
-            .formatted(moved, before.owners(), after.owners(), enough));
+        "%d shards moved, but moving %d would balance the groups: the owners were %s, and are now %s"
+            .formatted(moved, enough, before.owners(), after.owners()));
     return after;
   }
 
@@ -118,8 +118,8 @@ class MasterLessons {
     }
     store.expect(
         after.owners().equals(owners),
-        "the groups are %s; after move(%d, %d) the master's latest reply has the shards' owners %s, but they should be %s"
-            .formatted(before.groups(), shard, group, after.owners(), owners));
+        "after move(%d, %d) the master's latest reply has wrong owners: they are %s, but they should be %s (the groups are %s)"
+            .formatted(shard, group, after.owners(), owners, before.groups()));
     return after;
   }
 
