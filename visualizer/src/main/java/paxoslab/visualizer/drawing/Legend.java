@@ -44,6 +44,7 @@ final class Legend extends Marks {
       line("another " + ShardHistory.of(timeline).get().declared().word(), faint, 0);
       // A server may have dropped a part without a handover, or lost an operation.
       note("moves as sent, values as answered writes imply; a server may hold others");
+      crashesInGroups();
       omitted();
       return;
     }
@@ -141,6 +142,21 @@ final class Legend extends Marks {
       if (holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {
         note("#%d: instance %<d".formatted(plan.lastInstance()));
       }
+    }
+  }
+
+  private void crashesInGroups() {
+    GroupRows rows = view.rows();
+    if (rows == null) {
+      return;
+    }
+    GroupCrashMarks crashes = new GroupCrashMarks(plan, rows);
+    if (crashes.drawsAny()) {
+      sign("crash", at -> sketch.add(new Mark.Cross(at, 5 * unit, 2 * unit, theme.text())));
+      line("a server is down", theme.second(), 0);
+    }
+    if (!crashes.omitted().isEmpty()) {
+      note("crashes not shown: " + Brief.fit(String.join(", ", crashes.omitted()), 32));
     }
   }
 

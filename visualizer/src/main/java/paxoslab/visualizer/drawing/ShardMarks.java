@@ -63,6 +63,7 @@ final class ShardMarks extends Marks {
     parts.objects().forEach(this::topic);
     parts.moves().forEach(this::name);
     parts.objects().forEach(this::number);
+    new GroupCrashMarks(plan, rows).draw();
   }
 
   /** What is still to come is faint. */

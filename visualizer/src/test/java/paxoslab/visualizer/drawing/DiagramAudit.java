@@ -34,6 +34,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
  * Reads a diagram as a student would, from its marks and their places, and lists what the trace
@@ -156,7 +157,7 @@ final class DiagramAudit {
     boolean kills =
         indexes()
             .filter(i -> run.event(i) instanceof TraceEvent.Kill)
-            .anyMatch(i -> view.at(i, run.event(i).peer()).distance(at) < SAME);
+            .anyMatch(i -> placeOfCrash(i).distance(at) < SAME);
     boolean drops =
         layout.routes().stream()
             .filter(route -> route.end().distance(at) < SAME)
@@ -165,6 +166,16 @@ final class DiagramAudit {
         kills || drops || view.dense(),
         "loss: the cross near %s is no loss and no crash",
         name(indexAt(at.x())));
+  }
+
+  /** On the server's lane, or on the lower edge of its group's box. */
+  private Point placeOfCrash(int index) {
+    int server = run.event(index).peer();
+    GroupRows rows = view.rows();
+    int group = ShardHistory.of(run).map(parts -> parts.groupOf(server)).orElse(-1);
+    return rows == null || group < 0
+        ? view.at(index, server)
+        : new Point(view.x(index), rows.box(group).bottom());
   }
 
   private boolean isDropped(Route route, Why... reasons) {

@@ -1,0 +1,101 @@
+package paxoslab.visualizer.drawing;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Mark.Font;
+import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.playback.state.ShardHistory;
+
+/**
+ * The crashes of servers that have no lanes of their own: on the lower edge of their group's box a
+ * cross, and a line from there to the restart.
+ */
+final class GroupCrashMarks extends Marks {
+  /** Half the width of a cross. */
+  private static final double CROSS = 6;
+
+  /** Events that are left out take no room, so several crashes may have one place. */
+  private record Place(Point at, String word) {}
+
+  private final ShardHistory parts;
+  private final GroupRows rows;
+
+  GroupCrashMarks(Plan plan, GroupRows rows) {
+    super(plan);
+    this.parts = ShardHistory.of(timeline).orElseThrow();
+    this.rows = rows;
+  }
+
+  /** The indexes of the crashes so far. */
+  private IntStream crashes() {
+    return timeline
+        .cached("kills", () -> timeline.where(TraceEvent.Kill.class::isInstance))
+        .stream()
+        .filter(i -> i <= plan.present() && !timeline.isClient(timeline.lane(i)));
+  }
+
+  private boolean hasRow(int crash) {
+    int group = parts.groupOf(timeline.lane(crash));
+    return group >= 0 && rows.isShown(group);
+  }
+
+  private boolean isDrawn(int crash) {
+    return hasRow(crash) && view.shows(crash, end(crash));
+  }
+
+  boolean drawsAny() {
+    return crashes().anyMatch(this::isDrawn);
+  }
+
+  /** The servers that have crashed in groups without a box. */
+  List<String> omitted() {
+    IntStream lanes = crashes().filter(i -> !hasRow(i)).map(timeline::lane);
+    return lanes.distinct().sorted().mapToObj(timeline::laneName).toList();
+  }
+
+  /** The index of the server's restart, or the present one if it is still down. */
+  private int end(int crash) {
+    return timeline
+        .cached("restarts", () -> timeline.where(TraceEvent.Restart.class::isInstance))
+        .stream()
+        .filter(i -> i > crash && i <= plan.present() && timeline.lane(i) == timeline.lane(crash))
+        .findFirst()
+        .orElse(plan.present());
+  }
+
+  void draw() {
+    Map<Place, Set<String>> servers = new LinkedHashMap<>();
+    for (int crash : crashes().filter(this::isDrawn).toArray()) {
+      int lane = timeline.lane(crash);
+      double y = rows.box(parts.groupOf(lane)).bottom();
+      Point from = new Point(view.clamp(view.x(crash)), y);
+      sketch.line(from, new Point(view.clamp(view.x(end(crash))), y), 3, theme.second());
+      if (view.shows(crash)) {
+        Place place = new Place(from, EventMarks.stopped(timeline.event(crash), timeline));
+        servers.computeIfAbsent(place, its -> new LinkedHashSet<>()).add(timeline.laneName(lane));
+      }
+    }
+    servers.forEach(this::mark);
+  }
+
+  private void mark(Place place, Set<String> servers) {
+    double size = sketch.px(CROSS);
+    sketch.add(new Mark.Cross(place.at(), size, sketch.px(2.5), theme.text()));
+    Font font = sketch.font(14, false);
+    String text = String.join(", ", servers) + " " + place.word();
+    double aside = sketch.width(text, font) / 2;
+    // Only inside the box: below it, the words would seem to be about the next group.
+    List<Point> centres = new ArrayList<>();
+    for (double right : new double[] {0, aside, -aside}) {
+      centres.add(place.at().plus(right, -size - 0.7 * font.size()));
+    }
+    labels.over(centres, text, font, theme.second(), 20);
+  }
+}
