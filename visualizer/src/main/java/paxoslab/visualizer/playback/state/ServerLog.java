@@ -195,10 +195,22 @@ public sealed class ServerLog permits SlotLog {
   /** After a crash a server has only the entries that are on its disk. */
   void crash(int index, int lane, List<Disks.Entry> disk) {
     Set<Value> kept = new HashSet<>();
-    disk.forEach(entry -> Records.within(entry.safe(), Value.Struct.class).forEach(kept::add));
+    disk.forEach(entry -> Records.within(entry.safe(), Value.class).forEach(kept::add));
     int dropped = inSnapshot(index, lane);
     Stream<Entry> rest = at(index, lane).stream().skip(dropped);
-    cut(index, lane, dropped + (int) rest.takeWhile(e -> kept.contains(e.value())).count());
+    cut(index, lane, dropped + (int) rest.takeWhile(entry -> mayHold(kept, entry)).count());
+  }
+
+  /** A disk without records of the entry's type may hold it in a format of the solution's own. */
+  private static boolean mayHold(Set<Value> disk, Entry entry) {
+    if (!(entry.value() instanceof Value.Struct record)) {
+      return false;
+    } else if (disk.stream()
+        .anyMatch(its -> its instanceof Value.Struct other && other.type().equals(record.type()))) {
+      return disk.contains(record);
+    }
+    return disk.stream()
+        .anyMatch(its -> its instanceof Value.Text text && text.text().contains(entry.text()));
   }
 
   /**

@@ -62,6 +62,21 @@ class ServerLogTest {
   }
 
   @Test
+  void aCrashLosesNoEntryThatTheDiskHoldsInAFormatOfItsOwn() {
+    Value a = Encoder.encode(new Entry(1, "a"));
+    List<Value> both = List.of(a, Encoder.encode(new Entry(1, "b")));
+    log.put(1, 0, 0, 0, both);
+    log.put(1, 1, 1, 0, both);
+    Value stale = new Value.Sequence(List.of(a, Encoder.encode(new Entry(0, "b"))));
+
+    log.crash(2, 0, List.of(new Disks.Entry("log", new Value.Text("1:a"), null, 1)));
+    log.crash(2, 1, List.of(new Disks.Entry("log", stale, null, 1)));
+
+    assertThat(texts(2, 0)).containsExactly("a");
+    assertThat(texts(2, 1)).containsExactly("a");
+  }
+
+  @Test
   void theSameEntriesAgainEndNothing() {
     log.put(1, 0, 0, 0, entries("a", "b"));
     log.put(2, 0, 1, 0, entries("a"));
