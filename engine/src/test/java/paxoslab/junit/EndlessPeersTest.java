@@ -251,12 +251,12 @@ class EndlessPeersTest extends MisbehavingPeers {
         task(
             "callFlood",
             "busy-loop",
-            "more than 100,000 messages and timers",
+            "more than 100,000 messages while",
             "while (true) env.call(peers.get(1), new PrepareArgs(0, 1)); // here"),
         task(
             "timerFlood",
             "busy-loop",
-            "more than 100,000 messages and timers",
+            "more than 100,000 timers while",
             "while (true) new CompletableFuture<>().orTimeout(1, TimeUnit.SECONDS); // here"));
   }
 

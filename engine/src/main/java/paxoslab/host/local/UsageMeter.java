@@ -1,6 +1,8 @@
 package paxoslab.host.local;
 
+import java.util.LinkedHashSet;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 import paxoslab.host.Limits;
@@ -18,13 +20,17 @@ final class UsageMeter {
    */
   private static final int MOST_SENT_AT_ONCE = 30_000_000;
 
-  /** Tasks, or messages and timers, while no time passes. */
+  /** Tasks, or effects such as messages and timers, while no time passes. */
   static final int MOST = 100_000;
+
+  /** The kinds of this turn's effects, in words. */
+  private final Set<String> kinds = new LinkedHashSet<>();
 
   private long fuel = FUEL;
   private int most = MOST;
   private int spawned;
   private long sentAtOnce;
+  private long writtenAtOnce;
   private long sent;
   private long written;
   private long printedAtOnce;
@@ -42,9 +48,11 @@ final class UsageMeter {
   }
 
   void newTurn() {
+    kinds.clear();
     spawned = 0;
     printedAtOnce = 0;
     sentAtOnce = 0;
+    writtenAtOnce = 0;
   }
 
   @Nullable Excess spawned() {
@@ -58,8 +66,9 @@ final class UsageMeter {
 
   /** Counts one more effect, after the given number in this turn. */
   @Nullable Excess effect(Effect effect, int before) {
+    kinds.add(kind(effect));
     if (before >= most) {
-      return new Excess(HostRules.BUSY_LOOP, tooMany("messages and timers"));
+      return new Excess(HostRules.BUSY_LOOP, tooMany(String.join(" and ", kinds)));
 
     } else if (effect instanceof Effect.SendRequest send) {
       return sent((Record) send.request());
@@ -71,12 +80,23 @@ final class UsageMeter {
     return null;
   }
 
+  private static String kind(Effect effect) {
+    if (effect instanceof Effect.SendRequest || effect instanceof Effect.SendReply) {
+      return "messages";
+    } else if (effect instanceof Effect.SetTimer) {
+      return "timers";
+    } else if (effect instanceof Effect.DiskWrite || effect instanceof Effect.DiskSync) {
+      return "disk operations";
+    }
+    return effect instanceof Effect.PeerCalled call ? "calls of " + call.op() : "other steps";
+  }
+
   private @Nullable Excess sent(Record message) {
     long letters = Messages.letters(message);
     sent += letters;
     sentAtOnce += letters;
-    if (sentAtOnce > MOST_SENT_AT_ONCE) {
-      return tooMuch("sent", MOST_SENT_AT_ONCE, "while no time passed; send fewer values at once");
+    if (sentAtOnce + writtenAtOnce > MOST_SENT_AT_ONCE) {
+      return tooMuchAtOnce();
     }
     return sent > Limits.MOST_SENT
         ? tooMuch("sent", Limits.MOST_SENT, "in one run; does it resend large values?")
@@ -85,13 +105,20 @@ final class UsageMeter {
 
   private @Nullable Excess written(long letters) {
     written += letters;
-    sentAtOnce += letters;
-    if (sentAtOnce > MOST_SENT_AT_ONCE) {
-      return tooMuch("written", MOST_SENT_AT_ONCE, "while no time passed; write only what changed");
+    writtenAtOnce += letters;
+    if (sentAtOnce + writtenAtOnce > MOST_SENT_AT_ONCE) {
+      return tooMuchAtOnce();
     }
     return written > Limits.MOST_SENT
         ? tooMuch("written", Limits.MOST_SENT, "in one run; write only what changed")
         : null;
+  }
+
+  private Excess tooMuchAtOnce() {
+    String done = writtenAtOnce == 0 ? "sent" : sentAtOnce == 0 ? "written" : "sent and written";
+    String advice =
+        sentAtOnce > writtenAtOnce ? "send fewer values at once" : "write only what changed";
+    return tooMuch(done, MOST_SENT_AT_ONCE, "while no time passed; " + advice);
   }
 
   @Nullable Excess printed(int letters) {
