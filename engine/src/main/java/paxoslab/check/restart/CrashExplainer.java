@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.api.SeqArgs;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Step;
@@ -17,8 +18,10 @@ import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Restart;
+import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Messages;
 
 /**
  * Explains why a node that came back after a crash doesn't keep its word: by what its disk had when
@@ -146,6 +149,7 @@ public final class CrashExplainer {
       return finding; // It has only deleted.
     }
     Finding kept = blame(said, kept(finding, who, said, record.get(), crash, back));
+    kept = withForgetting(kept, who, said, crash);
     Step unsaved = new Step(said.id(), "It wrote nothing more to its disk before it replied");
     boolean last = since.stream().filter(write -> write.id() < said.id()).allMatch(own::contains);
     return kept.blamed().isPresent() && last ? kept.extended(kept.text(), unsaved) : kept;
@@ -266,6 +270,33 @@ public final class CrashExplainer {
         said.id(),
         crash,
         back.id());
+  }
+
+  /** A peer may drop what it has forgotten: then it is its min() that has to survive a crash. */
+  private Finding withForgetting(Finding finding, String who, TraceEvent said, int crash) {
+    int seq =
+        index
+            .request(said)
+            .filter(send -> !(send.msg() instanceof SeqArgs))
+            .map(send -> Messages.seq(send.msg()))
+            .orElse(-1);
+    Optional<Result> passed =
+        RunIndex.all(events, Result.class)
+            .filter(min -> min.peer() == said.peer() && min.op().equals("min"))
+            .filter(min -> seq >= 0 && min.number() > seq && min.id() < crash)
+            .findFirst();
+    if (passed.isEmpty()) {
+      return finding;
+    }
+    Result min = passed.get();
+    String text =
+        "%s had forgotten instance %d: its min() was %d".formatted(who, seq, min.number());
+    return with(
+        finding,
+        " Before the crash, %s.".formatted(text),
+        List.of(new Step(min.id(), text, "forgets")),
+        null,
+        min.id());
   }
 
   static Finding with(

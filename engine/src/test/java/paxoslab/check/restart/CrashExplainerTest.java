@@ -157,6 +157,23 @@ class CrashExplainerTest {
   }
 
   @Test
+  void minThatHadPassedTheInstanceBeforeTheCrashIsEvidence() {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
+    int accept = run.sendAccept(0, 1, 3, "a");
+    run.disk(1, DiskOp.WRITE, "state", run.deliver(accept).last()).accepted(accept);
+    int reply = run.last();
+    int low = run.min(1, 0).last();
+    int passed = run.min(1, 9).last();
+    Trace trace = run.kill(1).restart(1).tick(1).trace();
+    Finding broken =
+        new Finding("promise-honest", Severity.HARD, run.last(), 1, "p1", List.of(reply), null);
+
+    assertThat(CrashExplainer.explain(broken, trace.header(), trace.events()).evidence())
+        .contains(passed)
+        .doesNotContain(low);
+  }
+
+  @Test
   void laterWriteOfAnotherTaskIsNotWhatTheReplyShouldHaveAwaited() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     int other = run.accept(0, 1, 3, "a").tick(1).last();
