@@ -20,6 +20,9 @@ final class StuckView {
 
   private View view = new View(0, "", "");
 
+  /** The view that the view service told of before that one. */
+  private View before = view;
+
   /** When the view service first and last told of that view. */
   private @Nullable Moment begun;
 
@@ -49,6 +52,7 @@ final class StuckView {
 
   private void pinged(Moment now, PingArgs ping, View answer) {
     if (!answer.equals(view)) {
+      before = view;
       view = answer;
       begun = now;
       ready = false;
@@ -83,6 +87,8 @@ final class StuckView {
                 "%s has gone %d ms without reporting that it is ready for view %d, so the view must not change."
                     .formatted(view.primary(), unready.millisSince(begun), view.number()),
                 begun.step("{p} announces view %d", view.number()));
+      } else if (isSilent(view.primary(), told) || isSilent(view.backup(), told)) {
+        neverReady(begun, told);
       }
     } else if (idle != null) {
       lacksBackup(begun, idle);
@@ -102,6 +108,34 @@ final class StuckView {
                       told.millisSince(last)),
               last.step("{p} gets the last ping from {other}"));
     }
+  }
+
+  /** The view service is right to keep such a view, so the question is how it came about. */
+  private void neverReady(Moment began, Moment now) {
+    String silent = isSilent(view.primary(), now) ? view.primary() : view.backup();
+    Moment last = requireNonNull(heard.get(silent));
+    now.step("{p} still keeps view %d", view.number())
+        .asks("Why did {p} start this view, and when does its primary report that it is ready?")
+        .breaks(
+            "%s hasn't heard that %s is ready for view %d: the view must not change, although %s last answered a ping from %s %d ms ago.%s"
+                .formatted(
+                    now.node(),
+                    view.primary(),
+                    view.number(),
+                    now.node(),
+                    silent,
+                    now.millisSince(last),
+                    before.number() == 0
+                        ? ""
+                        : " %s announced %s after %s."
+                            .formatted(now.node(), words(view), words(before))),
+            began.step("{p} announces view %d", view.number()),
+            last.step("{p} answers a ping from {other} for the last time"));
+  }
+
+  private static String words(View its) {
+    String backup = its.backup().isEmpty() ? "no backup" : "backup " + its.backup();
+    return "view %d (primary %s, %s)".formatted(its.number(), its.primary(), backup);
   }
 
   private void lacksBackup(Moment began, Moment first) {
