@@ -31,12 +31,18 @@ final class LaterCopy {
         .from("handout, \"Views\"")
         .asks(
             "What does a state transfer of a later view tell {p} about its own accounts, and its own role?")
-        .sends(CopyArgs.class, (now, args) -> all.own.put(now.node(), new Copy(args, now)))
+        .sends(
+            CopyArgs.class,
+            (now, args) ->
+                all.own.put(
+                    now.node(),
+                    new Copy(args, now.step("{p} sends {other} a state of view %d", args.view()))))
         .answers(
             CopyArgs.class,
             (now, args, answer) -> {
               if (answer.ok()) {
-                all.takes(new Copy(args, now));
+                all.takes(
+                    new Copy(args, now.step("{p} gets {other}'s state of view %d", args.view())));
               }
             })
         .answers(
@@ -86,7 +92,6 @@ final class LaterCopy {
                     copy.since().other(),
                     copy.args().view(),
                     copy.least(deposit)),
-            had.since()
-                .step("A state of view %d passes between {p} and {other}", had.args().view()));
+            had.since());
   }
 }
