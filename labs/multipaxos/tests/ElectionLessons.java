@@ -35,8 +35,8 @@ class ElectionLessons {
       paxos.kill(leader);
       paxos.expect(
           runUntil(paxos, Steps.ELECTION, () -> ballot(paxos) > ballot),
-          "%s failed, and within 10 s no server sent a heartbeat with a ballot above %d"
-              .formatted(paxos.name(leader), ballot),
+          "no server sent a heartbeat with a ballot above %d within 10 s after %s stopped"
+              .formatted(ballot, paxos.name(leader)),
           "What starts a new election, and which replies does the candidate wait for?");
     }
   }

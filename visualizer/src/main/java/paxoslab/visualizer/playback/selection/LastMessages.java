@@ -23,21 +23,24 @@ final class LastMessages {
 
   /**
    * If some events show no message of the nodes that a violation names, this adds their last
-   * requests, with the replies. If it names none, any node counts.
+   * requests, with the replies. If it names none, or only stopped ones, any node counts.
    */
   static BitSet orElse(BitSet events, Finding finding, Timeline run) {
-    List<Integer> named = finding.peer() >= 0 ? List.of(finding.peer()) : finding.facts().nodes();
-    Predicate<Arrow> theirs =
-        a ->
-            !a.loopback()
-                && (named.isEmpty() || named.contains(a.from()) || named.contains(a.to()));
+    int end = run.indexOf(finding);
+    List<Integer> named =
+        finding.peer() >= 0
+            ? List.of(finding.peer())
+            : finding.facts().nodes().stream().filter(node -> run.killedAt(node) > end).toList();
+    Predicate<Arrow> touches =
+        a -> named.isEmpty() || named.contains(a.from()) || named.contains(a.to());
+    Predicate<Arrow> theirs = touches.and(a -> !a.loopback());
+    Predicate<Arrow> shown = a -> a.end() >= 0 && events.get(a.start()) && events.get(a.end());
+    // Such a violation is at the run's latest event, whatever that is.
+    boolean anywhere = finding.peer() < 0 && finding.evidence().isEmpty();
     if (!finding.marks().isEmpty()
-        || run.arrows().stream()
-            .anyMatch(
-                theirs.and(a -> a.end() >= 0 && events.get(a.start()) && events.get(a.end())))) {
+        || (!anywhere && run.arrows().stream().anyMatch(theirs.and(shown)))) {
       return events;
     }
-    int end = run.indexOf(finding);
     Set<Integer> clients =
         events.stream().map(run::lane).filter(run::isClient).boxed().collect(Collectors.toSet());
     List<Arrow> requests =
@@ -48,8 +51,14 @@ final class LastMessages {
             .filter(a -> !run.foldsPaxos() || a.isOfClient(run))
             .filter(a -> clients.isEmpty() || !run.isClient(a.from()) || clients.contains(a.from()))
             .toList();
-    var last = Set.copyOf(requests.subList(Math.max(0, requests.size() - LAST), requests.size()));
+    var last = Set.copyOf(last(requests, run));
     events.or(run.arrows().withAnswers(last::contains).get(0, end + 1));
+    // A reader takes a node's own vote for granted, unless its rejection is drawn.
+    long since = last.stream().mapToLong(a -> run.time(a.start())).min().orElse(Long.MAX_VALUE);
+    run.arrows().stream()
+        .filter(touches.and(a -> a.loopback() && a.rejected() && !run.foldsPaxos()))
+        .filter(a -> run.time(a.start()) >= since && a.end() <= end)
+        .forEach(a -> a.addTo(events));
     // A client's request comes out of the bar of its operation.
     Operations.of(run)
         .at(last.stream().filter(a -> run.isClient(a.from())).map(Arrow::start).toList())
@@ -66,5 +75,16 @@ final class LastMessages {
               });
     }
     return ProofEvents.withRequests(events, run);
+  }
+
+  /** The last few requests. A part of a broadcast would suggest that the others weren't asked. */
+  private static List<Arrow> last(List<Arrow> requests, Timeline run) {
+    if (requests.size() <= LAST) {
+      return requests;
+    }
+    List<Arrow> last = requests.subList(requests.size() - LAST, requests.size());
+    int cut = run.column(requests.get(requests.size() - LAST - 1).start());
+    List<Arrow> whole = last.stream().filter(a -> run.column(a.start()) != cut).toList();
+    return whole.isEmpty() ? last : whole;
   }
 }

@@ -20,7 +20,10 @@ import paxoslab.api.PrepareReply;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.LabRules;
+import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TextOnlyFindings;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -66,6 +69,62 @@ class SelectionTest {
           .hasSizeBetween(4, 12)
           .allMatch(arrow -> arrow.from() == 0 || arrow.to() == 0);
     }
+  }
+
+  @Test
+  void aStallShowsThatANodeRejectsItsOwnRequest() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    int own = b.send(0, 0, new PrepareArgs(0, 1), TraceEvent.NONE);
+    int rejection = b.reply(b.deliver(own), new PrepareReply(false, 1, -1, null));
+    b.deliverReply(rejection);
+    b.deliver(b.send(0, 1, new PrepareArgs(0, 1), TraceEvent.NONE));
+
+    assertThat(stall(b, 0)).allMatch(version -> version.get(own) && version.get(rejection));
+  }
+
+  @Test
+  void aStallAfterANodeHasStoppedShowsWhatTheOthersDo() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    b.kill(2);
+    b.send(0, 2, new PrepareArgs(0, 1), TraceEvent.NONE);
+    int heard = b.deliver(b.send(0, 1, new PrepareArgs(0, 1), TraceEvent.NONE));
+
+    assertThat(stall(b, 2)).allMatch(version -> version.get(heard));
+  }
+
+  @Test
+  void aMessageThatMerelyArrivesLastIsShownWithItsWholeRoundAndNoPartOfAnother() {
+    TraceBuilder b = new TraceBuilder("T", "test", 5);
+    for (int ballot = 1; ballot <= 2; ballot++) {
+      int timer = b.timer(0, TraceEvent.NONE);
+      var prepare = new PrepareArgs(0, ballot);
+      Stream.of(1, 2, 3, 4).map(to -> b.send(0, to, prepare, timer)).toList().forEach(b::deliver);
+    }
+    Trace trace = b.build();
+    Finding stall =
+        Finding.of(Rules.LESSON, "no decision").at(trace.events().size() - 1, TraceEvent.NONE);
+    Timeline run =
+        new Timeline(new Trace(trace.header(), List.of(), trace.events(), List.of(stall)));
+
+    for (BitSet version : selection(run).proof(stall)) {
+      assertThat(run.arrows().stream().filter(a -> version.get(a.start()) && version.get(a.end())))
+          .containsExactlyElementsOf(run.arrows().subList(4, 8));
+    }
+  }
+
+  /** The proofs of an expectation that names a node, and fails at the end of a run. */
+  private static List<BitSet> stall(TraceBuilder b, int named) {
+    int last = b.timer(0, TraceEvent.NONE);
+    Trace trace = b.build();
+    String text = "no decision near " + trace.header().nodes().get(named).name();
+    Finding stall =
+        TextOnlyFindings.adapt(
+            Finding.of(Rules.LESSON, text).at(last, TraceEvent.NONE),
+            trace.header(),
+            new RunIndex(trace.events()));
+    return selection(
+            new Timeline(new Trace(trace.header(), List.of(), trace.events(), List.of(stall))))
+        .proof(stall);
   }
 
   @Test
