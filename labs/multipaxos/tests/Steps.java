@@ -73,11 +73,12 @@ final class Steps {
     paxos.client(client).ask(c -> c.append(text));
   }
 
-  /** A client that is free appends this many strings, such as a1 and a2, and the test waits. */
+  /** A client that is free appends this many strings, such as A1 and A2, and the test waits. */
   static void complete(Service<Appender> paxos, int client, int commands) {
     int before = paxos.client(client).completed();
     for (int i = 1; i <= commands; i++) {
-      append(paxos, client, "%c%d".formatted('a' + client, before + i));
+      // In a diagram, b1 is ballot 1 and c1 is a client.
+      append(paxos, client, "%c%d".formatted('A' + client, before + i));
     }
     paxos.await(List.of(paxos.client(client)));
   }
