@@ -17,7 +17,7 @@ public record CodeLines(Map<String, String> files) {
 
   /** The code at a finding's place, without its indentation; empty if it isn't known. */
   String at(String where) {
-    return SourceLine.at(where, files).orElse("");
+    return SourceLine.withCondition(where, files).orElse("");
   }
 
   /** A sentence with its place, unless it names the line already or the hints keep that back. */

@@ -1,9 +1,12 @@
 package paxoslab.solution;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Looks up the code at a place such as {@code PaxosPeer.start, PaxosPeer.java:41}. */
 public final class SourceLine {
@@ -26,5 +29,37 @@ public final class SourceLine {
             .findFirst()
             .map(String::strip)
         : Optional.empty();
+  }
+
+  /** The same, followed by the lines that continue a condition in it. */
+  public static Optional<String> withCondition(String place, Map<String, String> files) {
+    Matcher found = PLACE.matcher(place);
+    if (!found.find()) {
+      return Optional.empty();
+    }
+    List<String> lines = files.getOrDefault(found.group(1), "").lines().toList();
+    int number = Integer.parseInt(found.group(2));
+    return at(place, files).map(line -> line + restOfCondition(lines, number, any -> true));
+  }
+
+  /**
+   * The lines that continue a line with {@code &&} or {@code ||}, each after a space. Half of a
+   * condition would suggest that this half decided it.
+   *
+   * @param number of the line, from 1
+   * @param joins false for the number of a line at which to stop
+   */
+  public static String restOfCondition(List<String> lines, int number, IntPredicate joins) {
+    StringBuilder rest = new StringBuilder();
+    for (int next = number + 1; next > 1 && next <= lines.size() && joins.test(next); next++) {
+      String before = lines.get(next - 2).strip();
+      String line = lines.get(next - 1).strip();
+      if (before.contains("//")
+          || Stream.of("&&", "||").noneMatch(op -> before.endsWith(op) || line.startsWith(op))) {
+        break;
+      }
+      rest.append(' ').append(line);
+    }
+    return rest.toString();
   }
 }

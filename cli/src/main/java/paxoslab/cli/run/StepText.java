@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import paxoslab.debug.Place;
 import paxoslab.debug.Step;
 import paxoslab.debug.Variable;
 import paxoslab.debug.Wait;
+import paxoslab.solution.SourceLine;
 import paxoslab.wire.Brief;
 
 /**
@@ -40,8 +42,12 @@ record StepText(Map<String, List<String>> sources, boolean all) {
 
   private static final int NAME = 20;
 
-  /** The lines of a step in the order of execution, each with its local values and changes. */
-  String lines(Step step) {
+  /**
+   * The lines of a step in the order of execution, each with its local values and changes.
+   *
+   * @param hasCode false for a line that the compiler counts as part of an earlier one
+   */
+  String lines(Step step, Predicate<Place> hasCode) {
     List<Line> lines = Stream.concat(step.earlier().stream(), step.lines().stream()).toList();
     List<String> shown = new ArrayList<>();
     Map<Place, Integer> times = new HashMap<>();
@@ -65,7 +71,7 @@ record StepText(Map<String, List<String>> sources, boolean all) {
         continue;
       }
       line.locals().forEach(local -> known.put(local.name(), local.text()));
-      shown.add(gap + heading(before, line, step) + line(line, notes));
+      shown.add(gap + heading(before, line, step) + line(line, notes, hasCode));
       gap = "";
       before = line;
     }
@@ -104,11 +110,17 @@ record StepText(Map<String, List<String>> sources, boolean all) {
     return before == null || !before.place().file().equals(file) ? "  " + file + "\n" : "";
   }
 
-  private String line(Line line, List<String> notes) {
+  private String line(Line line, List<String> notes, Predicate<Place> hasCode) {
+    Place place = line.place();
+    String rest =
+        SourceLine.restOfCondition(
+            sources.getOrDefault(place.file(), List.of()),
+            place.line(),
+            next -> !hasCode.test(new Place(place.file(), next)));
+    String code = code(place) + Brief.oneLine(rest);
     String indent = " ".repeat(Math.min(line.depth(), MOST_INDENTS));
     String margin = " ".repeat(8) + indent;
-    return wrap(
-            "%6d  %s".formatted(line.place().line(), indent), margin + "    ", code(line.place()))
+    return wrap("%6d  %s".formatted(place.line(), indent), margin + "    ", code)
         + notes.stream()
             .map(note -> wrap(margin + "  ", margin + "      ", note))
             .collect(Collectors.joining());

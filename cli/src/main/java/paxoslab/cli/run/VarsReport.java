@@ -138,7 +138,7 @@ final class VarsReport {
         + "\n"
         + title.formatted(name)
         + " (│ local values, * changed fields)\n"
-        + text.lines(step);
+        + text.lines(step, recording::hasCode);
   }
 
   private String sentence(int event) {

@@ -1,0 +1,19 @@
+package paxoslab.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class CodeLinesTest {
+  @Test
+  void aConditionIsQuotedToItsEnd() {
+    CodeLines code =
+        new CodeLines(Map.of("A.java", "ok = a\n  && b ||\n  c;\ngo(); // ||\nend();"));
+
+    assertThat(code.at("A.java:1")).isEqualTo("ok = a && b || c;");
+    assertThat(code.at("A.java:4")).isEqualTo("go(); // ||");
+    assertThat(code.at("A.java:5")).isEqualTo("end();");
+    assertThat(code.at("A.java:6")).isEmpty();
+  }
+}
