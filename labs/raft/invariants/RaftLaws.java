@@ -59,7 +59,7 @@ public final class RaftLaws {
             unseen.hasPrevious(),
             LogLaws.keepsEntries(logs, entries),
             NextIndex.law(),
-            WaitingWords.in(IdleLeader.law(logs)),
+            UnansweredCommits.in(WaitingWords.in(IdleLeader.law(logs))),
             matches.law(),
             SameNumber.law(logs),
             CommitLaws.conflictingEntry(logs, entries),

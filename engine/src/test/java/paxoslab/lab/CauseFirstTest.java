@@ -69,6 +69,14 @@ class CauseFirstTest {
     assertThat(run.failure().orElseThrow().rule()).isEqualTo("asks-at-once");
   }
 
+  @Test
+  void slowRunIsExplainedByALeaderThatCommitsButDoesNotReply() throws IOException {
+    SeedRun run =
+        FaultyRun.mutated(folder, "raft", "RaftServer.java", "old.complete(null);", "{}", "T11");
+
+    assertThat(run.failure().orElseThrow().rule()).isEqualTo("leader-serves");
+  }
+
   @Nightly
   @Test
   void leaderOfTermZeroIsNotDenied() throws IOException {

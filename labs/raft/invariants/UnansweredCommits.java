@@ -1,0 +1,116 @@
+package raft.invariants;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import paxoslab.lab.Law;
+import paxoslab.lab.Moment;
+import raft.api.EntriesArgs;
+import raft.api.Entry;
+import raft.api.WriteArgs;
+
+/** Why a lesson took too long: its leader committed each command, but only a retry got a reply. */
+final class UnansweredCommits {
+  /** Milliseconds: no disk takes as long. */
+  private static final int LONG = 50;
+
+  /** So many commands in a row are a habit. */
+  private static final int HABIT = 15;
+
+  /** A retry within so many milliseconds of the run's end shows that the habit has lasted. */
+  private static final int RECENT = 1_000;
+
+  /** A request without a reply. */
+  private static final class Open {
+    private final WriteArgs write;
+    private final Moment got;
+
+    /** Of its entry; 0 until the server sends that. */
+    private int index;
+
+    private int term;
+    private @Nullable Moment announced;
+
+    Open(WriteArgs write, Moment got) {
+      this.write = write;
+      this.got = got;
+    }
+  }
+
+  private record Missed(Open request, Moment announced, Moment retry) {}
+
+  /** By operation, its latest request. */
+  private final Map<List<Integer>, Open> open = new HashMap<>();
+
+  private int inARow;
+  private @Nullable Missed latest;
+
+  private UnansweredCommits() {}
+
+  /** Adds this explanation to a law, after those that it has. */
+  static Law in(Law law) {
+    UnansweredCommits all = new UnansweredCommits();
+    return law.receives(WriteArgs.class, all::receives)
+        .sends(EntriesArgs.class, all::sends)
+        .answers(WriteArgs.class, (now, write, reply) -> all.answers(now, write))
+        .stalls(all::stalled);
+  }
+
+  private void receives(Moment now, WriteArgs write) {
+    Open before = open.put(RaftLaws.operation(write), new Open(write, now));
+    if (before != null && before.announced != null && now.millisSince(before.announced) > LONG) {
+      inARow++;
+      latest = new Missed(before, before.announced, now);
+    }
+  }
+
+  private void sends(Moment now, EntriesArgs args) {
+    int index = args.prevLogIndex();
+    for (Entry entry : args.entries()) {
+      index++;
+      Open its = open.get(List.of(entry.clientId(), entry.opId()));
+      if (its != null && its.index == 0 && its.got.node().equals(now.node())) {
+        its.index = index;
+        its.term = args.term();
+      }
+    }
+    for (Open its : open.values()) {
+      boolean commits =
+          its.index > 0 && its.index <= args.leaderCommit() && its.term == args.term();
+      if (commits && its.announced == null && its.got.node().equals(now.node())) {
+        its.announced = now;
+      }
+    }
+  }
+
+  private void answers(Moment now, WriteArgs write) {
+    Open its = open.get(RaftLaws.operation(write));
+    if (its != null && its.got.node().equals(now.node())) {
+      open.remove(RaftLaws.operation(write));
+      inARow = its.index > 0 ? 0 : inARow;
+    }
+  }
+
+  private void stalled(Moment end) {
+    if (latest == null || inARow < HABIT || end.millisSince(latest.retry()) > RECENT) {
+      return;
+    }
+    Open request = latest.request();
+    String command = request.got.other() + "'s " + Commands.of(request.write);
+    long waited = latest.retry().millisSince(latest.announced());
+    latest
+        .announced()
+        .step("{p} announces that entry as committed")
+        .label("announces the commit")
+        .asks("What does {p}'s handler wait for before it replies, and what ends that wait?")
+        .breaks(
+            "{p} doesn't reply in time to committed commands: %d ms after it announced %s as committed, it hadn't replied, and a retry reached %s. The same happened %d times before."
+                .formatted(waited, command, latest.retry().node(), inARow - 1),
+            request.got.cause("{p} gets %s", command).label("gets a command"),
+            latest
+                .retry()
+                .step("%d ms later, {other}'s retry reaches {p}", waited)
+                .label("gets the retry"));
+  }
+}
