@@ -239,6 +239,8 @@ final class ElectionLaws {
     // By server that was neither a candidate nor a follower in that term: its rejection only
     // explains a run that has failed.
     Map<String, Moment> rejected = new TreeMap<>();
+    // The servers that ever did so: a later candidacy is not the reason.
+    Set<String> everRejected = new HashSet<>();
     return Law.of(
             "follows-leader",
             "A server follows the leader of its term, even if it was a candidate.")
@@ -270,6 +272,9 @@ final class ElectionLaws {
                     List.of(its.since().step("{p} %s", Commands.shown(its))));
               } else if (own == null) {
                 rejected.put(now.node(), now);
+                everRejected.add(now.node());
+              } else if (everRejected.contains(now.node())) {
+                rejectsStart(now, List.of());
               } else {
                 now.cause("{p} rejects {other}, which leads that term")
                     .label("rejects its leader")

@@ -36,6 +36,12 @@ public final class FaultyRun {
   static SeedRun mutated(
       Path folder, String lab, String file, String code, String replacement, String test)
       throws IOException {
+    return mutated(folder, lab, file, code, replacement, test, 1);
+  }
+
+  static SeedRun mutated(
+      Path folder, String lab, String file, String code, String replacement, String test, long seed)
+      throws IOException {
     String fault =
         """
         title: One line is changed
@@ -50,7 +56,7 @@ public final class FaultyRun {
         --- end
         """
             .formatted(test, file, code, replacement);
-    return of(lab, Files.writeString(folder.resolve("own.fault"), fault), test, 1);
+    return of(lab, Files.writeString(folder.resolve("own.fault"), fault), test, seed);
   }
 
   static LessonMethod lesson(InstalledLab lab, String id) {

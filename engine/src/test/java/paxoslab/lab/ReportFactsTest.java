@@ -48,6 +48,19 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().rule()).isEqualTo("follows-leader");
   }
 
+  @Test
+  void candidacyIsNoEvidenceIfAFollowerRejectedItsLeaderAsWell() throws IOException {
+    String check = "ok = hasEntry(args.prevLogIndex(), args.prevLogTerm());";
+    SeedRun run =
+        FaultyRun.mutated(folder, "raft", "RaftServer.java", check, "ok = false;", "T25", 3);
+    Finding failure = run.failure().orElseThrow();
+    RunIndex index = new RunIndex(run.trace().events());
+
+    assertThat(failure.rule()).isEqualTo("follows-leader");
+    assertThat(failure.evidence())
+        .allMatch(id -> index.event(id).orElseThrow() instanceof TraceEvent.Reply);
+  }
+
   @Nightly
   @Test
   void handlerThatNeverRepliesIsNotGivenTheLineOfAHeartbeat() throws IOException {
