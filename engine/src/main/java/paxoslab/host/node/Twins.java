@@ -213,7 +213,7 @@ public final class Twins {
   }
 
   private Optional<String> otherState(StateMachine<Object, Object, Object> twin, Step step) {
-    return difference("its next snapshot", state(twin), step.state());
+    return difference("the snapshot of a restored machine", state(twin), step.state());
   }
 
   private static Optional<String> difference(String what, Value actual, Value expected) {
