@@ -95,6 +95,8 @@ final class Causes {
           cause(
               breaks(LabRules.PROGRESS),
               run -> StalledOperation.byClient(run.events, run.node, run.header())),
+          // A lab's server gets the requests, and its handlers don't return.
+          cause(breaks(LabRules.PROGRESS), StoppedRun::ignored),
 
           // ---- Tasks never end.
 

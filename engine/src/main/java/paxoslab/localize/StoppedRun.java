@@ -17,6 +17,7 @@ import paxoslab.diagnose.paxos.DonePropagation;
 import paxoslab.diagnose.paxos.FailedRounds;
 import paxoslab.diagnose.paxos.Flood;
 import paxoslab.diagnose.paxos.InstanceLog;
+import paxoslab.diagnose.service.RefusedOperation;
 import paxoslab.host.WaitingTask;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
@@ -105,6 +106,11 @@ final class StoppedRun {
   Optional<BusiestNode> idleCrowd() {
     return Optional.of(BusiestNode.in(events.subList(floodedSince, events.size())))
         .filter(crowd -> !crowd.sends());
+  }
+
+  /** The server that doesn't reply to the client. A scripted one has no handler that waits. */
+  Optional<Diagnosis> ignored() {
+    return RefusedOperation.ignored(events, node, header()).filter(why -> !waiting(why).isEmpty());
   }
 
   /** The lines at which most tasks wait, or the client that nobody keeps waiting. */

@@ -168,6 +168,9 @@ public enum Cause {
   SERVER_IDLE("What should {p} do first with a request that it has not seen before?"),
   CLIENT_IDLE("When does {p} ask a server, and what does it do if no reply comes?"),
   SERVER_REFUSES("Which condition makes {p} reject this request, and what should change that?"),
+  SERVER_SILENT(
+      "What does {p} wait for before it replies? What should bring that about, even if a message is"
+          + " lost?"),
   DONE_UNSAVED("What must be on {p}'s disk before {p} calls done for an instance?"),
   REQUESTS_LOST("Which servers could {p} ask, and when does it try another one?"),
 

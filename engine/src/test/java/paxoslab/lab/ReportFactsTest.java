@@ -257,6 +257,17 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().rule()).isEqualTo("one-role");
   }
 
+  @Nightly
+  @Test
+  void leaderThatNeverRepliesIsNamedInsteadOfAFollowerThatRejects() throws IOException {
+    SeedRun run = FaultyRun.of("multipaxos", "leader-never-retransmits", "H05", 3);
+    Finding failure = run.failure().orElseThrow();
+
+    assertThat(new RunIndex(run.trace().events()).event(failure.at()).orElseThrow())
+        .isInstanceOfSatisfying(
+            TraceEvent.Deliver.class, last -> assertThat(last.to()).isEqualTo(failure.peer()));
+  }
+
   @Test
   void resultThatWasWrongBeforeAnyRetryIsNoRepeat() throws IOException {
     SeedRun run = mutated("counter", "CounterServer.java", "int sum;", "int sum = 1;", "Z06");

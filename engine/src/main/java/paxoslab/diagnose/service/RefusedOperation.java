@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.Names;
+import paxoslab.diagnose.Reachability;
 import paxoslab.diagnose.StoreText;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding.Clue;
@@ -25,6 +26,7 @@ import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.VirtualTime;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
@@ -44,8 +46,8 @@ public final class RefusedOperation {
   /** By server, its latest refusal. */
   private final Map<Integer, Reply> refusals = new TreeMap<>();
 
-  /** By server, the calls that it has received since it last replied or crashed. */
-  private final Map<Integer, Set<Integer>> pending = new HashMap<>();
+  /** By server, the calls that it has received since it last replied or crashed, by rpc. */
+  private final Map<Integer, Map<Integer, Deliver>> pending = new TreeMap<>();
 
   /** The client and the number by which servers know the operation; empty if it has none. */
   private List<Value> id = List.of();
@@ -93,10 +95,47 @@ public final class RefusedOperation {
         .flatMap(one -> one.diagnosis(tied));
   }
 
+  /**
+   * The server that keeps a client waiting: it has left the most requests unanswered, and still
+   * gets them. One that is cut off from a majority is right to wait.
+   *
+   * @param client as for {@link #in}
+   */
+  public static Optional<Diagnosis> ignored(List<TraceEvent> events, int client, Header header) {
+    Reachability network = Reachability.after(events, header.peers());
+    long now = events.isEmpty() ? 0 : events.get(events.size() - 1).t();
+    return StalledOperation.callOf(events, client)
+        .flatMap(open -> new RefusedOperation(open, events, header).unanswered(now))
+        .filter(why -> network.alone(why.peer()).isEmpty());
+  }
+
+  private Optional<Diagnosis> unanswered(long now) {
+    return pending.values().stream()
+        .map(calls -> calls.values().stream().sorted(Comparator.comparingInt(Deliver::id)).toList())
+        .filter(calls -> calls.size() > MOST_PENDING && isRecent(calls.get(calls.size() - 1), now))
+        .max(Comparator.comparingInt(List::size))
+        .map(this::unanswered);
+  }
+
+  private Diagnosis unanswered(List<Deliver> calls) {
+    Deliver last = calls.get(calls.size() - 1);
+    String server = name(last.to());
+    String client = name(call.peer());
+    String text =
+        "since %s, %s has received %d of %s's requests and replied to none"
+            .formatted(VirtualTime.of(calls.get(0).t()), server, calls.size(), client);
+    Stream<TraceEvent> proof = Stream.of(call, requests.get(last.rpc()), last);
+    return Diagnosis.of(Cause.SERVER_SILENT, text, last.to(), null, proof)
+        .headed("%s doesn't reply to %s's %s".formatted(server, client, call.op()));
+  }
+
+  private boolean isRecent(TraceEvent event, long now) {
+    return event.t() - call.t() >= now - event.t();
+  }
+
   /** Rejections that ended in the first half of the wait don't explain it. */
   private boolean isStillRefused(long now) {
-    return count > 1
-        && refusals.values().stream().anyMatch(it -> it.t() - call.t() >= now - it.t());
+    return count > 1 && refusals.values().stream().anyMatch(it -> isRecent(it, now));
   }
 
   /** True if a server keeps the client waiting. The others may then be right to reject it. */
@@ -132,7 +171,9 @@ public final class RefusedOperation {
     } else if (event instanceof Send send && !id.isEmpty() && id(send).equals(id)) {
       parts.add(send.rpc());
     } else if (event instanceof Deliver request && requests.containsKey(request.rpc())) {
-      pending.computeIfAbsent(request.to(), any -> new HashSet<>()).add(request.rpc());
+      pending
+          .computeIfAbsent(request.to(), any -> new HashMap<>())
+          .putIfAbsent(request.rpc(), request);
     } else if (event instanceof Kill kill) {
       pending.remove(kill.peer());
     } else if (event instanceof Reply reply && requests.containsKey(reply.rpc())) {

@@ -255,8 +255,12 @@ class LabDiagnosisTest {
       events.add(new TraceEvent.Deliver(next(), next(), rpc, CLIENT, 1, rpc));
     }
     assertThat(RefusedOperation.in(events, CLIENT, HEADER)).isEmpty();
+    Diagnosis why = RefusedOperation.ignored(events, CLIENT, HEADER).orElseThrow();
+    assertThat(why.peer()).isEqualTo(1);
+    assertThat(why.evidence()).endsWith(next() - 1);
 
     asks(1, false);
+    assertThat(RefusedOperation.ignored(events, CLIENT, HEADER)).isEmpty();
     assertThat(RefusedOperation.in(events, CLIENT, HEADER)).isPresent();
   }
 }
