@@ -1,6 +1,5 @@
 package raft.invariants;
 
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
