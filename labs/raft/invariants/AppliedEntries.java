@@ -232,7 +232,8 @@ final class AppliedEntries {
 
   private void leftOut(Moment now, Place place) {
     now.step("{p}'s reply to {other} lacks that entry")
-        .asks("Which entries does {p} apply to its state, and when does it skip one?")
+        .asks(
+            "Does {p} still have that entry, what may remove it, and when does {p} not apply one?")
         .explains(
             now,
             "%s's reply lacks %s: %s had sent it as entry %d, and the requests of term %d build on that entry.%s"
