@@ -167,7 +167,9 @@ public enum Cause {
   SERVER_UNDECIDED("What does {p} need for a decision, and what should its client do meanwhile?"),
   SERVER_IDLE("What should {p} do first with a request that it has not seen before?"),
   CLIENT_IDLE("When does {p} ask a server, and what does it do if no reply comes?"),
-  SERVER_REFUSES("Which condition makes {p} reject this request, and what should change that?"),
+  SERVER_REFUSES(
+      "Which condition makes {p} reject this request? Should that change, or should the client ask"
+          + " another server?"),
   SERVER_SILENT(
       "What does {p} wait for before it replies? What should bring that about, even if a message is"
           + " lost?"),

@@ -58,9 +58,11 @@ public final class RefusedOperation {
   /** The servers that refuse another one such a part. */
   private final Set<Integer> withheldBy = new HashSet<>();
 
+  /** By id, the replies to the client that are no refusals, such as whom it should ask. */
+  private final TreeMap<Integer, Reply> otherAnswers = new TreeMap<>();
+
   private @Nullable Reply first;
   private int count;
-  private boolean hasOtherAnswers;
 
   private RefusedOperation(Call call, List<TraceEvent> events, Header header) {
     this.call = call;
@@ -183,7 +185,7 @@ public final class RefusedOperation {
         first = count == 0 ? reply : first;
         count++;
       } else {
-        hasOtherAnswers = true;
+        otherAnswers.put(reply.id(), reply);
       }
     } else if (event instanceof Reply reply
         && parts.contains(reply.rpc())
@@ -201,7 +203,10 @@ public final class RefusedOperation {
     Comparator<Reply> studentsLast =
         Comparator.comparing(RefusedOperation::isStudents).thenComparing(Reply::id);
     Reply last = Collections.max(refusals.values(), studentsLast);
-    Stream<TraceEvent> proof = Stream.of(call, requests.get(last.rpc()), last);
+    Send refused = Objects.requireNonNull(requests.get(last.rpc()));
+    Stream<Reply> told =
+        otherAnswers.headMap(refused.id(), false).descendingMap().values().stream().limit(1);
+    Stream<TraceEvent> proof = Stream.concat(Stream.of(call, refused, last), told);
     if (!tied.isEmpty()) {
       String text = "servers reject each other's requests for " + Names.listed(tied);
       return Optional.of(
@@ -210,7 +215,9 @@ public final class RefusedOperation {
     String who = Names.listed(refusals.keySet().stream().map(this::name).toList());
     String client = name(call.peer());
     String text = "%s rejected its requests %d times".formatted(who, count);
-    if (!hasOtherAnswers && asked.size() < header.peers() && refusals.keySet().containsAll(asked)) {
+    if (otherAnswers.isEmpty()
+        && asked.size() < header.peers()
+        && refusals.keySet().containsAll(asked)) {
       text += ", and %s tries no other server".formatted(client);
       return Optional.of(
           Diagnosis.of(Cause.REQUESTS_LOST, text, call.peer(), null, proof)

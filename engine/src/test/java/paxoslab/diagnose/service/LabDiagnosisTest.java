@@ -227,6 +227,21 @@ class LabDiagnosisTest {
   }
 
   @Test
+  void rejectionsAreShownWithWhatAnotherServerLastToldTheClient() {
+    calls(CLIENT, "get", 0);
+    asks(0, false);
+    asks(1, true);
+    int told = next() - 1;
+    asks(0, false);
+    int rejected = next() - 1;
+    asks(1, true);
+
+    assertThat(RefusedOperation.in(events, CLIENT, HEADER).orElseThrow().evidence())
+        .contains(told)
+        .endsWith(rejected);
+  }
+
+  @Test
   void rejectionsThatEndedLongAgoDoNotExplainTheWait() {
     calls(CLIENT, "get", 0);
     asks(0, false);

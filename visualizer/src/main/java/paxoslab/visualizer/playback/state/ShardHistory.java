@@ -391,6 +391,7 @@ public final class ShardHistory {
     return finding.evidence().stream()
         .mapToInt(timeline::indexOf)
         .filter(i -> inVain && i >= 0)
-        .filter(i -> timeline.answersClient(i) && groupOf(timeline.lane(i)) >= 0);
+        .filter(i -> timeline.answersClient(i) && groupOf(timeline.lane(i)) >= 0)
+        .filter(i -> !Replies.isOk(((TraceEvent.Reply) timeline.event(i)).msg()));
   }
 }
