@@ -8,6 +8,8 @@ import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.Hints;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
+import paxoslab.sim.Losses;
+import paxoslab.trace.Trace;
 
 /** One failure in full: the breach, the rule, the line, the story, and how to replay it. */
 record FailureBlock(RunAgain again, Hints hints) {
@@ -61,8 +63,16 @@ record FailureBlock(RunAgain again, Hints hints) {
       return "";
     }
     return result.shortest() != null
-        ? Explanation.length(mistake.told(), events, seeds)
+        ? Explanation.length(mistake.told(), events, seeds) + addedLosses(mistake.told())
         : "%s (the original run%s)"
             .formatted(PricedMistake.counted(events, "event"), seeds.isEmpty() ? "" : "; " + seeds);
+  }
+
+  /** Without this, a student looks for the losses in a test that may have none. */
+  private static String addedLosses(Trace shortened) {
+    int forced = Losses.forced(shortened.events(), shortened.choices());
+    return forced == 0
+        ? ""
+        : "; the simulator dropped " + PricedMistake.counted(forced, "message") + " to shorten it";
   }
 }

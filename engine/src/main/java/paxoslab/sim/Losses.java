@@ -1,7 +1,10 @@
 package paxoslab.sim;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import paxoslab.trace.Choice;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
@@ -44,5 +47,28 @@ public final class Losses {
       }
     }
     return losses;
+  }
+
+  /** The number of messages that these choices dropped regardless of the network's own faults. */
+  public static int forced(List<TraceEvent> events, List<Choice> choices) {
+    Map<String, Long> values = new HashMap<>();
+    choices.forEach(choice -> values.put(choice.key(), choice.value()));
+    Choices recorded = Choices.recorded(values);
+    if (!recorded.isPartial()) {
+      return 0;
+    }
+    Map<Integer, Long> droppedAt = new HashMap<>();
+    RunIndex.all(events, TraceEvent.Drop.class)
+        .filter(drop -> drop.why() == TraceEvent.Why.LOSS)
+        .forEach(drop -> droppedAt.put(drop.send(), drop.t()));
+    int forced = 0;
+    for (Loss loss : of(events)) {
+      Long time = droppedAt.get(loss.event());
+      if (time != null
+          && (values.containsKey(loss.key()) || time >= recorded.silentFrom(loss.from()))) {
+        forced++;
+      }
+    }
+    return forced;
   }
 }

@@ -140,6 +140,24 @@ class LossesTest {
   }
 
   @Test
+  void forcedLossesAreCountedWithoutThoseOfTheNetwork() {
+    Rig first = play(new Rig(3, PEER, 4));
+    Rig one = with(first, new Choice(loss(first, firstBetweenPeers(first)).key(), 1));
+    Rig silent = with(first, new Choice("silent/0", 1_000_001));
+    Rig tooLate = with(first, new Choice("silent/0", 9_000_001));
+    long unheard =
+        Losses.of(silent.events()).stream()
+            .filter(l -> l.from() == 0 && silent.events().get(l.event()).t() >= 1_000_000)
+            .count();
+
+    assertThat(first.events(TraceEvent.Drop.class)).anyMatch(d -> d.why() == TraceEvent.Why.LOSS);
+    assertThat(Losses.forced(first.events(), first.choices())).isZero();
+    assertThat(Losses.forced(one.events(), one.choices())).isOne();
+    assertThat(Losses.forced(silent.events(), silent.choices())).isPositive().isEqualTo(unheard);
+    assertThat(Losses.forced(tooLate.events(), tooLate.choices())).isZero();
+  }
+
+  @Test
   void aSeedLeavesNothingOut() {
     Choices seeded = Choices.seeded(1);
     assertThat(seeded.isPartial()).isFalse();
