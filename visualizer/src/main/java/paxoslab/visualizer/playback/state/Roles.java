@@ -31,6 +31,9 @@ public final class Roles {
   /** By the index of the event that begins a step, the numbers that the step sends or writes. */
   private final Map<Integer, Set<Integer>> stated = new HashMap<>();
 
+  /** The servers that the test acts as, among the events followed so far. */
+  private final Set<String> scripted = new HashSet<>();
+
   /**
    * The role that a server believes it has.
    *
@@ -102,6 +105,8 @@ public final class Roles {
       int lane = timeline.lane(i);
       if (event instanceof TraceEvent.Kill) {
         roles.set(i, lane, Role.NONE);
+      } else if (event instanceof TraceEvent.Note note) {
+        scripted.addAll(note.scripted());
       } else if (lane >= 0
           && !timeline.isClient(lane)
           && !(Timeline.isOnTheWay(event) || event instanceof TraceEvent.Timeout)) {
@@ -129,12 +134,16 @@ public final class Roles {
     String sender = timeline.laneName(timeline.lane(sent));
     String name = timeline.laneName(lane);
     Record message = timeline.carries(sent);
-    Role next = charge.after(at(index, lane), name, sender, message);
+    Role known = at(index, lane);
+    Role next = charge.after(known, name, sender, message);
     if (sent == own) {
       Role said = charge.after(Role.NONE, name, sender, message);
       roles.set(index, lane, falls(timeline, index, said.number()) ? said : next);
     } else if (adopts(timeline, index, next.number())) {
       roles.set(index, lane, next);
+    } else if (scripted.contains(name) && known.leads() && next.number() > known.number()) {
+      // A script has no disk and need not answer, so nothing else would end its lead.
+      roles.set(index, lane, Role.follower(known.time(), known.number()));
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -142,6 +143,24 @@ class OnlyProvenStateTest {
     int leader = run.lane(Roles.of(run).begins(run).findFirst().orElseThrow());
 
     assertThat(Roles.of(run).at(run.size(), leader).leads()).isTrue();
+  }
+
+  @Test
+  void aScriptedServerLeadsOnlyUntilAHigherTermReachesIt() throws IOException {
+    Timeline real =
+        edited(
+            ONE_WORD,
+            line -> line.contains("\"EntriesReply\"") ? withNumber(line, "term", 7) : line);
+    int begins = Roles.of(real).begins(real).findFirst().orElseThrow();
+    int leader = real.lane(begins);
+    List<TraceEvent> events = new ArrayList<>(real.trace().events());
+    events.set(0, new TraceEvent.Note(real.event(0).id(), 0, Trace.PLAYS + real.laneName(leader)));
+    Timeline run = new Timeline(new Trace(real.trace().header(), List.of(), events, List.of()));
+    int told =
+        run.where(e -> e instanceof TraceEvent.DeliverReply r && r.to() == leader).length() - 1;
+
+    assertThat(Roles.of(run).at(begins, leader).leads()).isTrue();
+    assertThat(Roles.of(run).at(told, leader)).isEqualTo(Roles.Role.follower("term", 1));
   }
 
   @Test
