@@ -35,20 +35,39 @@ public final class Brief {
     if (words.isPresent()) {
       return oneLine(words.get());
     }
-    String all = oneLine(value.toString());
+    String all = plain(value);
     if (value instanceof Value.Struct struct && all.length() > LONGEST + 2) {
       return components(struct);
     }
     return all.length() <= LONGEST + 2 ? all : fit(all, LONGEST + 1);
   }
 
+  /**
+   * The whole value on one line, with records named as in the source: {@code Op}, not {@code
+   * Peer$Op}.
+   */
+  private static String plain(Value value) {
+    if (value instanceof Value.Sequence list) {
+      return list.items().stream().map(Brief::plain).collect(Collectors.joining(", ", "[", "]"));
+    }
+    return value instanceof Value.Struct struct
+        ? struct.fields().stream()
+            .map(field -> field.name() + "=" + plain(field.value()))
+            .collect(Collectors.joining(", ", simpleName(struct) + "[", "]"))
+        : oneLine(value.toString());
+  }
+
+  private static String simpleName(Value.Struct struct) {
+    String type = Value.shortType(struct.type());
+    return type.substring(type.lastIndexOf('$') + 1);
+  }
+
   /** A record without the names of its components: as many of these as there is room for. */
   private static String components(Value.Struct struct) {
-    String type = Value.shortType(struct.type());
-    StringBuilder text = new StringBuilder(type.substring(type.lastIndexOf('$') + 1)).append('[');
+    StringBuilder text = new StringBuilder(simpleName(struct)).append('[');
     String separator = "";
     for (Value.Field field : struct.fields()) {
-      String next = separator + oneLine(field.value().toString());
+      String next = separator + plain(field.value());
       if (text.length() + next.length() > LONGEST + 2) {
         return text.append(separator).append("…]").toString();
       }

@@ -18,4 +18,16 @@ class BriefTest {
     assertThat(Brief.allParts(new Value.Struct("Peer$State", List.of(number("rounds", 3), all))))
         .isEqualTo("rounds 3, memories [{seq 0, promised 17}]");
   }
+
+  @Test
+  void nestedRecordsAreNamedAsInTheSourceAtAnyDepth() {
+    Value saved = new Value.Struct("a.Peer$Saved", List.of(number("seq", 0)));
+    Value list = new Value.Sequence(List.of(saved));
+    Value state = new Value.Struct("a.Peer$State", List.of(new Value.Field("memories", list)));
+
+    assertThat(Brief.of(saved)).isEqualTo("Saved[seq=0]");
+    assertThat(Brief.of(state)).isEqualTo("State[[Saved[seq=0]]]");
+    assertThat(Brief.parts(state)).isEqualTo("memories [Saved[seq=0]]");
+    assertThat(Brief.of(new Value.Sequence(List.of(new Value.Text("a$b"))))).contains("a$b");
+  }
 }
