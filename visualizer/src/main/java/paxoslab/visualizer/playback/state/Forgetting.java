@@ -108,7 +108,7 @@ public final class Forgetting {
             .map(timeline::laneName)
             .toList();
     // Above 0, all have said that they are done with lower ones.
-    String missing = keeps > 0 ? "done " + keeps : "done";
+    String missing = keeps > 0 ? "done > " + (keeps - 1) : "done";
     boolean some = !silent.isEmpty() && silent.size() < timeline.peerLanes().size();
     String waits = some ? "no %s from %s".formatted(missing, Names.listed(silent)) : "";
     if (isTopic(present) || min(present, lane) == UNASKED) {
