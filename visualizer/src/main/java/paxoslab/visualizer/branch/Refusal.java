@@ -49,6 +49,8 @@ record Refusal(Reason reason, String words) {
       return new Refusal(Reason.OWN_VOTE, ", as it has voted for itself");
     } else if (run.laneNames().contains(vote)) {
       return new Refusal(Reason.OTHER_VOTE, ", as it has voted for " + vote);
+    } else if (table.isLogInferred(asks.from()) || table.isLogInferred(asks.to())) {
+      return UNKNOWN;
     }
     List<ServerLog.Entry> own = table.log().at(asks.start(), asks.from());
     List<ServerLog.Entry> its = table.log().at(at, asks.to());

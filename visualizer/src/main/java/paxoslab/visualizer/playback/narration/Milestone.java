@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -91,8 +90,12 @@ public record Milestone(
         run.isPaxosAlone() ? decisions(run, usual).stream() : Stream.empty();
     Stream<Milestone> others =
         IntStream.range(0, run.size())
-            .mapToObj(i -> leads.contains(i) ? leader(i, leads.indexOf(i), run) : at(i, run, usual))
-            .filter(Objects::nonNull);
+            .boxed()
+            .flatMap(
+                i ->
+                    leads.contains(i)
+                        ? Stream.of(leader(i, leads.indexOf(i), run))
+                        : at(i, run, usual));
     Stream.concat(decided, others).forEach(one -> first.putIfAbsent(one.question, one));
     return first.values().stream().sorted(Comparator.comparing(Milestone::index)).toList();
   }
@@ -110,24 +113,37 @@ public record Milestone(
         index);
   }
 
-  /** A result that an application gets, or a new entry of a log; null for other events. */
-  private static @Nullable Milestone at(int index, Timeline run, int usual) {
-    int lane = run.lane(index);
+  /** A result that an application gets, or the new entries of a log. */
+  private static Stream<Milestone> at(int index, Timeline run, int usual) {
     if (run.event(index) instanceof Result result && (result.isStores() || run.isPaxosAlone())) {
-      return of(result, index, run, usual);
+      return Stream.ofNullable(of(result, index, run, usual));
     }
-    ServerLog.Update update = ServerTable.of(run).log().update(index, lane);
-    if (update.action() != ServerLog.Action.ADDS) {
-      return null;
-    }
+    ServerLog log = ServerTable.of(run).log();
+    int lane = run.lane(index);
+    List<ServerLog.Entry> before = log.at(index - 1, lane);
+    List<ServerLog.Entry> now = log.at(index, lane);
+    // A slot without a ballot was only learned.
+    return IntStream.range(log.inSnapshot(index, lane), now.equals(before) ? 0 : now.size())
+        .filter(place -> place >= before.size() || !now.get(place).equals(before.get(place)))
+        .mapToObj(now::get)
+        .filter(entry -> !entry.isHole() && (!log.hasSlots() || entry.number() >= 0))
+        .map(entry -> entry(entry.text(), index, run));
+  }
+
+  /** Only a write shows that a server has an entry in its log. */
+  private static Milestone entry(String text, int index, Timeline run) {
+    int lane = run.lane(index);
+    TraceEvent event = run.event(index);
     String who = run.laneName(lane);
-    String entry = '"' + update.entry() + '"';
+    String entry = '"' + text + '"';
+    boolean written = ServerTable.of(run).isLogFromDisk(lane) || event instanceof TraceEvent.Disk;
+    String verb = event instanceof TraceEvent.Deliver ? " acknowledges " : " sends ";
     return new Milestone(
-        new Question(Kind.ENTRY, lane, update.entry()),
-        update.entry(),
+        new Question(Kind.ENTRY, lane, text),
+        text,
         entry,
-        who + " adds " + entry + " to its log",
-        who + " lacks " + entry,
+        written ? who + " adds " + entry + " to its log" : who + verb + entry,
+        who + (written ? " has not added " : " has not acknowledged ") + entry,
         index);
   }
 

@@ -325,6 +325,11 @@ public final class ServerTable {
     return entries.isFromDisk(lane);
   }
 
+  /** True if only its messages suggest what a server of the solution has in its log. */
+  public boolean isLogInferred(int lane) {
+    return entries.isInferred(lane);
+  }
+
   /** What stands beside a server right after an event. */
   public String at(int index, int lane, int place) {
     if (timeline.foldsPaxos()) {
