@@ -10,6 +10,7 @@ import paxoslab.host.WaitingTask;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timer;
+import paxoslab.trace.VirtualTime;
 
 /** The action that the busiest node of a run repeats: sending, or just waking up. */
 final class BusiestNode {
@@ -70,14 +71,15 @@ final class BusiestNode {
   }
 
   /** The fault, in one sentence. */
-  String text(String name, int events) {
+  String text(String name, int events, long micros) {
     String what = sends() ? "%s sent %2$,d requests" : "%s woke up from a sleep %3$,d times";
     return String.format(
         Locale.ROOT,
-        what + ", and the simulator ended the run at its limit, after %4$,d events",
+        what + ", and the simulator ended the run at its limit, after %4$,d events in %5$s",
         name,
         sent,
         woken,
-        events);
+        events,
+        VirtualTime.of(micros));
   }
 }

@@ -245,7 +245,10 @@ final class Causes {
 
   /** The finding of a run with too many events, most of which are this node's. */
   static Finding tooLong(RunState run, BusiestNode busiest) {
-    String text = busiest.over(run.events()).text(run.name(busiest.node), run.world().length());
+    String text =
+        busiest
+            .over(run.events())
+            .text(run.name(busiest.node), run.world().length(), run.world().now());
     String where = busiest.at(run.hosts().get(busiest.node).waiting());
     Finding finding = run.finding(HostRules.RUN_LIMITS, text, busiest.node, where);
     Finding explained =

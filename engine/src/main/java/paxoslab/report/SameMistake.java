@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.localize.BugKey;
 import paxoslab.rules.Cause;
+import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.runner.Shortener;
@@ -29,6 +30,13 @@ enum SameMistake {
 
   /** One line breaks several rules for one cause, or one rule in several ways. */
   SAME_LINE((a, b) -> haveOneLine(a, b) && (haveOneCause(a, b) || a.rule().equals(b.rule()))),
+
+  /** A loop that takes no time fills the run first if several nodes run it. */
+  SAME_LOOP(
+      (a, b) ->
+          haveOneLine(a, b)
+              && a.rule().equals(HostRules.BUSY_LOOP.id())
+              && b.rule().equals(HostRules.RUN_LIMITS.id())),
 
   /** One invariant of a lab, wherever its violation showed. */
   SAME_LAW((a, b) -> isOfLaw(a) && isOfLaw(b) && a.facts().key().equals(b.facts().key())),

@@ -15,7 +15,7 @@ public record PeerFault(int peer, Effect.Fault fault, int at) {
   static PeerFault timeStandsStill(int peer, int at) {
     String text =
         "virtual time doesn't advance: the peer keeps waiting for something that takes no time;"
-            + " sleep between tries";
+            + " sleep for more than 0 ms between tries";
     return new PeerFault(
         peer, new Effect.Fault(HostRules.BUSY_LOOP.id(), text, null, List.of()), at);
   }

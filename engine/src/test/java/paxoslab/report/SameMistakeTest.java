@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.check.TraceBuilder;
+import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
@@ -33,5 +34,14 @@ class SameMistakeTest {
     assertThat(SameMistake.of(index, early)).isFalse();
     assertThat(SameMistake.of(ofBug("late", index), ofBug("late", early))).isTrue();
     assertThat(SameMistake.of(ofBug("late", index), again)).isFalse();
+  }
+
+  @Test
+  void oneLoopIsOneMistakeWhicheverLimitEndsIt() {
+    Finding spins = Finding.of(HostRules.BUSY_LOOP, "spins").shownBy(List.of(), "KvServer.java:1");
+    Finding large = Finding.of(HostRules.RUN_LIMITS, "too large");
+
+    assertThat(SameMistake.of(large.shownBy(List.of(), "KvServer.java:1"), spins)).isTrue();
+    assertThat(SameMistake.of(large.shownBy(List.of(), "KvServer.java:2"), spins)).isFalse();
   }
 }
