@@ -320,10 +320,12 @@ class BackupLessons {
                 ping -> ping.server().equals(view.primary()) && ping.ready() == view.number())
             .isPresent();
     // The view may have begun just now, and without need: then its primary is not to blame.
-    String before =
+    Optional<View> previous =
         bank.latest(PingReply.class, reply -> reply.view().number() < view.number())
             .map(PingReply::view)
-            .filter(old -> !old.backup().isEmpty())
+            .filter(old -> !old.backup().isEmpty());
+    String before =
+        previous
             .map(
                 old ->
                     ". Before it, view %d had the primary %s and the backup %s"
@@ -332,13 +334,15 @@ class BackupLessons {
     String alone =
         "%s, the primary of view %d, has no backup, although another server has been up and connected for 3 s"
             .formatted(view.primary(), view.number());
+    String unready =
+        ". %s has not reported that it is ready for that view".formatted(view.primary());
+    boolean lostBackup = previous.filter(old -> old.primary().equals(view.primary())).isPresent();
     bank.expect(
-        ready || !view.backup().isEmpty(),
-        "%s. %s has not reported that it is ready for that view%s."
-            .formatted(alone, view.primary(), before),
+        ready || lostBackup || !view.backup().isEmpty(),
+        alone + unready + before + ".",
         "Why did the view service start this view, and when does its primary report that it is ready?");
     // Without a question of the test's own, the law view-ends may explain it.
-    bank.expect(!view.backup().isEmpty(), alone + before);
+    bank.expect(!view.backup().isEmpty(), alone + (ready ? "" : unready) + before);
     return view;
   }
 

@@ -12,8 +12,11 @@ import paxoslab.lab.Moment;
 
 /** Why clients wait in vain: a view that should have ended has not. */
 final class StuckView {
+  /** Milliseconds without a ping after which the handout considers a server dead. */
+  private static final int SILENCE = 2_000;
+
   /** Milliseconds: the handout's two seconds of silence, and as long again. */
-  private static final int OVERDUE = 4_000;
+  private static final int OVERDUE = 2 * SILENCE;
 
   /** Milliseconds after which an idle server should be the backup. */
   private static final int IDLE = 2_000;
@@ -35,6 +38,9 @@ final class StuckView {
 
   /** The first ping of an idle server since the primary of this view is ready. */
   private @Nullable Moment idle;
+
+  /** The former backup's last ping before this view, if the view removed it too soon after. */
+  private @Nullable Moment removed;
 
   private StuckView() {}
 
@@ -58,6 +64,9 @@ final class StuckView {
       ready = false;
       unready = null;
       idle = null;
+      Moment last = heard.get(before.backup());
+      boolean alone = view.primary().equals(before.primary()) && view.backup().isEmpty();
+      removed = alone && last != null && now.millisSince(last) < SILENCE ? last : null;
     }
     told = now;
     heard.put(ping.server(), now);
@@ -75,6 +84,8 @@ final class StuckView {
   private void stalled() {
     if (begun == null || told == null) {
       return;
+    } else if (removed != null && told.millisSince(begun) <= IDLE) {
+      removedEarly(begun, removed);
     } else if (!ready) {
       if (unready != null
           && unready.millisSince(begun) > OVERDUE
@@ -108,6 +119,23 @@ final class StuckView {
                       told.millisSince(last)),
               last.step("{p} gets the last ping from {other}"));
     }
+  }
+
+  /** The primary has hardly had time to get a new backup, so it is not to blame. */
+  private void removedEarly(Moment began, Moment last) {
+    began
+        .step("{p} announces view %d, without a backup", view.number())
+        .asks("When does {p} consider a server dead, and how long had the backup been silent?")
+        .breaks(
+            "%s removed the backup %s, although it had answered a ping from %s only %d ms earlier. It announced %s after %s."
+                .formatted(
+                    began.node(),
+                    before.backup(),
+                    before.backup(),
+                    began.millisSince(last),
+                    words(view),
+                    words(before)),
+            last.step("{p} answers a ping from the backup %s", before.backup()));
   }
 
   /** The view service is right to keep such a view, so the question is how it came about. */

@@ -95,7 +95,7 @@ class ReportFactsTest {
         "Duration last = server.equals(\"b1\") && env.now().toMillis() > 3100 ? null : heard.get(server);";
     SeedRun run = mutated("backup", "ViewServer.java", heard, ignored, "V05");
 
-    assertThat(run.failure().orElseThrow().rule()).isEqualTo("lesson");
+    assertThat(run.failure().orElseThrow().peer()).as("the view service").isZero();
   }
 
   @Test

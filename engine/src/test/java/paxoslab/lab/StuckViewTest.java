@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
 
 class StuckViewTest {
   private static final String FAULT =
@@ -36,5 +39,21 @@ class StuckViewTest {
 
     assertThat(failure.rule()).isEqualTo("view-ends");
     assertThat(failure.peer()).as("the view service").isZero();
+  }
+
+  @Test
+  void aBackupThatIsRemovedWhileItPingsIsShownWithItsPing(@TempDir Path folder) throws IOException {
+    String removes = FAULT.replace("view.primary(), view.backup()", "view.primary(), \"\"");
+    Path fault = Files.writeString(folder.resolve("own.fault"), removes);
+
+    SeedRun run = FaultyRun.of("backup", fault, "V02", 1);
+
+    Finding failure = run.failure().orElseThrow();
+    assertThat(failure.peer()).as("the view service").isZero();
+    TraceEvent first =
+        new RunIndex(run.trace().events()).event(failure.marks().get(0)).orElseThrow();
+    assertThat(first)
+        .isInstanceOfSatisfying(
+            TraceEvent.Reply.class, reply -> assertThat(reply.to()).as("the backup").isEqualTo(2));
   }
 }
