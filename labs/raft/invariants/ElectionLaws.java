@@ -210,8 +210,14 @@ final class ElectionLaws {
       boolean stands = node.equals(candidate);
       String first = stood ? "was a candidate" : "voted for " + before.candidate();
       String second = stands ? "was a candidate itself" : "voted for " + candidate;
-      now.cause("{p} %s in the same term", second)
-          .decidedAt(".candidateId()")
+      Moment deed = now.cause("{p} %s in the same term", second);
+      // No request of another server led to a candidacy, so the code that grants votes didn't.
+      Moment clued =
+          stands
+              ? deed.asks(
+                  "What makes {p} request votes, and does it always begin a new term first?")
+              : deed.decidedAt(".candidateId()");
+      clued
           .label(
               stands
                   ? "is a candidate, too"

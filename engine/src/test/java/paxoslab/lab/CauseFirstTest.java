@@ -70,6 +70,17 @@ class CauseFirstTest {
   }
 
   @Test
+  void voterThatAsksForVotesIsNotSentToWhereItKeepsItsVote() throws IOException {
+    String next = "    observe(currentTerm + 1);";
+    String same = "    observe(Math.max(1, currentTerm));";
+    SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", next, same, "T03");
+    Finding finding = run.failure().orElseThrow();
+
+    assertThat(finding.rule()).isEqualTo("one-vote");
+    assertThat(finding.ruleInWords().orElseThrow().question()).contains("new term");
+  }
+
+  @Test
   void slowRunIsExplainedByALeaderThatCommitsButDoesNotReply() throws IOException {
     SeedRun run =
         FaultyRun.mutated(folder, "raft", "RaftServer.java", "old.complete(null);", "{}", "T11");

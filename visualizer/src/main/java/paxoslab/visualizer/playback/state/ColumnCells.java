@@ -58,7 +58,10 @@ final class ColumnCells {
         // A message may have waited for the disk while its term ended, or its vote was replaced.
         boolean replaced =
             sent.containsKey(i) && Origins.trigger(run, i) < saving.getOrDefault(lane, -1);
-        if (cell.until() >= roles.at(i, lane).number() && !replaced) {
+        // A request for votes doesn't show that its sender took back a vote of the same term.
+        boolean given =
+            isVote && event instanceof TraceEvent.Send && cells.at(i, lane).until() == cell.until();
+        if (cell.until() >= roles.at(i, lane).number() && !replaced && !given) {
           cells.set(i, lane, cell);
         }
       } else if (written != null) {

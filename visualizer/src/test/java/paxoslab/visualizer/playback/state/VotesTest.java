@@ -3,8 +3,13 @@ package paxoslab.visualizer.playback.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.visualizer.playback.Timeline;
@@ -13,6 +18,7 @@ import paxoslab.visualizer.playback.selection.Selection;
 
 /** How a run of Raft tells of elections. */
 class VotesTest {
+  private static final String RUN = "labs/raft/gallery/forgotten-vote.jsonl";
   private static final int TIMEOUT = 1;
   private static final int REQUEST = 6;
   private static final int VOTE = 17;
@@ -24,11 +30,7 @@ class VotesTest {
   @BeforeEach
   void open() throws IOException {
     Labs.use("raft", ProjectRoot.ofProcess());
-    run =
-        new Timeline(
-            TraceFile.open(
-                    ProjectRoot.ofProcess().resolve("labs/raft/gallery/forgotten-vote.jsonl"))
-                .trace());
+    run = new Timeline(TraceFile.open(ProjectRoot.ofProcess().resolve(RUN)).trace());
   }
 
   @Test
@@ -37,6 +39,23 @@ class VotesTest {
     assertThat(ServerTable.of(run).beginsElection(run.indexOf(REQUEST))).isFalse();
     assertThat(Roles.of(run).at(run.indexOf(TIMEOUT), S2).number()).isEqualTo(1);
     assertThat(Roles.of(run).at(run.indexOf(TIMEOUT) - 1, S2).number()).isNegative();
+  }
+
+  @Test
+  void aRequestForVotesDoesNotReplaceAVoteForAnotherServer(@TempDir Path directory)
+      throws IOException {
+    List<String> lines = Files.readAllLines(ProjectRoot.ofProcess().resolve(RUN));
+    List<String> edited =
+        new ArrayList<>(lines.stream().takeWhile(line -> !line.contains("\"kill\"")).toList());
+    edited.add(
+        """
+        {"id":18,"t":446000,"kind":"send","rpc":3,"from":1,"to":0,"msg":{"type":"VoteArgs",\
+        "fields":{"term":{"type":"int","value":1},"candidateId":"s1",\
+        "lastLogIndex":{"type":"int","value":0},"lastLogTerm":{"type":"int","value":0}}},"cause":16}""");
+    Timeline asks =
+        new Timeline(TraceFile.open(Files.write(directory.resolve("run.jsonl"), edited)).trace());
+
+    assertThat(ServerTable.of(asks).at(asks.indexOf(VOTE + 1), 1, 1)).isEqualTo("s2");
   }
 
   /** Its candidate could not lead otherwise. */
