@@ -27,6 +27,7 @@ import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LaneOrder;
+import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -320,6 +321,7 @@ class LabPictureTest {
     TraceEvent refusal =
         twice.events().stream()
             .filter(event -> event instanceof TraceEvent.Reply r && r.to() == 9 && r.from() > 2)
+            .filter(event -> !Replies.isOk(((TraceEvent.Reply) event).msg()))
             .reduce((earlier, later) -> later)
             .orElseThrow();
     String text = "c0's operation 1, append(a, \"1\"), is still not complete after 30 s.";
