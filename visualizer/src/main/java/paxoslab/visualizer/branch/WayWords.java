@@ -29,6 +29,7 @@ import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
@@ -64,8 +65,9 @@ final class WayWords {
     } else if (chosen == null || goal == null) {
       return "";
     } else if (way.choice() == Kind.TWICE && way.endsLike(other)) {
-      boolean logs = run.isClient(chosen.from()) && !ServerTable.of(run).log().isEmpty();
-      boolean adds = logs && ends().anyMatch(one -> one.copy() && one.isHeard() && changes(one));
+      boolean adds =
+          run.isClient(chosen.from())
+              && ends().anyMatch(one -> one.copy() && one.isHeard() && isLogged(one));
       return run.laneName(chosen.to()) + (adds ? LOGS_COPY : HANDLES_COPY);
     } else if (winner != null) {
       String who = run.laneName(winner.proposer());
@@ -368,6 +370,14 @@ final class WayWords {
 
   private String since(Arrow asks) {
     return Refusal.of(asks, way.instance(), run).words();
+  }
+
+  /** True if its receiver's log grows because of it. */
+  private boolean isLogged(Arrow message) {
+    ServerLog log = ServerTable.of(run).log();
+    return IntStream.range(message.end(), run.size())
+        .filter(i -> i == message.end() || Origins.trigger(run, i) == message.end())
+        .anyMatch(i -> log.update(i, message.to()).action() == ServerLog.Action.ADDS);
   }
 
   /** True if its receiver holds or says something new after it, or after a wait for the disk. */

@@ -2,21 +2,16 @@ package paxoslab.visualizer.branch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
-import paxoslab.lab.Labs;
 import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.gallery.GalleryRuns;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
-import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.source.Code;
 import paxoslab.visualizer.playback.state.Roles;
@@ -209,21 +204,9 @@ class ConsequenceTest {
   }
 
   @Test
-  void aRefusalIsNotExplainedByLogsThatOnlyMessagesSuggest(@TempDir Path directory)
-      throws Exception {
-    List<String> lines =
-        Files.readAllLines(ROOT.resolve("labs/raft/gallery/05-who-may-lead.jsonl")).stream()
-            .map(line -> line.contains("\"disk\"") ? line.replace("Entry", "Own") : line)
-            .toList();
-    Path file = Files.write(directory.resolve("run.jsonl"), lines);
-    Labs.use(TraceFile.header(file), ROOT);
-    Timeline run = new Timeline(TraceFile.open(file).trace());
-
-    assertThat(run.arrows())
-        .filteredOn(asks -> asks.isHeard() && asks.kind() == Arrow.Kind.REQUEST)
-        .extracting(asks -> Refusal.of(asks, 0, run).reason())
-        .isNotEmpty()
-        .doesNotContain(Refusal.Reason.LOG_LACKS, Refusal.Reason.LOG_DIFFERS);
+  void aCopyThatAFollowerRejectsIsNotSaidToBeLogged() throws Exception {
+    String twice = "deliver write \"a\" from c0 to s0 twice";
+    assertThat(of("labs/raft/gallery/07-old-leader", twice).detail()).doesNotContain("logs");
   }
 
   @Test
