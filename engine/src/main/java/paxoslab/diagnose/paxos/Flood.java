@@ -61,7 +61,7 @@ public final class Flood {
         sent.size() - sent.stream().map(send -> List.of(send.to(), send.msg())).distinct().count();
     String before =
         again == 0
-            ? "all of them different"
+            ? "none of which it had sent to the same peer before"
             : "%,d of which it had sent to the same peer before".formatted(again);
     String name = names.apply(last.from());
     String kind = Messages.name(last.msg());

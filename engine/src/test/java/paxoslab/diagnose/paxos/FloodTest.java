@@ -38,6 +38,17 @@ class FloodTest {
   }
 
   @Test
+  void equalRequestsToSeveralPeersAreNeitherRepeatsNorDifferent() {
+    for (int to = 0; to < 3; to++) {
+      events.add(new TraceEvent.Send(to, 0, to, 0, to, new SeqArgs(0, 1), TraceEvent.NONE, null));
+    }
+
+    assertThat(Flood.in(events, 0, send -> true, peer -> "p" + peer).orElseThrow().text())
+        .contains("3 SeqArgs", "none")
+        .doesNotContain("different");
+  }
+
+  @Test
   void kindsOfRequestsInALabAreCountedApart() {
     for (int i = 0; i < 6; i++) {
       String type = i % 3 == 2 ? "VoteArgs" : "EntriesArgs";
