@@ -17,6 +17,7 @@ import paxoslab.diagnose.paxos.DonePropagation;
 import paxoslab.diagnose.paxos.FailedRounds;
 import paxoslab.diagnose.paxos.Flood;
 import paxoslab.diagnose.paxos.InstanceLog;
+import paxoslab.diagnose.service.LastAttempts;
 import paxoslab.diagnose.service.RefusedOperation;
 import paxoslab.host.WaitingTask;
 import paxoslab.rules.Cause;
@@ -116,7 +117,10 @@ final class StoppedRun {
   /** The lines at which most tasks wait, or the client that nobody keeps waiting. */
   Optional<Finding> waiting() {
     List<WaitingTask> handlers = waiting(WaitingTask::handler);
-    String line = handlers.isEmpty() && node != TraceEvent.NONE ? state.waitsAt(node) : null;
+    // If the client gets all its answers, the handlers that wait just now are ordinary work.
+    boolean served =
+        node != TraceEvent.NONE && (handlers.isEmpty() || LastAttempts.allAnswered(events, node));
+    String line = served ? state.waitsAt(node) : null;
     return line == null
         ? mostWait(handlers.isEmpty() ? waiting(task -> true) : handlers)
         : Optional.of(

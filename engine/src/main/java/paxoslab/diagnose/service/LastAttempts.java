@@ -69,6 +69,19 @@ public final class LastAttempts {
    * @param client its index among the nodes
    */
   public static Optional<String> of(List<TraceEvent> events, int client, Header header) {
+    return since(events, client).sentence(client, node -> header.nodes().get(node).name());
+  }
+
+  /**
+   * True if the client keeps asking although many calls in a row were answered and not rejected.
+   */
+  public static boolean allAnswered(List<TraceEvent> events, int client) {
+    LastAttempts attempts = since(events, client);
+    return attempts.ended.size() >= MOST
+        && attempts.last().stream().allMatch(rpc -> attempts.outcomes.get(rpc) == Outcome.ANSWERED);
+  }
+
+  private static LastAttempts since(List<TraceEvent> events, int client) {
     Call call = StalledOperation.callOf(events, client).orElse(null);
     LastAttempts attempts = new LastAttempts();
     for (TraceEvent event : events) {
@@ -76,7 +89,11 @@ public final class LastAttempts {
         attempts.see(event, client);
       }
     }
-    return attempts.sentence(client, node -> header.nodes().get(node).name());
+    return attempts;
+  }
+
+  private List<Integer> last() {
+    return ended.subList(Math.max(0, ended.size() - MOST), ended.size());
   }
 
   private void see(TraceEvent event, int client) {
@@ -115,7 +132,7 @@ public final class LastAttempts {
 
   /** By type of request, because a client may also ask where to send its operation. */
   private Optional<String> sentence(int client, IntFunction<String> name) {
-    List<Integer> last = ended.subList(Math.max(0, ended.size() - MOST), ended.size());
+    List<Integer> last = last();
     Map<String, Map<Outcome, Long>> counts =
         last.stream()
             .distinct()

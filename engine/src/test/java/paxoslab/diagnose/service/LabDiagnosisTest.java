@@ -88,6 +88,20 @@ class LabDiagnosisTest {
   }
 
   @Test
+  void clientIsServedOnlyIfAllOfItsManyLastAttemptsWereAnswered() {
+    calls(CLIENT, "get", 0);
+    List<Boolean> served = new ArrayList<>();
+    for (int i = 0; i <= 50; i++) {
+      int rpc = next();
+      asks(0, i < 50);
+      events.add(new TraceEvent.DeliverReply(next(), next(), rpc, 0, CLIENT, rpc + 1));
+      served.add(LastAttempts.allAnswered(events, CLIENT));
+    }
+
+    assertThat(served).containsOnlyOnce(true).endsWith(true, false);
+  }
+
+  @Test
   void lastAttemptsTellRejectionsThatTheClientNeverGot() {
     calls(CLIENT, "get", 0);
     int late = next();
