@@ -106,7 +106,7 @@ final class Repeats {
             new Step(misfit.result().id(), checks.words(misfit) + " " + shows));
     Finding told = checks.finding(once, misfit, line, text, evidence).saying(text, steps);
     String brief =
-        "Results are as if an operation " + (or.isEmpty() ? "" : "was lost or ") + "ran twice";
+        "Results are as if an operation " + (or.isEmpty() ? "" : "was lost or ") + "ran again";
     Finding finding = line == null ? told.headed(head, brief) : told.headed(retried);
     return (applied == null ? finding : finding.shownBy(finding.evidence(), applied.at()))
         .because(line == null ? null : Cause.RENUMBERED.id())

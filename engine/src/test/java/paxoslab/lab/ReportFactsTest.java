@@ -170,6 +170,16 @@ class ReportFactsTest {
   }
 
   @Test
+  void operationThatRanThreeTimesIsNotSaidToHaveRunTwice() throws IOException {
+    String remember = "latest.put(args.clientId(), done);";
+    SeedRun run = mutated("counter", "CounterServer.java", remember, "{}", "Z04");
+    Finding failure = run.failure().orElseThrow();
+
+    assertThat(failure.text()).contains("returned 15");
+    assertThat(Verdict.of(failure, run.trace())).doesNotContain("twice");
+  }
+
+  @Test
   void silenceIsMeasuredBetweenTheEventsThatShowIt() throws IOException {
     SeedRun run =
         mutated("backup", "ViewServer.java", "begin(view.backup(), idle());", "{}", "V04");
