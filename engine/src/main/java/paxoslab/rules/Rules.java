@@ -182,8 +182,7 @@ public final class Rules {
       rule(BOUND, FORGETTING, "min-progress", "min() rises in time")
           .says(
               "Once every peer has called done and the network has healed, min() rises at every"
-                  + " peer within 10 s of the next decision, even if earlier messages were lost."
-                  + " A store has 15 s, in which even a server without requests must call done.")
+                  + " peer within 10 s of the next decision, even if earlier messages were lost.")
           .asks(
               "Which peer's done number is missing at the peer with the lowest min(), and which"
                   + " code resends it?");

@@ -49,12 +49,23 @@ public final class StoreRules {
 
   /** A rule as it is told of a store. */
   static RuleEntry inPartB(RuleEntry rule) {
-    return rule.equals(Rules.VALUES_RELEASED)
-        ? rule(rule.severity(), "§13.1", rule.id(), rule.title())
-            .says(
-                "Nothing in a server or its peer may still refer to a value that no key holds"
-                    + " any more, unless it is the last reply to a client.")
-            .asks(rule.question())
-        : rule;
+    if (rule.equals(Rules.VALUES_RELEASED)) {
+      return reworded(
+          rule,
+          "Nothing in a server or its peer may still refer to a value that no key holds"
+              + " any more, unless it is the last reply to a client.");
+    } else if (rule.equals(Rules.MIN_PROGRESS)) {
+      return reworded(
+          rule,
+          "Once operations have ended and the network has healed, min() rises at every peer"
+              + " within 15 s. So even a server without requests must call done.");
+    }
+    return rule;
+  }
+
+  private static RuleEntry reworded(RuleEntry rule, String sentence) {
+    return rule(rule.severity(), "§13.1", rule.id(), rule.title())
+        .says(sentence)
+        .asks(rule.question());
   }
 }
