@@ -75,17 +75,21 @@ final class LearnerLaws {
     }
   }
 
-  private Collection<Moment> repliesFor(Moment now, Command command) {
-    return replies.getOrDefault(List.of(now.node(), command), Map.of()).values();
+  /** A server that got no reply for the command can't have miscounted those replies. */
+  private void lacksMajority(Moment now, Command command, String text) {
+    Collection<Moment> got = replies.getOrDefault(List.of(now.node(), command), Map.of()).values();
+    String closer = "What does {p} do with a command that it doesn't yet know to be chosen?";
+    (got.isEmpty() ? now.asks(closer) : now).breaks(text, got);
   }
 
   private void checkAnnouncement(Moment now, HeartbeatArgs args) {
     for (Entry entry : args.chosen()) {
       if (votes.learned(now, entry.slot(), entry.command()::equals).isEmpty()) {
-        now.breaks(
+        lacksMajority(
+            now,
+            entry.command(),
             "{p} announced %s as chosen in slot %d, but no majority had acknowledged that command in that slot."
-                .formatted(Votes.name(entry.command()), entry.slot()),
-            repliesFor(now, entry.command()));
+                .formatted(Votes.name(entry.command()), entry.slot()));
       }
     }
   }
@@ -93,10 +97,11 @@ final class LearnerLaws {
   /** A read needs no slot, if the server can tell by other means that its state is current. */
   private void checkResult(Moment now, SubmitArgs args, SubmitReply reply) {
     if (reply.ok() && !args.text().isEmpty() && !votes.learnedAnywhere(now, args.text())) {
-      now.breaks(
+      lacksMajority(
+          now,
+          args.command(),
           "{p} replied ok to %s for %s, but no majority had acknowledged that command in any slot."
-              .formatted(now.other(), Votes.name(args.command())),
-          repliesFor(now, args.command()));
+              .formatted(now.other(), Votes.name(args.command())));
     }
   }
 

@@ -74,6 +74,17 @@ class ReportFactsTest {
   }
 
   @Test
+  void serverThatGotNoReplyIsNotAskedWhichItCounted() throws IOException {
+    String refusal = ": new SubmitReply(false, \"\");";
+    String ok = refusal.replace("false", "true");
+    Finding failure =
+        mutated("multipaxos", "MultipaxosServer.java", refusal, ok, "H03").failure().orElseThrow();
+
+    assertThat(failure.rule()).isEqualTo("chosen-by-majority");
+    assertThat(failure.ruleInWords().orElseThrow().question()).doesNotContain("replies");
+  }
+
+  @Test
   void lostMessageIsNoEvidenceOfAnException() throws IOException {
     String waits = "env.sleep(HEARTBEAT);";
     String throwing =
