@@ -1,6 +1,6 @@
 package raft.invariants;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +40,8 @@ final class UnansweredCommits {
 
   private record Missed(Open request, Moment announced, Moment retry) {}
 
-  /** By operation, its latest request. */
-  private final Map<List<Integer>, Open> open = new HashMap<>();
+  /** By server and operation, the latest request: a client may ask all servers at once. */
+  private final Map<List<Object>, Open> open = new LinkedHashMap<>();
 
   private int inARow;
   private @Nullable Missed latest;
@@ -58,19 +58,25 @@ final class UnansweredCommits {
   }
 
   private void receives(Moment now, WriteArgs write) {
-    Open before = open.put(RaftLaws.operation(write), new Open(write, now));
-    if (before != null && before.announced != null && now.millisSince(before.announced) > LONG) {
-      inARow++;
-      latest = new Missed(before, before.announced, now);
+    List<Integer> operation = RaftLaws.operation(write);
+    for (Open before : List.copyOf(open.values())) {
+      if (before.announced != null
+          && now.millisSince(before.announced) > LONG
+          && RaftLaws.operation(before.write).equals(operation)) {
+        inARow++;
+        latest = new Missed(before, before.announced, now);
+        open.values().remove(before);
+      }
     }
+    open.put(List.of(now.node(), operation), new Open(write, now));
   }
 
   private void sends(Moment now, EntriesArgs args) {
     int index = args.prevLogIndex();
     for (Entry entry : args.entries()) {
       index++;
-      Open its = open.get(List.of(entry.clientId(), entry.opId()));
-      if (its != null && its.index == 0 && its.got.node().equals(now.node())) {
+      Open its = open.get(List.of(now.node(), List.of(entry.clientId(), entry.opId())));
+      if (its != null && its.index == 0) {
         its.index = index;
         its.term = args.term();
       }
@@ -85,10 +91,9 @@ final class UnansweredCommits {
   }
 
   private void answers(Moment now, WriteArgs write) {
-    Open its = open.get(RaftLaws.operation(write));
-    if (its != null && its.got.node().equals(now.node())) {
-      open.remove(RaftLaws.operation(write));
-      inARow = its.index > 0 ? 0 : inARow;
+    Open its = open.remove(List.of(now.node(), RaftLaws.operation(write)));
+    if (its != null && its.index > 0) {
+      inARow = 0;
     }
   }
 

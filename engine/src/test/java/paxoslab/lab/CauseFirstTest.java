@@ -90,6 +90,36 @@ class CauseFirstTest {
 
   @Nightly
   @Test
+  void leaderThatDoesNotReplyIsFoundAlsoIfItsClientAsksAllServers() throws IOException {
+    String fault =
+        """
+        title: A leader doesn't reply to a client that asks all servers
+        rule: leader-serves
+        severity: bound
+        lesson: T11
+        file: RaftServer.java
+        --- find
+        old.complete(null);
+        --- replace
+        {}
+        --- end
+        file: RaftClient.java
+        --- find
+        Optional<WriteReply> reply = env.call(servers.get(leader), request).await();
+        --- replace
+        var calls = servers.stream().map(server -> env.call(server, request)).toList();
+        Optional<WriteReply> reply =
+            calls.stream().flatMap(call -> call.await().stream()).filter(WriteReply::ok).findFirst();
+        --- end
+        """;
+    Path file = Files.writeString(folder.resolve("own.fault"), fault);
+
+    assertThat(FaultyRun.of("raft", file, "T11", 1).failure().orElseThrow().text())
+        .contains("doesn't reply in time");
+  }
+
+  @Nightly
+  @Test
   void leaderOfTermZeroIsNotDenied() throws IOException {
     assertThat(ofRaft("    observe(currentTerm + 1);", "    observe(currentTerm);", "T01"))
         .startsWith("no server sent a heartbeat in a term above 0");
