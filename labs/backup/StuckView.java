@@ -174,7 +174,7 @@ final class StuckView {
           .label("still no backup")
           .asks("When does {p} appoint a backup, and how does it find an idle server?")
           .breaks(
-              "{p} gave %s no backup, although %s was idle: that server pinged for %d ms in view %d."
+              "{p} gave %s no backup, although %s was idle: that server pinged for at least %d ms in view %d."
                   .formatted(view.primary(), first.other(), waited, view.number()),
               began
                   .step("{p} announces view %d: %s is the primary", view.number(), view.primary())
