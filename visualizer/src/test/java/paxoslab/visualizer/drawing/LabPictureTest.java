@@ -475,9 +475,9 @@ class LabPictureTest {
   @Test
   void theLegendSaysThatAViewIsOnlyWhatAServerWasTold() throws IOException {
     assertThat(texts(draw(run("backup", "split-brain"))))
-        .anyMatch(text -> text.contains("view as sent or received"));
+        .anyMatch(text -> text.contains("view from messages"));
     assertThat(texts(draw(run("kv", "old-value"))))
-        .noneMatch(text -> text.contains("sent or received"));
+        .noneMatch(text -> text.contains("table: from messages"));
   }
 
   @Test

@@ -210,7 +210,7 @@ public final class Roles {
 
   /** Where the numbers come from, such as {@code as sent or saved}. */
   public String source() {
-    return saved == null ? "as sent or received" : "as sent or saved";
+    return saved == null ? "from messages" : "as sent or saved";
   }
 
   /** True if the lab declares a request with which a server asks to lead. */
