@@ -2,10 +2,12 @@ package paxoslab.report;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.Hints;
+import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.sim.Losses;
@@ -64,8 +66,20 @@ record FailureBlock(RunAgain again, Hints hints) {
     }
     return result.shortest() != null
         ? Explanation.length(mistake.told(), events, seeds) + addedLosses(mistake.told())
-        : "%s (the original run%s)"
-            .formatted(PricedMistake.counted(events, "event"), seeds.isEmpty() ? "" : "; " + seeds);
+        : "%s (the original run%s)%s"
+            .formatted(
+                PricedMistake.counted(events, "event"),
+                seeds.isEmpty() ? "" : "; " + seeds,
+                truncation(mistake));
+  }
+
+  /** Without this, a student takes the end of the stored trace for the end of the run. */
+  private static String truncation(Mistake mistake) {
+    int stored = mistake.told().length();
+    return mistake.finding().rule().equals(HostRules.RUN_LIMITS.id())
+            && stored < mistake.run().events()
+        ? String.format(Locale.ROOT, "; only the first %,d are stored", stored)
+        : "";
   }
 
   /** Without this, a student looks for the losses in a test that may have none. */

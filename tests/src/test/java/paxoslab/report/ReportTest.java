@@ -95,6 +95,16 @@ class ReportTest {
   }
 
   @Test
+  void saysHowMuchOfARunIsStoredIfThatReachedALimit() {
+    LessonResult failed =
+        failed(lesson("A01", "One proposer", 1), finding("run-limits", "Too long.", "P.java:8"));
+    int stored = failed.told().orElseThrow().length();
+
+    assertThat(report.text(grading(failed)).replaceAll("\\s+", " "))
+        .contains("90 events (the original run", "only the first " + stored + " are stored");
+  }
+
+  @Test
   void tellsAtWhichChoiceTheNearestRunThatPassedParts() {
     LessonResult failed =
         failed(
