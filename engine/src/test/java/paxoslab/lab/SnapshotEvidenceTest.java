@@ -2,6 +2,8 @@ package paxoslab.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
+import paxoslab.junit.Nightly;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.SolutionCompiler;
@@ -53,6 +56,30 @@ class SnapshotEvidenceTest {
 
       assertThat(wrong.rule()).isEqualTo("snapshot-state");
       assertThat(wrong.text()).contains("s0's snapshot").doesNotContain("s1's snapshot");
+    }
+  }
+
+  /** s2 applies entry 4, a second "a0", to an empty text, which then equals that after entry 2. */
+  @Test
+  @Nightly
+  void textThatEqualsAnEarlierOneByChanceIsQuoted() throws IOException {
+    InstalledLab lab = Labs.find("snapshots", PROJECT);
+    Sources reference = lab.referenceAsStudents(PROJECT);
+    Map<String, String> files = new TreeMap<>(reference.files());
+    String server =
+        Files.readString(
+            PROJECT.resolve("engine/src/test/labs/snapshots/callbacks/RaftServer.java"));
+    files.put("RaftServer.java", server.replace("machine.restore(state.snapshot().text());", ""));
+    LessonMethod test =
+        LessonMethod.of(lab).stream().filter(one -> one.id().equals("U02")).findAny().orElseThrow();
+
+    try (CarrierPool pool = new CarrierPool()) {
+      LessonRunner runner =
+          new LessonRunner(SolutionCompiler.compile(reference.with("unrestored", files)), pool);
+
+      Finding wrong = runner.run(test, 1).failure().orElseThrow();
+
+      assertThat(wrong.text()).contains("\"a0\"", "\"a0a1a0\"").doesNotContain("entry 2");
     }
   }
 }
