@@ -133,8 +133,8 @@ final class StuckView {
                     before.backup(),
                     before.backup(),
                     began.millisSince(last),
-                    words(view),
-                    words(before)),
+                    ViewNumbers.words(view),
+                    ViewNumbers.words(before)),
             last.step("{p} answers a ping from the backup %s", before.backup()));
   }
 
@@ -156,14 +156,10 @@ final class StuckView {
                     before.number() == 0
                         ? ""
                         : " %s announced %s after %s."
-                            .formatted(now.node(), words(view), words(before))),
+                            .formatted(
+                                now.node(), ViewNumbers.words(view), ViewNumbers.words(before))),
             began.step("{p} announces view %d", view.number()),
             last.step("{p} answers a ping from {other} for the last time"));
-  }
-
-  private static String words(View its) {
-    String backup = its.backup().isEmpty() ? "no backup" : "backup " + its.backup();
-    return "view %d (primary %s, %s)".formatted(its.number(), its.primary(), backup);
   }
 
   private void lacksBackup(Moment began, Moment first) {

@@ -56,7 +56,7 @@ final class ViewNumbers {
     }
   }
 
-  private static String words(View view) {
+  static String words(View view) {
     String backup = view.backup().isEmpty() ? "no backup" : "backup " + view.backup();
     return "view %d (primary %s, %s)".formatted(view.number(), view.primary(), backup);
   }
