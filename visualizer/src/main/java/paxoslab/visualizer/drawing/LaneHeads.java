@@ -237,10 +237,16 @@ final class LaneHeads extends Marks {
     int now = plan.present();
     BitSet kept = look.kept();
     boolean votes = holdings.hasBallots() && look.strip() == null;
-    if (votes && kept != null && MissedDeadline.endsAt(now, timeline)) {
-      return Math.max(0, kept.length() - 1);
+    if (votes && kept != null && MissedDeadline.endsAt(now, timeline) && hasInstance(kept)) {
+      return kept.length() - 1;
     }
     return plan.focus().isPresent() ? Disks.of(timeline).afterWrites(now) : now;
+  }
+
+  /** Without an event of the table's instance, that may have begun after all of these. */
+  private boolean hasInstance(BitSet events) {
+    Acceptors acceptors = Acceptors.of(timeline);
+    return events.stream().anyMatch(i -> acceptors.instance(i) == instance);
   }
 
   private void head(int lane, double baseline, double size, boolean cells) {

@@ -38,15 +38,30 @@ class UnexplainedViolationsTest {
     promise(b.after(500_000), 78, b.start(0, 0, "x"));
     String late = "instance 0 is still undecided after 5 s of virtual time: p0 gives up";
     b.finding("decides-after-heal", first, 1, late, List.of(first));
+
+    assertThat(wordsAtTheEnd(b, first)).contains("12").doesNotContain("78");
+  }
+
+  @Test
+  void theTableOfAnInstanceThatIsNotDrawnHasItsLastBallots() {
+    TraceBuilder b = new TraceBuilder("A01", "One proposer", 2);
+    int first = promise(b, 12, b.start(0, 0, "x"));
+    int asked = b.deliver(b.send(0, 1, new PrepareArgs(1, 78), b.start(0, 1, "y")));
+    int last = b.reply(asked, new PrepareReply(true, 78, -1, null));
+    String late = "instance 1 is still undecided after 5 s of virtual time: p0 gives up";
+    b.finding("decides-after-heal", last, 1, late, List.of(first));
+
+    assertThat(wordsAtTheEnd(b, first)).contains("#1", "78");
+  }
+
+  private static List<String> wordsAtTheEnd(TraceBuilder b, int lastDrawn) {
     Timeline run = new Timeline(Samples.adapted(b.build()));
-    ViewFilter proof = ViewFilter.ofProof(true).keeping(run.where(event -> event.id() <= first));
-
-    List<Mark.Words> words =
-        new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
-            .drawLanes(FRAME, run.size() - 1, proof)
-            .marks(Mark.Words.class);
-
-    assertThat(words).extracting(Mark.Words::text).contains("12").doesNotContain("78");
+    ViewFilter proof =
+        ViewFilter.ofProof(true).keeping(run.where(event -> event.id() <= lastDrawn));
+    return new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
+        .drawLanes(FRAME, run.size() - 1, proof).marks(Mark.Words.class).stream()
+            .map(Mark.Words::text)
+            .toList();
   }
 
   private static int promise(TraceBuilder b, int ballot, int cause) {
