@@ -33,7 +33,8 @@ final class Turn {
           depth,
           turn.event,
           asked,
-          locals.stream().map(local -> new Local(local.name, local.value.text())).toList(),
+          Local.merged(
+              locals.stream().map(held -> new Local(held.name, held.value.text())).toList()),
           writes.stream().map(Write::change).toList());
     }
   }

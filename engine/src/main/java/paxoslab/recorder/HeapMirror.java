@@ -82,6 +82,12 @@ final class HeapMirror {
     return value;
   }
 
+  /** The number of an object that the tape has already, or else NONE. */
+  int knownNumber(Object object) {
+    Mirror mirror = find(object);
+    return mirror == null ? Tape.NONE : mirror.id;
+  }
+
   /** Rises whenever the object's own slots change. */
   int version(@Nullable Object object) {
     Mirror mirror = find(object);

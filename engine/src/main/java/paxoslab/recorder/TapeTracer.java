@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Stimulus;
 import paxoslab.host.local.TaskTracer;
@@ -273,12 +274,29 @@ final class TapeTracer implements TaskTracer {
     Object changed = target;
     for (int i = 0; changed != null && i < VIEWS_KEPT; i++) {
       heap.update(changed, line);
+      if (line != Tape.NONE) {
+        showAgain(changed);
+      }
       if (!isView(changed)) {
         return;
       }
       changed = collectionOf(changed);
     }
     steps += heap.updateAll(roots, line) / 10;
+  }
+
+  /** The running line's variables that hold an object get its new content. */
+  private void showAgain(Object changed) {
+    int number = heap.knownNumber(changed);
+    if (number != Tape.NONE) {
+      new TreeMap<>(top().shown)
+          .forEach(
+              (name, state) -> {
+                if (state.intValue() == number) {
+                  local(changed, name);
+                }
+              });
+    }
   }
 
   /** True for the JDK's objects that can change a collection other than themselves. */

@@ -1,11 +1,13 @@
 package paxoslab.debug;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static paxoslab.debug.DebuggedRun.named;
 
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import paxoslab.junit.Nightly;
 import paxoslab.trace.TraceEvent;
 
 /** What the debugger shows. In the counter's test Z01, client 1 adds 5 and then 2 at server 0. */
@@ -84,6 +86,32 @@ class RecordingTest {
     Change removal = server.history("m[5]").get(1);
     assertThat(removal.after()).isNull();
     assertThat(run.code(removal.place())).isEqualTo("m.keySet().remove(sum);");
+  }
+
+  @Test
+  @Nightly
+  void aLocalVariableChangesAtTheLineThatChangesIt() throws DebugException {
+    String code =
+        """
+        int pause = 10;
+        pause = 2 * pause;
+        List<Integer> some = new java.util.ArrayList<>(List.of(1));
+        some.add(2);
+        for (int one : some) {
+          pause += one;
+        }
+        """;
+    DebuggedRun run = DebuggedRun.of("counter", "Z01", ADDITION, ADDITION + "\n" + code);
+    int first = run.events(TraceEvent.Deliver.class, 0).get(0);
+
+    assertThat(run.debugger().record(0).step(first).orElseThrow().lines())
+        .flatMap(
+            line -> line.locals().stream().map(it -> tuple(run.code(line.place()), it)).toList())
+        .containsSubsequence(
+            tuple("pause = 2 * pause;", new Local("pause", "20", "10")),
+            tuple("some.add(2);", new Local("some", "[1, 2]", "[1]")),
+            tuple("for (int one : some) {", new Local("one", "1")),
+            tuple("for (int one : some) {", new Local("one", "2")));
   }
 
   @Test

@@ -40,7 +40,12 @@ record StepText(Map<String, List<String>> sources, boolean all) {
   /** So many of a line's first executions are shown, besides its last and those with changes. */
   private static final int MOST_REPEATS = 3;
 
+  /** A step that is too long keeps so many of its first lines: its end matters more. */
+  private static final int FIRST_LINES = 5;
+
   private static final int NAME = 20;
+
+  private record Row(Line line, boolean followsGap) {}
 
   /**
    * The lines of a step in the order of execution, each with its local values and changes.
@@ -49,32 +54,35 @@ record StepText(Map<String, List<String>> sources, boolean all) {
    */
   String lines(Step step, Predicate<Place> hasCode) {
     List<Line> lines = Stream.concat(step.earlier().stream(), step.lines().stream()).toList();
-    List<String> shown = new ArrayList<>();
     Map<Place, Integer> times = new HashMap<>();
     Map<Place, Long> total =
         lines.stream().collect(Collectors.groupingBy(Line::place, Collectors.counting()));
-    Map<String, String> known = new HashMap<>();
-    String gap = "";
-    Line before = null;
+    List<Row> rows = new ArrayList<>();
+    boolean gap = false;
     int repeats = 0;
     for (Line line : lines) {
-      List<String> notes = notes(line, known);
       int time = times.merge(line.place(), 1, Integer::sum);
-      if (notes.isEmpty() && code(line.place()).matches("[\\s});]*")) {
+      boolean changes = !line.changes().isEmpty();
+      if (!changes && line.locals().isEmpty() && code(line.place()).matches("[\\s});]*")) {
         continue;
       } else if (!all
           && time > MOST_REPEATS
           && time < total.getOrDefault(line.place(), 0L)
-          && line.changes().isEmpty()) {
+          && !changes) {
         repeats++;
-        gap = "     …\n";
+        gap = true;
         continue;
       }
-      line.locals().forEach(local -> known.put(local.name(), local.text()));
-      shown.add(gap + heading(before, line, step) + line(line, notes, hasCode));
-      gap = "";
-      before = line;
+      rows.add(new Row(line, gap));
+      gap = false;
     }
+    int more = all ? 0 : rows.size() - MOST_LINES;
+    String shown =
+        more <= 0
+            ? rows(rows, step, hasCode)
+            : rows(rows.subList(0, FIRST_LINES), step, hasCode)
+                + "  … %d more lines; ./lab vars --all shows them\n".formatted(more)
+                + rows(rows.subList(FIRST_LINES + more, rows.size()), step, hasCode);
     String hidden =
         repeats == 0
             ? ""
@@ -92,7 +100,22 @@ record StepText(Map<String, List<String>> sources, boolean all) {
                         .toList(),
                     MOST_ROWS,
                     "changes");
-    return ends(shown, MOST_LINES, "lines") + hidden + others + notices(step.notices());
+    return shown + hidden + others + notices(step.notices());
+  }
+
+  /** Rows that rely on no earlier ones for their file and their values. */
+  private String rows(List<Row> rows, Step step, Predicate<Place> hasCode) {
+    StringBuilder out = new StringBuilder();
+    Map<String, String> known = new HashMap<>();
+    Line before = null;
+    for (Row row : rows) {
+      out.append(row.followsGap ? "     …\n" : "")
+          .append(heading(before, row.line, step))
+          .append(line(row.line, notes(row.line, known), hasCode));
+      row.line.locals().forEach(local -> known.put(local.name(), local.text()));
+      before = row.line;
+    }
+    return out.toString();
   }
 
   private static String heading(@Nullable Line before, Line line, Step step) {
@@ -130,7 +153,10 @@ record StepText(Map<String, List<String>> sources, boolean all) {
   private List<String> notes(Line line, Map<String, String> known) {
     List<String> notes = new ArrayList<>();
     for (Local local : line.locals()) {
-      if (all || local.isOutcome() || !local.text().equals(known.get(local.name()))) {
+      if (all
+          || local.isOutcome()
+          || local.before() != null
+          || !local.text().equals(known.get(local.name()))) {
         String note = local.describe();
         int last = notes.size() - 1;
         if (last >= 0 && notes.get(last).length() + note.length() < WIDTH - NAME) {

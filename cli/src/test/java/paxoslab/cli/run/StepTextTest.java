@@ -2,10 +2,13 @@ package paxoslab.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.debug.Line;
+import paxoslab.debug.Local;
 import paxoslab.debug.Place;
 import paxoslab.debug.Step;
 
@@ -21,5 +24,23 @@ class StepTextTest {
     assertThat(new StepText(Map.of("A.java", SOURCE), false).lines(step, at -> at.line() > 3))
         .contains("ok = term() == 5 && before < commit || isFirst")
         .doesNotContain("isNew");
+  }
+
+  @Test
+  void aValueThatOnlyHiddenLinesHadIsShownAfterThem() {
+    List<Line> lines =
+        IntStream.rangeClosed(1, 200)
+            .mapToObj(
+                n -> {
+                  List<Local> locals = n < 50 ? List.of() : List.of(new Local("term", "7"));
+                  return new Line(new Place("A.java", n), "a", 0, 0, false, locals, List.of());
+                })
+            .toList();
+    Step step = new Step(0, List.of(0), List.of(), lines, List.of(), List.of());
+    StepText text = new StepText(Map.of("A.java", Collections.nCopies(200, "go(term);")), false);
+
+    assertThat(text.lines(step, any -> true))
+        .containsSubsequence("130 more lines", "A.java", "term = 7")
+        .containsOnlyOnce("term = 7");
   }
 }

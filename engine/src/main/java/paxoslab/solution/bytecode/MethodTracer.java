@@ -15,6 +15,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.LocalVariableNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -116,7 +117,9 @@ final class MethodTracer {
   private void visit(AbstractInsnNode insn) {
     int op = insn.getOpcode();
     if (insn instanceof LineNumberNode line) {
-      line(line);
+      lineBegins(line, line.line);
+    } else if (insn instanceof JumpInsnNode jump) {
+      jumps(jump);
     } else if (insn instanceof VarInsnNode access) {
       local(insn, access.var);
     } else if (insn instanceof IincInsnNode step) {
@@ -134,12 +137,25 @@ final class MethodTracer {
     }
   }
 
-  private void line(LineNumberNode line) {
-    AbstractInsnNode first = Lines.next(line);
+  /** A loop over elements goes back into the middle of its first line, where no line begins. */
+  private void jumps(JumpInsnNode jump) {
+    if (method.instructions.indexOf(jump.label) < method.instructions.indexOf(jump)) {
+      AbstractInsnNode earlier = Lines.next(jump.label);
+      while (earlier != null && !(earlier instanceof LineNumberNode)) {
+        earlier = earlier.getPrevious();
+      }
+      if (earlier instanceof LineNumberNode line && Lines.next(line) != Lines.next(jump.label)) {
+        lineBegins(jump.label, line.line);
+      }
+    }
+  }
+
+  private void lineBegins(AbstractInsnNode label, int line) {
+    AbstractInsnNode first = Lines.next(label);
     if (first != null) {
       // Frames name a new object by the label before its "new", so nothing may come between.
       MethodNode piece = piece(first.getOpcode() == Opcodes.NEW ? after : before, first);
-      code(piece).push(site(line.line));
+      code(piece).push(site(line));
       call(piece, "line", "(I)V");
     }
   }
