@@ -25,6 +25,7 @@ import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
+import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -37,6 +38,9 @@ final class VarsReport {
 
   private static final Set<String> WAITS_FOREVER =
       Set.of(HostRules.STUCK.id(), HostRules.HANDLER_DEADLOCK.id(), HostRules.TASK_LEAK.id());
+
+  private static final Set<String> LIMITS =
+      Set.of(HostRules.RUN_LIMITS.id(), HostRules.TASK_LEAK.id());
 
   private final Trace trace;
   private final Debugger debugger;
@@ -67,6 +71,9 @@ final class VarsReport {
     int event = debugger.failingEvent().getAsInt();
     Finding failure = trace.failure().orElseThrow();
     int node = failure.blamed().isEmpty() && failure.peer() >= 0 ? failure.peer() : nodeOf(event);
+    if (isTimeUp(failure, event)) {
+      return Optional.of(related(failure, node).orElse(new Position(node, event)));
+    }
     boolean isResult =
         index
             .event(event)
@@ -76,6 +83,31 @@ final class VarsReport {
     Optional<Applied> applied = isResult ? debugger.applied(event) : Optional.empty();
     return Optional.of(
         applied.map(at -> new Position(at.node(), at.event())).orElse(new Position(node, event)));
+  }
+
+  /** True if the event only happens to be the last one before a deadline or a limit. */
+  private static boolean isTimeUp(Finding failure, int event) {
+    return (failure.facts().waited() > 0 || LIMITS.contains(failure.rule()))
+        && event == failure.at()
+        && failure.blamed().isEmpty()
+        && !failure.evidence().contains(event);
+  }
+
+  /** The step of such a finding's last evidence, or else the node's last one that ran its line. */
+  private Optional<Position> related(Finding failure, int node) throws DebugException {
+    Optional<Position> last =
+        failure.evidence().stream()
+            .flatMap(id -> index.event(id).stream())
+            .filter(event -> event.peer() >= 0)
+            .max(Comparator.comparingInt(TraceEvent::id))
+            .map(event -> new Position(event.peer(), event.id()));
+    Place place = debugger.failingLine().orElse(null);
+    return last.isPresent() || place == null
+        ? last
+        : debugger.record(node).executions(place).stream()
+            .filter(line -> line.event() >= 0)
+            .reduce((earlier, later) -> later)
+            .map(line -> new Position(node, line.event()));
   }
 
   /** True if the run failed because something didn't happen in time. */
@@ -94,25 +126,32 @@ final class VarsReport {
   /** What {@code ./lab why} adds: the failing step's lines, and the waits if nothing progresses. */
   String failingStep() throws DebugException {
     Position at = failing().orElse(null);
-    boolean measured = trace.failure().filter(VarsReport::isMeasured).isPresent();
-    if (at == null || measured) {
+    Finding failure = trace.failure().orElse(null);
+    if (at == null || failure == null || isMeasured(failure)) {
       return "";
     }
     Recording recording = debugger.record(at.node);
     if (!recording.covers(at.event)) {
       throw new DebugException(recording.notices().get(0));
     }
+    boolean timeUp = isTimeUp(failure, debugger.failingEvent().orElseThrow());
+    String waits = madeNoProgress() ? waits(timeUp ? new Position(at.node, failure.at()) : at) : "";
+    if (timeUp && related(failure, at.node).isEmpty()) {
+      return waits;
+    }
     return "\nThe bug may be on another line. Here is the code that ran, with its variables.\n"
         + StepText.notices(debugger.notices())
         + lines(at)
-        + (madeNoProgress() ? waits(at) : "");
+        + waits;
   }
 
   /** Such a check measures the servers after their steps, so the last step has no part in it. */
   private static boolean isMeasured(Finding failure) {
     return failure.kind() == Finding.Kind.EXPECTATION
         ? failure.peer() == TraceEvent.NONE && failure.evidence().isEmpty()
-        : failure.law() == null && LabRules.isOptIn(failure.rule());
+        : failure.law() == null
+            && (LabRules.isOptIn(failure.rule())
+                || failure.rule().equals(Rules.VALUES_RELEASED.id()));
   }
 
   /** The lines of the step at a position; if it has none, of the node's last step that has any. */

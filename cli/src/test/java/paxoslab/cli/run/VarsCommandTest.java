@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.ZipFile;
 import paxoslab.cli.common.Lab;
 import paxoslab.config.ProjectRoot;
+import paxoslab.junit.Nightly;
 import paxoslab.report.QuietPeer;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.StaffPeers;
@@ -125,6 +128,29 @@ class VarsCommandTest {
     Files.delete(root.resolve(TRACE));
     assertThat(lab.run("why", "1")).isZero();
     assertThat(lab.out()).contains("What broke", "is not shown");
+  }
+
+  @Test
+  @Nightly
+  void whyListsTheLastStepBeforeALimitOnlyIfItRanTheNamedLine() throws IOException {
+    fail();
+
+    assertThat(whyOfLeakAt("PaxosPeer.java:11")).contains("max -1 → 1");
+    assertThat(whyOfLeakAt("PaxosPeer.java:13")).doesNotContain("max -1 → 1", "is not shown");
+  }
+
+  private String whyOfLeakAt(String line) throws IOException {
+    Path file = root.resolve(TRACE);
+    List<String> records = new ArrayList<>(Files.readAllLines(file));
+    records.removeIf(record -> record.contains("\"kind\":\"finding\""));
+    records.add(
+        """
+        {"kind":"finding","rule":"task-leak","severity":"hard","at":0,"peer":0,"text":"leak",\
+        "evidence":[],"where":"%s"}"""
+            .formatted(line));
+    Files.write(file, records);
+    assertThat(lab.run("why", "1")).isZero();
+    return lab.out();
   }
 
   @Test
