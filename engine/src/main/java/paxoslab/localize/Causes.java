@@ -121,8 +121,10 @@ final class Causes {
    */
   private static final List<Known<FailedRun>> OF_PLAYED_RUN =
       List.of(
-          // A vote was on the disk, but the peer lacks it after a restart.
-          known(vote().and(by(Cause.WRITTEN_WRONG)), run -> new RecordReader(run).explain()),
+          // A vote or a done number was on the disk, but the peer lacks it after a restart.
+          known(
+              vote().or(breaks(Rules.MIN_PROGRESS)).and(by(Cause.WRITTEN_WRONG)),
+              run -> new RecordReader(run).explain()),
           // A crash undid what a peer had said; the checks have told that already.
           known(CrashExplainer::explain, run -> Optional.of(run.finding)),
 

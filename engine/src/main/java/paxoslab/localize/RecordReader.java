@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.Request;
+import paxoslab.api.SeqArgs;
 import paxoslab.host.Effect;
 import paxoslab.host.LonePeer;
 import paxoslab.host.Stimulus;
@@ -15,21 +16,24 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * Finds the line at which a restarted acceptor reads the record of a vote that it has forgotten. If
- * the record holds the vote's ballot and value, that line is likelier to be wrong than the write.
+ * Finds the line at which a restarted peer reads the record of a vote or done number that it has
+ * lost. If the record holds what was lost, that line is likelier to be wrong than the write.
  *
  * <p>A trace has no reads. So the replay gives the record another type, and the line that reads it
  * fails.
  */
 record RecordReader(FailedRun run) {
-  /** The finding with that line; empty if the record lacks the vote, or isn't read. */
+  /** The finding with that line; empty if the record lacks what was lost, or isn't read. */
   Optional<Finding> explain() {
     PeerReplay peer = run.peer();
-    int last = peer.turnBefore(run.finding.at() + 1);
+    // A missed deadline may show before the restart.
+    int end = run.finding.evidence().stream().reduce(run.finding.at(), Math::max);
+    int last = peer.turnBefore(end + 1);
     int restart =
         IntStream.rangeClosed(0, last)
             .filter(turn -> peer.heard(turn).stimulus() instanceof Stimulus.Restart)
@@ -42,7 +46,7 @@ record RecordReader(FailedRun run) {
     return evidence(Disk.class, restart)
         .flatMap(write -> Stream.ofNullable(write.name()))
         .findFirst()
-        .filter(name -> back.disk().containsKey(name) && holdsVote(back.disk().get(name), restart))
+        .filter(name -> back.disk().containsKey(name) && holdsLost(back.disk().get(name), restart))
         .flatMap(name -> read(name, back, restart, last));
   }
 
@@ -54,17 +58,25 @@ record RecordReader(FailedRun run) {
         .filter(event -> run.finding.evidence().contains(event.id()));
   }
 
-  private boolean holdsVote(Value record, int restart) {
-    Request<?> vote =
+  private boolean holdsLost(Value record, int restart) {
+    Optional<Result> min =
+        evidence(Result.class, restart).filter(result -> result.op().equals("min")).findFirst();
+    if (min.isPresent()) {
+      return record.contains(new Value.Scalar(min.get().number() - 1));
+    }
+    Request<?> asked =
         evidence(Reply.class, restart)
             .reduce((earlier, later) -> later)
             .flatMap(run.index::request)
             .map(TraceEvent.Send::msg)
             .orElse(null);
-    return vote != null
-        && Messages.ballot(vote) >= 0
-        && record.contains(new Value.Scalar(Messages.ballot(vote)))
-        && (!(vote instanceof AcceptArgs accept) || record.contains((Value) accept.v()));
+    if (asked instanceof SeqArgs done) {
+      return record.contains(new Value.Scalar(done.seq()));
+    }
+    return asked != null
+        && Messages.ballot(asked) >= 0
+        && record.contains(new Value.Scalar(Messages.ballot(asked)))
+        && (!(asked instanceof AcceptArgs accept) || record.contains((Value) accept.v()));
   }
 
   private Optional<Finding> read(String name, Stimulus.Restart back, int restart, int last) {
@@ -85,9 +97,7 @@ record RecordReader(FailedRun run) {
   private Finding told(String name, int event, String line) {
     String step = "%s read %s from its disk".formatted(run.index.name(run.finding.peer()), name);
     return run.finding
-        .extended(
-            run.finding.text() + " After the restart, it read that record.",
-            new Finding.Step(event, step).blamed(true))
+        .extended(run.finding.text(), new Finding.Step(event, step).blamed(true))
         .shownBy(FailedRun.with(run.finding.evidence(), event), run.finding.where())
         .blaming(line);
   }

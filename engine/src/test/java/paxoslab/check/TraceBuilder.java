@@ -86,7 +86,7 @@ public final class TraceBuilder {
 
   public TraceBuilder min(int peer, int number) {
     return add(
-        TraceEvent.Result.number(next(), now(), peer, "min", number, TraceEvent.NONE)
+        TraceEvent.Result.number(next(), now(), peer, "min", number, cause)
             .answeredAt("PaxosPeer.java:65"));
   }
 

@@ -8,13 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import paxoslab.api.SeqArgs;
+import paxoslab.api.SeqReply;
 import paxoslab.check.TraceBuilder;
+import paxoslab.check.restart.CrashExplainer;
 import paxoslab.host.Effect;
 import paxoslab.host.LonePeer;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.Severity;
 import paxoslab.sim.RecordedStimulus;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.wire.Value;
@@ -36,20 +41,41 @@ class RecordReaderTest {
     assertThat(found.line()).isEqualTo(found.where()).isNotEqualTo(READS);
   }
 
+  @Test
+  void recordThatHoldsADoneNumberLeadsToTheLineThatReadsIt() {
+    TraceBuilder run = TraceBuilder.peers(3);
+    int done = run.send(0, 1, new SeqArgs(0, 4));
+    int heard = run.deliver(done).last();
+    run.disk(1, DiskOp.WRITE, "vote", heard).reply(done, new SeqReply(true));
+    int restart = run.kill(1).restart(1).last();
+    Trace trace = run.trace();
+    Finding late =
+        CrashExplainer.explain(
+            new Finding("min-progress", Severity.BOUND, heard, 1, "Late.", List.of(heard), null),
+            trace.header(),
+            trace.events());
+
+    assertThat(explain(trace, late, restart, new Value.Scalar(4)).line()).isEqualTo(READS);
+    assertThat(explain(trace, late, restart, new Value.Scalar(-1)).line()).isNotEqualTo(READS);
+  }
+
   private static Finding explain(Value... record) {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     int accept = run.sendAccept(0, 1, 3, "a");
     run.disk(1, DiskOp.WRITE, "vote", run.deliver(accept).last()).accepted(accept);
     int restart = run.kill(1).restart(1).last();
     run.prepare(2, 1, 5);
+    return explain(run.trace(), run.findings().get(0), restart, record);
+  }
+
+  private static Finding explain(Trace trace, Finding finding, int restart, Value... record) {
     Map<String, Value> disk = Map.of("vote", new Value.Sequence(List.of(record)));
     Peer peer =
         new Peer(
             List.of(
                 new RecordedStimulus(1, 0, new Stimulus.Created(), TraceEvent.NONE),
                 new RecordedStimulus(1, 0, new Stimulus.Restart(disk, List.of()), restart)));
-    return Causes.explain(
-        new FailedRun(peer, run.trace(), run.findings().get(0), new RepairSearch()));
+    return Causes.explain(new FailedRun(peer, trace, finding, new RepairSearch()));
   }
 
   /** A peer that reads its record as a list when it restarts. */

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.api.SeqArgs;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Step;
@@ -21,7 +20,6 @@ import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
-import paxoslab.wire.Messages;
 
 /**
  * Explains why a node that came back after a crash doesn't keep its word: by what its disk had when
@@ -96,8 +94,23 @@ public final class CrashExplainer {
         .or(() -> said.stream().filter(send -> send.peer() == finding.peer()).findFirst());
   }
 
+  /** A peer may drop what it has forgotten: then it is its min() that has to survive a crash. */
   private Finding explain(Finding finding, TraceEvent said, Restart back) {
     String who = header.nodes().get(said.peer()).name();
+    ForgottenInstance forgot = ForgottenInstance.of(said, events, index, disks).orElse(null);
+    if (forgot == null) {
+      return byDisk(finding, who, said, back);
+    }
+    int crash = disks.crashBefore(forgot.back());
+    Finding explained =
+        forgot
+            .savedBy(disks)
+            .map(write -> kept(finding, who, forgot.rose(), write, crash, forgot.back()))
+            .orElseGet(() -> byDisk(finding, who, said, back));
+    return forgot.addTo(explained, who);
+  }
+
+  private Finding byDisk(Finding finding, String who, TraceEvent said, Restart back) {
     // A handler writes what its answer says; a proposer may have written its ballot long before.
     int begin = said instanceof Reply ? said.cause() : TraceEvent.NONE;
     Restart latest = disks.latestBack(finding, back);
@@ -149,7 +162,6 @@ public final class CrashExplainer {
       return finding; // It has only deleted.
     }
     Finding kept = blame(said, kept(finding, who, said, record.get(), crash, back));
-    kept = withForgetting(kept, who, said, crash);
     Step unsaved = new Step(said.id(), "It wrote nothing more to its disk before it replied");
     boolean last = since.stream().filter(write -> write.id() < said.id()).allMatch(own::contains);
     return kept.blamed().isPresent() && last ? kept.extended(kept.text(), unsaved) : kept;
@@ -207,6 +219,9 @@ public final class CrashExplainer {
   }
 
   private static String spoke(TraceEvent said) {
+    if (said instanceof Result min) {
+      return "returned min() = " + min.number();
+    }
     return said instanceof Reply ? "replied" : "sent the request of event " + said.id();
   }
 
@@ -270,33 +285,6 @@ public final class CrashExplainer {
         said.id(),
         crash,
         back.id());
-  }
-
-  /** A peer may drop what it has forgotten: then it is its min() that has to survive a crash. */
-  private Finding withForgetting(Finding finding, String who, TraceEvent said, int crash) {
-    int seq =
-        index
-            .request(said)
-            .filter(send -> !(send.msg() instanceof SeqArgs))
-            .map(send -> Messages.seq(send.msg()))
-            .orElse(-1);
-    Optional<Result> passed =
-        RunIndex.all(events, Result.class)
-            .filter(min -> min.peer() == said.peer() && min.op().equals("min"))
-            .filter(min -> seq >= 0 && min.number() > seq && min.id() < crash)
-            .findFirst();
-    if (passed.isEmpty()) {
-      return finding;
-    }
-    Result min = passed.get();
-    String text =
-        "%s had forgotten instance %d: its min() was %d".formatted(who, seq, min.number());
-    return with(
-        finding,
-        " Before the crash, %s.".formatted(text),
-        List.of(new Step(min.id(), text, "forgets")),
-        null,
-        min.id());
   }
 
   static Finding with(

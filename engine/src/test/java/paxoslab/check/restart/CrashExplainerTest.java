@@ -174,6 +174,27 @@ class CrashExplainerTest {
   }
 
   @Test
+  void minThatFellLeadsToTheWriteWithWhichItRoseAndNotToTheDeletion() {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
+    int accept = run.sendAccept(0, 1, 3, "a");
+    run.disk(1, DiskOp.WRITE, "vote/0", run.deliver(accept).last()).accepted(accept);
+    int reply = run.last();
+    int turn = run.tick(1).causing().last();
+    int write = run.disk(1, DiskOp.WRITE, "done", turn).last();
+    int deletion = run.disk(1, DiskOp.DELETE, "vote/0", turn).last();
+    int rose = run.min(1, 9).last();
+    int fell = run.kill(1).restart(1).min(1, 0).last();
+    Trace trace = run.tick(1).trace();
+    Finding broken =
+        new Finding("promise-honest", Severity.HARD, run.last(), 1, "p1", List.of(reply), null);
+
+    Finding found = CrashExplainer.explain(broken, trace.header(), trace.events());
+
+    assertThat(found.evidence()).contains(write, rose, fell).doesNotContain(deletion);
+    assertThat(found.cause()).isEqualTo(Cause.WRITTEN_WRONG.id());
+  }
+
+  @Test
   void laterWriteOfAnotherTaskIsNotWhatTheReplyShouldHaveAwaited() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     int other = run.accept(0, 1, 3, "a").tick(1).last();
