@@ -1,12 +1,14 @@
 package paxoslab.diagnose.paxos;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +82,12 @@ final class BallotAttempt {
         Stream.concat(asked.filter(event -> event.id() <= shows.id()), Stream.of(shows)));
   }
 
+  /** A majority that led to nothing: it shows where the reply that completed it arrived. */
+  Diagnosis unusedMajority(Cause cause, String text, int majority) {
+    Phase phase = latest();
+    return Diagnosis.of(cause, text, proposer, phase.last().at(), phase.arrivals().limit(majority));
+  }
+
   /** The refusals that reached the proposer. */
   List<Asked> refusals() {
     return Stream.of(prepare, accept)
@@ -128,6 +136,8 @@ final class BallotAttempt {
 
   /** The requests of one kind. */
   static final class Phase {
+    private static final Comparator<DeliverReply> BY_ID = Comparator.comparingInt(DeliverReply::id);
+
     final List<Asked> asked = new ArrayList<>();
     private final String name;
     private final String done;
@@ -146,16 +156,20 @@ final class BallotAttempt {
       return firstYes().keySet();
     }
 
-    /** The virtual time at which a majority had said yes. */
-    long wonAt(int majority) {
-      return firstYes().values().stream().sorted().skip(majority - 1L).findFirst().orElseThrow();
+    /** The arrival of the yes that completed a majority. */
+    DeliverReply won(int majority) {
+      return arrivals().toList().get(majority - 1);
     }
 
-    private Map<Integer, Long> firstYes() {
-      Map<Integer, Long> yes = new TreeMap<>();
+    private Stream<DeliverReply> arrivals() {
+      return firstYes().values().stream().sorted(BY_ID);
+    }
+
+    private Map<Integer, DeliverReply> firstYes() {
+      Map<Integer, DeliverReply> yes = new TreeMap<>();
       for (Asked one : asked) {
         if (one.heard != null && isYes(one.reply)) {
-          yes.merge(one.send.to(), one.heard.t(), Math::min);
+          yes.merge(one.send.to(), one.heard, BinaryOperator.minBy(BY_ID));
         }
       }
       return yes;

@@ -106,17 +106,21 @@ public final class FailedRounds {
             begun(),
             phase,
             lost.ballot,
-            VirtualTime.of(phase.wonAt(log.majority()) - asked),
+            VirtualTime.of(phase.won(log.majority()).t() - asked),
             phase.outcome(log),
             other != null
                 ? "sent accept %d instead".formatted(Messages.ballot(other.msg()))
                 : lost.accept.asked.isEmpty() ? "sent no accept" : "did not report CHOSEN",
             next.ballot,
             VirtualTime.of(next.first().t() - asked));
+    if (other != null) {
+      return Optional.of(lost.diagnosis(Cause.ANOTHER_PREPARED, text, other));
+    }
+    boolean waited = phase.won(log.majority()).id() < next.first().id();
     return Optional.of(
-        other == null
-            ? lost.diagnosis(Cause.MAJORITY_UNUSED, text, next.first())
-            : lost.diagnosis(Cause.ANOTHER_PREPARED, text, other));
+        waited
+            ? lost.unusedMajority(Cause.MAJORITY_UNUSED, text, log.majority())
+            : lost.diagnosis(Cause.MAJORITY_UNUSED, text, next.first()));
   }
 
   /** Not "keeps starting": the last of them may be long ago. */

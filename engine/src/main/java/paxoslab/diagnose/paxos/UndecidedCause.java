@@ -86,7 +86,7 @@ public record UndecidedCause(InstanceLog log) {
   private Diagnosis unreported(BallotAttempt last) {
     String text = "%s sent %s but does not report CHOSEN";
     text = text.formatted(log.name(last.proposer), text(last));
-    return last.diagnosis(Cause.DECISION_UNREPORTED, text, last.latest().last());
+    return last.unusedMajority(Cause.DECISION_UNREPORTED, text, log.majority());
   }
 
   private Diagnosis silent(BallotAttempt last) {
@@ -101,11 +101,11 @@ public record UndecidedCause(InstanceLog log) {
     String who = log.name(current.proposer);
     Phase phase = current.latest();
     boolean many = all.size() > FailedRounds.ALIKE;
-    if (!many && log.isMajority(phase) && log.isPast(phase.wonAt(log.majority()))) {
+    if (!many && log.isMajority(phase) && log.isPast(phase.won(log.majority()).t())) {
       String text = "%s has had a majority for %s %d since %s (%s), but has sent no accept %3$d";
-      String since = VirtualTime.of(phase.wonAt(log.majority()));
+      String since = VirtualTime.of(phase.won(log.majority()).t());
       text = text.formatted(who, phase, current.ballot, since, phase.outcome(log));
-      return current.diagnosis(Cause.MAJORITY_WAITS, text, phase.last());
+      return current.unusedMajority(Cause.MAJORITY_WAITS, text, log.majority());
     }
     long times =
         all.stream()

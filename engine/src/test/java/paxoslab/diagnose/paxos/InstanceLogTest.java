@@ -142,6 +142,17 @@ class InstanceLogTest {
   }
 
   @Test
+  void unusedMajorityShowsAtTheReplyThatCompletedIt() {
+    start(0);
+    accept(0, 0, 3);
+    accept(0, 1, 3);
+    int completing = id() - 1;
+    accept(0, 2, 3);
+
+    assertThat(diagnosis().orElseThrow().evidence()).endsWith(completing);
+  }
+
+  @Test
   void refusalsThatHideThePromiseAreTheirAcceptorsFault() {
     promise(1, 2, 3001);
     add(new TraceEvent.Kill(id(), now, 1));
