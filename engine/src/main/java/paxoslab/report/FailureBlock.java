@@ -53,7 +53,7 @@ record FailureBlock(RunAgain again, Hints hints) {
     return told;
   }
 
-  /** Empty for a run without events. */
+  /** Empty if the run's length is unknown. */
   private static String length(Mistake mistake) {
     LessonResult result = mistake.first();
     int events = mistake.run().events();
@@ -62,7 +62,9 @@ record FailureBlock(RunAgain again, Hints hints) {
             ? ""
             : PricedMistake.seeds(result.failedRuns(), result.runs().size());
     if (events == 0) {
-      return "";
+      return mistake.finding().rule().equals(HostRules.EXCEPTION_ESCAPED.id())
+          ? "The exception came before the first event, so there is no trace to view or replay."
+          : "";
     }
     return result.shortest() != null
         ? Explanation.length(mistake.told(), events, seeds) + addedLosses(mistake.told())

@@ -105,6 +105,15 @@ class ReportTest {
   }
 
   @Test
+  void saysWhyAnExceptionBeforeTheFirstEventHasNoTrace() {
+    LessonMethod lesson = lesson("A01", "One proposer", 1);
+    SeedRun run = run(lesson, 1, 0, finding("exception-escaped", "It threw.", "P.java:8"));
+
+    assertThat(report.text(grading(new LessonResult(lesson, List.of(run)))))
+        .contains("before the first event");
+  }
+
+  @Test
   void tellsAtWhichChoiceTheNearestRunThatPassedParts() {
     LessonResult failed =
         failed(
