@@ -196,7 +196,7 @@ public final class Rules {
       rule(HARD, LAWS, "max-law", "max() is the highest instance known")
           .says(
               "max() is the highest instance that this peer has started or heard of, and never"
-                  + " falls.")
+                  + " falls. An instance that is already forgotten doesn't raise it.")
           .asks("Which instances has {p} heard of, and which of them did it start?");
   public static final RuleEntry FORGOTTEN_STAYS =
       rule(HARD, FORGETTING, "forgotten-stays", "A forgotten instance stays forgotten")
