@@ -93,12 +93,15 @@ final class VarsReport {
         && !failure.evidence().contains(event);
   }
 
-  /** The step of such a finding's last evidence, or else the node's last one that ran its line. */
+  /**
+   * The step of such a finding's last evidence, at its node if it names one; or else the node's
+   * last step that ran its line.
+   */
   private Optional<Position> related(Finding failure, int node) throws DebugException {
     Optional<Position> last =
         failure.evidence().stream()
             .flatMap(id -> index.event(id).stream())
-            .filter(event -> event.peer() >= 0)
+            .filter(event -> failure.peer() < 0 ? event.peer() >= 0 : event.peer() == node)
             .max(Comparator.comparingInt(TraceEvent::id))
             .map(event -> new Position(event.peer(), event.id()));
     Place place = debugger.failingLine().orElse(null);
