@@ -163,7 +163,7 @@ public interface PricedMistake {
   static String named(Collection<String> lessons) {
     String first = lessons.stream().limit(MOST_NAMED).collect(Collectors.joining(" "));
     int more = lessons.size() - MOST_NAMED;
-    return more > 0 ? first + " and " + more + " more" : first;
+    return more > 1 ? first + " and " + more + " more" : String.join(" ", lessons);
   }
 
   /** Such as {@code 1 point} or {@code 1,204 points}. */
