@@ -245,8 +245,13 @@ final class StoppedRun {
     return FailedRounds.in(log(), mistake);
   }
 
-  /** Messages without end, since the waiting began. */
+  /**
+   * Messages without end, since the waiting began, unless they serve a client that keeps asking.
+   */
   Optional<Diagnosis> flood() {
+    if (node >= peers() && LastAttempts.allAnswered(events, node)) {
+      return Optional.empty();
+    }
     // A budget counts only the calls between peers, so a client can't be the one that exceeds it.
     boolean budget = finding.rule().equals(Rules.RPC_BUDGET.id());
     return Flood.in(

@@ -39,6 +39,17 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().text()).doesNotContain("lost", "deleted");
   }
 
+  @Nightly
+  @Test
+  void serversAreNotBlamedForTheMessagesThatAnAnsweredClientCauses() throws IOException {
+    String returns = "return reply.get().config().groups();";
+    String again = "change = new JoinArgs(me, ++operations, 2);";
+    Finding failure =
+        mutated("shards", "ShardClient.java", returns, again, "W01").failure().orElseThrow();
+
+    assertThat(failure.where()).startsWith("ShardClient.java");
+  }
+
   @Test
   void rejectionOfPrevLogIndexZeroDeniesNoEntry() throws IOException {
     String check = "ok = hasEntry(args.prevLogIndex(), args.prevLogTerm());";

@@ -1,5 +1,6 @@
 package paxoslab.diagnose.service;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,6 +41,7 @@ public final class RefusedOperation {
 
   private final Header header;
   private final Call call;
+  private final long now;
   private final Map<Integer, Send> requests = new HashMap<>();
   private final Set<Integer> asked = new HashSet<>();
 
@@ -61,12 +63,15 @@ public final class RefusedOperation {
   /** By id, the replies to the client that are no refusals, such as whom it should ask. */
   private final TreeMap<Integer, Reply> otherAnswers = new TreeMap<>();
 
+  /** By server, the number of its refusals. */
+  private final Map<Integer, Integer> counts = new HashMap<>();
+
   private @Nullable Reply first;
-  private int count;
 
   private RefusedOperation(Call call, List<TraceEvent> events, Header header) {
     this.call = call;
     this.header = header;
+    this.now = events.get(events.size() - 1).t();
     events.stream().filter(event -> event.id() > call.id()).forEach(this::see);
   }
 
@@ -83,7 +88,7 @@ public final class RefusedOperation {
             .distinct()
             .flatMap(any -> StalledOperation.callOf(events, any).stream())
             .map(open -> new RefusedOperation(open, events, header))
-            .filter(operation -> operation.isStillRefused(events.get(events.size() - 1).t()))
+            .filter(RefusedOperation::isStillRefused)
             .toList();
     List<String> tied =
         stuck.stream()
@@ -105,16 +110,15 @@ public final class RefusedOperation {
    */
   public static Optional<Diagnosis> ignored(List<TraceEvent> events, int client, Header header) {
     Reachability network = Reachability.after(events, header.peers());
-    long now = events.isEmpty() ? 0 : events.get(events.size() - 1).t();
     return StalledOperation.callOf(events, client)
-        .flatMap(open -> new RefusedOperation(open, events, header).unanswered(now))
+        .flatMap(open -> new RefusedOperation(open, events, header).unanswered())
         .filter(why -> network.alone(why.peer()).isEmpty());
   }
 
-  private Optional<Diagnosis> unanswered(long now) {
+  private Optional<Diagnosis> unanswered() {
     return pending.values().stream()
         .map(calls -> calls.values().stream().sorted(Comparator.comparingInt(Deliver::id)).toList())
-        .filter(calls -> calls.size() > MOST_PENDING && isRecent(calls.get(calls.size() - 1), now))
+        .filter(calls -> calls.size() > MOST_PENDING && isRecent(calls.get(calls.size() - 1)))
         .max(Comparator.comparingInt(List::size))
         .map(this::unanswered);
   }
@@ -131,13 +135,17 @@ public final class RefusedOperation {
         .headed("%s doesn't reply to %s's %s".formatted(server, client, call.op()));
   }
 
-  private boolean isRecent(TraceEvent event, long now) {
+  private boolean isRecent(TraceEvent event) {
     return event.t() - call.t() >= now - event.t();
   }
 
   /** Rejections that ended in the first half of the wait don't explain it. */
-  private boolean isStillRefused(long now) {
-    return count > 1 && refusals.values().stream().anyMatch(it -> isRecent(it, now));
+  private boolean isStillRefused() {
+    return count(refusals.keySet()) > 1 && refusals.values().stream().anyMatch(this::isRecent);
+  }
+
+  private int count(Collection<Integer> servers) {
+    return servers.stream().mapToInt(server -> counts.getOrDefault(server, 0)).sum();
   }
 
   /** True if a server keeps the client waiting. The others may then be right to reject it. */
@@ -182,8 +190,8 @@ public final class RefusedOperation {
       pending.remove(reply.from());
       if (StoreText.isRefusal(reply.msg())) {
         refusals.put(reply.from(), reply);
-        first = count == 0 ? reply : first;
-        count++;
+        first = first == null ? reply : first;
+        counts.merge(reply.from(), 1, Integer::sum);
       } else {
         otherAnswers.put(reply.id(), reply);
       }
@@ -212,12 +220,20 @@ public final class RefusedOperation {
       return Optional.of(
           Diagnosis.of(Cause.SERVER_REFUSES, text, last.from(), last.at(), proof).headed(text));
     }
-    String who = Names.listed(refusals.keySet().stream().map(this::name).toList());
+    boolean asksNoOther =
+        otherAnswers.isEmpty()
+            && asked.size() < header.peers()
+            && refusals.keySet().containsAll(asked);
+    List<Integer> servers =
+        refusals.values().stream()
+            .filter(latest -> asksNoOther || latest.equals(last) || isRecent(latest))
+            .map(Reply::from)
+            .toList();
+    String who = Names.listed(servers.stream().map(this::name).toList());
     String client = name(call.peer());
-    String text = "%s rejected its requests %d times".formatted(who, count);
-    if (otherAnswers.isEmpty()
-        && asked.size() < header.peers()
-        && refusals.keySet().containsAll(asked)) {
+    String times = count(servers) == 1 ? "once" : count(servers) + " times";
+    String text = "%s rejected its requests %s".formatted(who, times);
+    if (asksNoOther) {
       text += ", and %s tries no other server".formatted(client);
       return Optional.of(
           Diagnosis.of(Cause.REQUESTS_LOST, text, call.peer(), null, proof)
@@ -226,7 +242,7 @@ public final class RefusedOperation {
     }
     return Optional.of(
             Diagnosis.of(Cause.SERVER_REFUSES, text, last.from(), last.at(), proof)
-                .headed("%s rejected %s's %s %d times".formatted(who, client, call.op(), count)))
+                .headed("%s rejected %s's %s %s".formatted(who, client, call.op(), times)))
         .filter(any -> isStudents(last));
   }
 
@@ -244,7 +260,10 @@ public final class RefusedOperation {
     return new Step[] {
       new Step(earliest.id(), "%s rejects %s's request".formatted(name(earliest.from()), client)),
       new Step(asks, again, "asks " + server + " again", true, calls, null),
-      new Step(last.id(), "%s has been rejected %d times".formatted(client, count), "rejects again")
+      new Step(
+          last.id(),
+          "%s has been rejected %d times".formatted(client, count(asked)),
+          "rejects again")
     };
   }
 }

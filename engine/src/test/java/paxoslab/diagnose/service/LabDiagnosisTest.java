@@ -265,6 +265,16 @@ class LabDiagnosisTest {
   }
 
   @Test
+  void serverThatRejectedOnlyLongAgoIsNeitherNamedNorCounted() {
+    calls(CLIENT, "get", 0);
+    asks(0, false);
+    for (int i = 0; i < 7; i++) {
+      asks(1, false);
+    }
+    assertThat(refused()).contains("g1b", "7").doesNotContain("g1a");
+  }
+
+  @Test
   void refusalsOfAnEarlierOperationDoNotCount() {
     calls(CLIENT, "get", 0);
     asks(0, false);
