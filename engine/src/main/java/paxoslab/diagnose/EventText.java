@@ -253,8 +253,13 @@ public final class EventText {
   String fate(TraceEvent.Drop d) {
     return switch (d.why()) {
       case LOSS -> "is lost";
-      case PARTITION -> inReport ? "is lost to the partition" : "is cut off";
-      case DEAD -> "reaches a dead " + (StoreChecks.isFor(index.header) ? "server" : "peer");
+      // The receiver may also be deaf.
+      case PARTITION -> inReport ? "is blocked by the network" : "is cut off";
+      // A caller that has restarted since its call gets no reply either.
+      case DEAD ->
+          inReport
+              ? "is lost to a crash"
+              : "reaches a dead " + (StoreChecks.isFor(index.header) ? "server" : "peer");
       case LATE -> inReport ? "arrives after the call ended" : "comes too late";
     };
   }

@@ -210,8 +210,8 @@ public final class Explanation {
         steps.add(step.replying(reply, request, words));
       } else {
         steps.add(
-            event instanceof TraceEvent.Deliver
-                ? step.continuedAt(index.name(request.to()))
+            event instanceof TraceEvent.Deliver || event instanceof TraceEvent.Timeout
+                ? step.continuedAt(index.name(event.peer()))
                 : step);
       }
     }

@@ -14,13 +14,15 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Drop;
+import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.trace.TraceEvent.Why;
 
 /**
  * A whole run as one would tell it at the blackboard: a line for each request that was handled,
- * with its answer, each call of the application, each decision and each fault. A reply has a line
- * of its own where its receiver did something else between answer and arrival, and a request where
- * its receiver sent something before it replied.
+ * with its answer, each call of the application, each decision, each fault and each timeout of a
+ * client. A reply has a line of its own where its receiver did something else between answer and
+ * arrival, and a request where its receiver sent something before it replied.
  */
 final class Story {
   private final Finding finding;
@@ -38,10 +40,10 @@ final class Story {
   /** The last line at each peer. */
   private final Map<Integer, Integer> lastAt = new HashMap<>();
 
-  private Story(Finding finding, EventText words, int last) {
+  private Story(Finding finding, EventText words, int last, List<Integer> evidence) {
     this.finding = finding;
     this.words = words;
-    this.evidence = new HashSet<>(finding.evidence());
+    this.evidence = new HashSet<>(evidence);
     this.last = last;
   }
 
@@ -50,17 +52,17 @@ final class Story {
     return upTo(end(finding), finding, trace, words);
   }
 
-  /** A line for each of some events. A reply has its fate, as in the whole story. */
+  /** A line for each of some events. A message has its fate, as in the whole story. */
   static List<Step> ofKeyEvents(Finding finding, List<TraceEvent> events, EventText words) {
     // A missed deadline is also about what came after the last evidence.
     int last = finding.facts().waited() > 0 ? Integer.MAX_VALUE : end(finding);
-    Story story = new Story(finding, words, last);
+    Story story = new Story(finding, words, last, events.stream().map(TraceEvent::id).toList());
     for (TraceEvent event : events) {
       if (event instanceof TraceEvent.Reply reply) {
         story.lineOf.put(reply.id(), story.steps.size());
         story.steps.add(story.told(reply));
       } else if (!story.isToldWithItsReply(event)) {
-        story.steps.add(Step.of(event, words));
+        story.steps.add(story.withLoss(event));
       }
     }
     story.lineOf.values().forEach(line -> story.markOvertaken(line, events));
@@ -102,7 +104,7 @@ final class Story {
   }
 
   private static List<Step> upTo(int last, Finding finding, Trace trace, EventText words) {
-    Story story = new Story(finding, words, last);
+    Story story = new Story(finding, words, last, finding.evidence());
     List<TraceEvent> told = trace.events().stream().filter(story::isTold).toList();
     story.findBusyHandlers(told);
     told.forEach(story::tell);
@@ -117,7 +119,7 @@ final class Story {
         open.add(event.id());
       } else if (event instanceof TraceEvent.Reply) {
         open.remove(event.cause());
-      } else if (event instanceof TraceEvent.Send
+      } else if (event instanceof Send
           || event instanceof TraceEvent.Call
           || (event instanceof TraceEvent.Disk && evidence.contains(event.id()))) {
         busy.addAll(open);
@@ -142,9 +144,31 @@ final class Story {
         || busy.contains(event.id())
         || (event instanceof TraceEvent.Call call && !isIdle(call))
         || (event instanceof TraceEvent.Result r && (r.value() != null || r.isStores()))
+        || (event instanceof Timeout && event.peer() >= words.index.header.peers())
         || isOfTheWorld(event)) {
-      add(Step.of(event, words), event);
+      add(withLoss(event), event);
     }
+  }
+
+  /** The line of an event; it says that its request was lost, unless the loss has a line itself. */
+  private Step withLoss(TraceEvent event) {
+    Step step = Step.of(event, words);
+    if (!(event instanceof Send || event instanceof Timeout)
+        || words.index.request(event).filter(this::isLostWithoutLine).isEmpty()) {
+      return step;
+    }
+    return step.saying(step.outcome() + (event instanceof Send ? " (lost)" : " (request lost)"));
+  }
+
+  private boolean isLostWithoutLine(Send request) {
+    List<Drop> drops =
+        words
+            .index
+            .about(request, Drop.class)
+            .filter(drop -> drop.send() == request.id() && isTold(drop))
+            .toList();
+    return drops.size() > words.index.about(request, TraceEvent.Duplicate.class).count()
+        && drops.stream().noneMatch(drop -> evidence.contains(drop.id()));
   }
 
   /** True for the loss of a reply whose line already says so, unless the report cites the loss. */

@@ -3,6 +3,7 @@ package paxoslab.diagnose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareReply;
@@ -12,7 +13,9 @@ import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
+import paxoslab.trace.Trace;
 
 /** A report's rows and labels claim no more than the trace shows. */
 class ReportRowsTest {
@@ -86,6 +89,55 @@ class ReportRowsTest {
       assertThat(told.story()).singleElement().matches(row -> row.outcome().contains("ended"));
       assertThat(told.withWholeStory().story()).extracting(Step::id).containsExactly(reply);
     }
+  }
+
+  @Test
+  void lostRequestSaysSoOnce() {
+    int prepare = run.sendPrepare(0, 1, 3);
+    int send = run.last();
+    int loss = run.lose(prepare).last();
+    int timeout = run.timeout(prepare).last();
+
+    for (int row : List.of(send, timeout)) {
+      Explanation told = explained(Rules.LESSON, "Broken.", List.of(row));
+      assertThat(told.story()).singleElement().matches(ReportRowsTest::isLoss);
+      assertThat(told.withWholeStory().story()).singleElement().matches(ReportRowsTest::isLoss);
+    }
+    assertThat(explained(Rules.LESSON, "Broken.", List.of(send, loss, timeout)).story())
+        .filteredOn(ReportRowsTest::isLoss)
+        .extracting(Step::id)
+        .containsExactly(loss);
+  }
+
+  @Test
+  void requestIsNotLostWhileACopyOfItMayArrive() {
+    int prepare = run.sendPrepare(0, 1, 3);
+    int send = run.last();
+    run.duplicate(prepare).lose(prepare).tick(0);
+
+    assertThat(explained(Rules.LESSON, "Broken.", List.of(send)).story())
+        .singleElement()
+        .matches(row -> !isLoss(row));
+  }
+
+  @Test
+  void wholeStoryHasEachTimeoutOfAClient() {
+    int ofPeer = run.sendPrepare(0, 1, 3);
+    int ofClient = run.lose(ofPeer).timeout(ofPeer).sendPrepare(2, 1, 5);
+    int timeout = run.lose(ofClient).timeout(ofClient).last();
+    Trace peers = run.tick(2).trace();
+    List<Header.Node> nodes = new ArrayList<>(peers.header().nodes());
+    nodes.set(2, new Header.Node("c0", Header.Node.CLIENT));
+    Trace trace = new Trace(peers.header().with(nodes), List.of(), peers.events(), List.of());
+    Finding finding = Finding.of(Rules.LESSON, "Broken.").at(run.last(), 2);
+
+    assertThat(Explanation.of(finding, trace, HEADING).withWholeStory().story())
+        .singleElement()
+        .matches(row -> row.id() == timeout && isLoss(row));
+  }
+
+  private static boolean isLoss(Step row) {
+    return row.outcome().contains("lost");
   }
 
   @Test
