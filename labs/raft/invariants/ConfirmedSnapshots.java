@@ -119,7 +119,8 @@ final class ConfirmedSnapshots {
                       now.millisSince(since)),
               since
                   .cause(
-                      "{other} acknowledges the snapshot, but {p} doesn't send the entries after it")
+                      "{other} acknowledges the snapshot, but {p} doesn't continue from entry %d",
+                      its.index())
                   .label("doesn't move on"));
     }
   }

@@ -249,8 +249,8 @@ final class ElectionLaws {
     Set<String> everRejected = new HashSet<>();
     return Law.of(
             "follows-leader",
-            "A server follows the leader of its term, even if it was a candidate.")
-        .from("Raft, figure 2, Candidates rule 3")
+            "A follower or candidate accepts AppendEntries from the leader of its term if its log matches at prevLogIndex.")
+        .from("Raft, figure 2, AppendEntries step 2 and Candidates rule 3")
         .asks(
             "Which conditions make {p} reject AppendEntries, and can one of them hold for its leader and prevLogIndex 0?")
         .sends(

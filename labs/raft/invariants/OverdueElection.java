@@ -11,6 +11,7 @@ import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
+import raft.api.WriteArgs;
 
 /**
  * A server that doesn't stand for election, because messages reset its timer that mustn't. One that
@@ -88,6 +89,7 @@ final class OverdueElection {
               all.of(now).breach = null;
               all.resets(now, 0, Deed.FOLLOWED);
             })
+        .receives(WriteArgs.class, (now, write) -> all.runs(now))
         .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term() - 1))
         .receives(
             EntriesArgs.class,
@@ -124,6 +126,13 @@ final class OverdueElection {
 
   private Timer of(Moment now) {
     return timers.computeIfAbsent(now.node(), any -> new Timer());
+  }
+
+  /** A server that never talks to the others has no other event to count its silence from. */
+  private void runs(Moment now) {
+    if (of(now).due == null && now.servers() > 1 && !now.isPlayed()) {
+      of(now).due = now;
+    }
   }
 
   private void stands(Moment now, int term) {

@@ -57,9 +57,12 @@ final class SentEntries {
     return first(place).step("{p} sends %s", inFull(place)).label("sends %s", name(place));
   }
 
-  /** Such as {@code "a1"}, or else {@code entry 3}. */
+  /** Such as {@code "a1"} if no other entry has that word, or else {@code entry 3}. */
   String name(Place place) {
-    return word(place).orElse("entry " + place.index());
+    Optional<String> word = word(place);
+    boolean shared =
+        all.keySet().stream().anyMatch(other -> !other.equals(place) && word(other).equals(word));
+    return word.filter(any -> !shared).orElse("entry " + place.index());
   }
 
   /** Such as {@code entry 3 of term 2 ("a1")}. */

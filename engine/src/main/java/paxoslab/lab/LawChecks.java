@@ -326,7 +326,15 @@ final class LawChecks {
       law.stalls.forEach(judge -> judging(law, () -> judge.accept(end)));
     }
     // The law's id is the cause, so that it is one mistake at whichever line it shows.
-    return found.stream().findFirst().map(first -> first.asBound().because(first.rule()));
+    return found.stream()
+        .findFirst()
+        .map(first -> isOnlyDatedByArrival(first) ? first.withoutLines() : first)
+        .map(first -> first.asBound().because(first.rule()));
+  }
+
+  /** A handler that the law doesn't blame is merely the last code that ran. */
+  private boolean isOnlyDatedByArrival(Finding undone) {
+    return undone.blamed().isEmpty() && index.event(undone.at()).orElse(null) instanceof Deliver;
   }
 
   String name(int node) {

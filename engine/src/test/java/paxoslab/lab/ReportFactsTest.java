@@ -84,6 +84,29 @@ class ReportFactsTest {
     assertThat(failure.where()).isNotEqualTo(heartbeat.at());
   }
 
+  @Nightly
+  @Test
+  void serverThatNeverStandsIsNotGivenTheLineOfAHandler() throws IOException {
+    for (String test : List.of("T10", "T19")) {
+      SeedRun run =
+          mutated("raft", "RaftServer.java", "startElection();", "resetElectionTimer();", test);
+      Finding failure = run.failure().orElseThrow();
+
+      assertThat(failure.rule()).as(test).isEqualTo("overdue-election");
+      assertThat(failure.line()).as(test).isNull();
+    }
+  }
+
+  @Nightly
+  @Test
+  void entryIsNotNamedByAWordThatAnotherEntryHasToo() throws IOException {
+    SeedRun run = mutated("snapshots", "RaftServer.java", "log.deleteFrom(index);", "{}", "U02");
+    Finding failure = run.failure().orElseThrow();
+
+    assertThat(failure.rule()).isEqualTo("keeps-entries");
+    assertThat(failure.text()).doesNotContain("a0");
+  }
+
   @Test
   void serverThatGotNoReplyIsNotAskedWhichItCounted() throws IOException {
     String refusal = ": new SubmitReply(false, \"\");";

@@ -243,8 +243,10 @@ class RaftProofsTest {
         .extracting(ServerLog.Entry::value)
         .isEqualTo(((Value.Sequence) Records.part(disk, "log")).items());
     assertThat(diagram.draw(DrawingOptions.of(1920, 1080, Theme.DARK), at).marks(Mark.Path.class))
-        .as("two entries have the word, so neither is marked")
-        .noneMatch(frame -> frame.ink() == Theme.DARK.violation());
+        .as("two entries have the word, so only the one at the violation's index is marked")
+        .filteredOn(frame -> frame.ink() == Theme.DARK.violation())
+        .hasSize(1);
+    assertThat(finding.facts().logIndex()).isEqualTo(1);
   }
 
   @Test
