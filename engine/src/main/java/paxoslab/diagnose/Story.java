@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DeliverReply;
@@ -105,10 +107,34 @@ final class Story {
 
   private static List<Step> upTo(int last, Finding finding, Trace trace, EventText words) {
     Story story = new Story(finding, words, last, finding.evidence());
-    List<TraceEvent> told = trace.events().stream().filter(story::isTold).toList();
+    Predicate<TraceEvent> replicates = withinGroups(words.index);
+    // The protocol below a lab's servers would fill the page, so it is told only if it matters.
+    boolean matters =
+        finding.at() == TraceEvent.NONE
+            || finding.evidence().stream()
+                .flatMap(id -> words.index.event(id).stream())
+                .anyMatch(replicates);
+    List<TraceEvent> told =
+        trace.events().stream()
+            .filter(event -> story.isTold(event) && (matters || !replicates.test(event)))
+            .toList();
     story.findBusyHandlers(told);
     told.forEach(story::tell);
     return story.steps;
+  }
+
+  /** Selects the events of messages between the servers of one replica group. */
+  private static Predicate<TraceEvent> withinGroups(TraceIndex index) {
+    List<List<Integer>> groups = index.header.groups().stream().map(Header.Group::nodes).toList();
+    return event ->
+        !groups.isEmpty()
+            && index
+                .request(event)
+                .filter(
+                    send ->
+                        groups.stream()
+                            .anyMatch(its -> its.contains(send.from()) && its.contains(send.to())))
+                .isPresent();
   }
 
   private void findBusyHandlers(List<TraceEvent> events) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareReply;
 import paxoslab.check.TraceBuilder;
@@ -134,6 +135,24 @@ class ReportRowsTest {
     assertThat(Explanation.of(finding, trace, HEADING).withWholeStory().story())
         .singleElement()
         .matches(row -> row.id() == timeout && isLoss(row));
+  }
+
+  @Test
+  void messagesWithinAReplicaGroupAreToldOnlyIfOneIsEvidence() {
+    int within = run.prepare(0, 1, 3).last() - 1;
+    int outside = run.prepare(2, 1, 5).last() - 1;
+    List<Header.Node> nodes = run.trace().header().nodes();
+    Header header = new Header("X01", "", 1, Map.of(Header.GROUPS, "p0 p1"), nodes, "", "", 1);
+    Trace trace = new Trace(header, List.of(), run.trace().events(), List.of());
+    Finding finding = Finding.of(Rules.LESSON, "Broken.").at(outside, 1);
+    Finding ofGroup = finding.shownBy(List.of(within), null);
+
+    assertThat(Explanation.of(finding, trace, HEADING).withWholeStory().story())
+        .extracting(Step::id)
+        .containsExactly(outside);
+    assertThat(Explanation.of(ofGroup, trace, HEADING).withWholeStory().story())
+        .extracting(Step::id)
+        .containsExactly(within, outside);
   }
 
   private static boolean isLoss(Step row) {
