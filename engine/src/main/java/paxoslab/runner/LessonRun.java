@@ -49,6 +49,7 @@ import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TruncatedTrace;
 
 /** One run of a lesson: its peers are made, play, and are let go. */
 final class LessonRun implements ReplayableRun {

@@ -2,6 +2,7 @@ package paxoslab.visualizer.playback.narration;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,7 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.diagnose.Names;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
+import paxoslab.trace.TruncatedTrace;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Stops;
@@ -39,6 +41,12 @@ public record ProofPoint(int number, int index, String words) {
     }
     if (said.containsKey(0)) {
       points.add(new ProofPoint(0, timeline.indexOf(finding), said.get(0)));
+    }
+    // Without this, a student takes the end of the diagram for the end of the run.
+    if (timeline.cached(TruncatedTrace.class, () -> TruncatedTrace.isTruncated(timeline.trace()))) {
+      String stored = "Only the first %,d events of the run are stored, so the diagram ends there";
+      String words = String.format(Locale.ROOT, stored, timeline.size());
+      points.add(new ProofPoint(0, timeline.indexOf(finding), words));
     }
     return points;
   }

@@ -1,33 +1,40 @@
-package paxoslab.runner;
+package paxoslab.trace;
 
 import java.util.List;
 import paxoslab.rules.HostRules;
-import paxoslab.trace.Finding;
-import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
 /**
  * The beginning of a run that reached a limit: enough to see what fills it, while the whole run
  * would fill memory and disk.
  */
-final class TruncatedTrace {
+public final class TruncatedTrace {
   private static final int MOST_EVENTS = 10_000;
   private static final int MOST_LETTERS = 200_000;
 
   private TruncatedTrace() {}
 
   /** The trace itself, or its beginning if its run was too long. */
-  static Trace of(Trace trace) {
-    boolean tooLong =
-        trace.failure().filter(f -> f.rule().equals(HostRules.RUN_LIMITS.id())).isPresent();
-    if (!tooLong) {
+  public static Trace of(Trace trace) {
+    if (!reachedLimit(trace)) {
       return trace;
     }
     List<TraceEvent> events = trace.events().subList(0, length(trace.events()));
     int last = events.isEmpty() ? TraceEvent.NONE : events.get(events.size() - 1).id();
     List<Finding> findings = trace.findings().stream().map(f -> upTo(last, f)).toList();
     return new Trace(trace.header(), trace.choices(), List.copyOf(events), findings);
+  }
+
+  /** True for a trace that holds as much of a run at its limit as is ever stored. */
+  public static boolean isTruncated(Trace trace) {
+    List<TraceEvent> events = trace.events();
+    return reachedLimit(trace)
+        && (events.size() == MOST_EVENTS
+            || events.stream().mapToLong(TruncatedTrace::letters).sum() > MOST_LETTERS);
+  }
+
+  private static boolean reachedLimit(Trace trace) {
+    return trace.failure().filter(f -> f.rule().equals(HostRules.RUN_LIMITS.id())).isPresent();
   }
 
   private static int length(List<TraceEvent> events) {
