@@ -46,7 +46,7 @@ public final class Brief {
    * The whole value on one line, with records named as in the source: {@code Op}, not {@code
    * Peer$Op}.
    */
-  private static String plain(Value value) {
+  public static String plain(Value value) {
     if (value instanceof Value.Sequence list) {
       return list.items().stream().map(Brief::plain).collect(Collectors.joining(", ", "[", "]"));
     }
