@@ -117,7 +117,8 @@ public final class Diagram {
   private void legend(Plan plan, DrawingOptions frame) {
     double height = plan.sketch().px(LEGEND);
     double beside = timeline.hasClients() ? plan.sketch().px(BUTTON) : 0;
-    new Legend(plan).draw(new Box(0, frame.height() - height, frame.width() - beside, height));
+    new Legend(plan, false)
+        .draw(new Box(0, frame.height() - height, frame.width() - beside, height));
   }
 
   /** The lanes alone, for a window or a page that has the words elsewhere. */
@@ -183,7 +184,7 @@ public final class Diagram {
   public Drawing drawLegend(DrawingOptions frame, ViewFilter look) {
     Sketch sketch = new Sketch(frame, measure);
     Box all = new Box(0, 0, frame.width(), frame.height());
-    new Legend(plan(sketch, all, Math.max(0, timeline.size() - 1), look)).draw(all);
+    new Legend(plan(sketch, all, Math.max(0, timeline.size() - 1), look), true).draw(all);
     return sketch.finish();
   }
 

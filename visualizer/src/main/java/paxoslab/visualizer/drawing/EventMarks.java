@@ -227,7 +227,7 @@ final class EventMarks extends Marks {
     } else if (ServerTable.of(timeline).beginsElection(i)) {
       return plan.isOfSteps() && evidence.size() > 1 ? "" : "election timeout";
     } else if (e instanceof TraceEvent.Kill) {
-      return stopped(e, timeline);
+      return "crashed";
     } else if (e instanceof TraceEvent.Restart r) {
       boolean blank = Disks.of(timeline).at(i, r.peer()).isEmpty();
       return r.memory() ? "resumes" : blank ? "restarts, empty disk" : "restarts";
@@ -241,11 +241,6 @@ final class EventMarks extends Marks {
       return look.isForClass() ? "" : n.shown();
     }
     return fully || (e instanceof TraceEvent.Result r && Forgetting.isRise(r)) ? aside(e) : "";
-  }
-
-  /** The word for a peer's stop. */
-  static String stopped(TraceEvent stop, Timeline timeline) {
-    return timeline.run().comesBack(stop) ? "crashed" : "stopped";
   }
 
   /** All that a peer gives up waiting for at one time, such as {@code no reply from p1, p2}. */

@@ -21,9 +21,6 @@ final class GroupCrashMarks extends Marks {
   /** Half the width of a cross. */
   private static final double CROSS = 6;
 
-  /** Events that are left out take no room, so several crashes may have one place. */
-  private record Place(Point at, String word) {}
-
   private final ShardHistory parts;
   private final GroupRows rows;
 
@@ -71,30 +68,30 @@ final class GroupCrashMarks extends Marks {
   }
 
   void draw() {
-    Map<Place, Set<String>> servers = new LinkedHashMap<>();
+    // Events that are left out take no room, so several crashes may have one place.
+    Map<Point, Set<String>> servers = new LinkedHashMap<>();
     for (int crash : crashes().filter(this::isDrawn).toArray()) {
       int lane = timeline.lane(crash);
       double y = rows.box(parts.groupOf(lane)).bottom();
       Point from = new Point(view.clamp(view.x(crash)), y);
       sketch.line(from, new Point(view.clamp(view.x(end(crash))), y), 3, theme.second());
       if (view.shows(crash)) {
-        Place place = new Place(from, EventMarks.stopped(timeline.event(crash), timeline));
-        servers.computeIfAbsent(place, its -> new LinkedHashSet<>()).add(timeline.laneName(lane));
+        servers.computeIfAbsent(from, its -> new LinkedHashSet<>()).add(timeline.laneName(lane));
       }
     }
     servers.forEach(this::mark);
   }
 
-  private void mark(Place place, Set<String> servers) {
+  private void mark(Point at, Set<String> servers) {
     double size = sketch.px(CROSS);
-    sketch.add(new Mark.Cross(place.at(), size, sketch.px(2.5), theme.text()));
+    sketch.add(new Mark.Cross(at, size, sketch.px(2.5), theme.text()));
     Font font = sketch.font(14, false);
-    String text = String.join(", ", servers) + " " + place.word();
+    String text = String.join(", ", servers) + " crashed";
     double aside = sketch.width(text, font) / 2;
     // Only inside the box: below it, the words would seem to be about the next group.
     List<Point> centres = new ArrayList<>();
     for (double right : new double[] {0, aside, -aside}) {
-      centres.add(place.at().plus(right, -size - 0.7 * font.size()));
+      centres.add(at.plus(right, -size - 0.7 * font.size()));
     }
     labels.over(centres, text, font, theme.second(), 20);
   }

@@ -60,6 +60,8 @@ final class LaneHeads extends Marks {
   /** A lower lane has no room for a second line below its name. */
   private static final double SECOND_LINE = 50;
 
+  private static final double ABOVE_OBJECT = 64;
+
   static final int VALUE = 14;
   private static final int HELD = 36;
 
@@ -204,6 +206,9 @@ final class LaneHeads extends Marks {
 
   /** A value that the present event has changed stands on the ground of what happens now. */
   private void row(int lane, double baseline) {
+    // A term counts from the arrival that begins a step, so the vote beside it has to as well.
+    boolean wholeStep = plan.focus().isPresent() && !timeline.isPaxos();
+    int index = wholeStep ? Disks.of(timeline).afterWrites(shown()) : shown();
     for (int i = 0; i < columns; i++) {
       boolean changed = holdings.changes(plan.present(), lane, i);
       Font font = sketch.font(16, changed);
@@ -211,7 +216,7 @@ final class LaneHeads extends Marks {
       Roles.Role role = Roles.of(timeline).at(plan.present(), lane);
       // In a picture of a whole run, its ribbon may have no room to say who leads.
       boolean leads = counts && role.leads() && (look.isForClass() || look.kept() == null);
-      String held = holdings.at(shown(), lane, i) + (leads ? " leads" : "");
+      String held = holdings.at(index, lane, i) + (leads ? " leads" : "");
       String text = sketch.fit(held, font, left(i + 1) - left(i) - sketch.px(4));
       if (changed) {
         double pad = sketch.px(6);
@@ -230,17 +235,14 @@ final class LaneHeads extends Marks {
 
   /**
    * The index of the event after which the state is shown. The rounds of a missed deadline go on
-   * after its proof, so ballots and disks are as drawn. Once a violation is shown, an arrival comes
-   * with what its step writes.
+   * after its proof, so ballots and disks are as drawn.
    */
   private int shown() {
     int now = plan.present();
     BitSet kept = look.kept();
     boolean votes = holdings.hasBallots() && look.strip() == null;
-    if (votes && kept != null && MissedDeadline.endsAt(now, timeline) && hasInstance(kept)) {
-      return kept.length() - 1;
-    }
-    return plan.focus().isPresent() ? Disks.of(timeline).afterWrites(now) : now;
+    boolean goesOn = votes && MissedDeadline.endsAt(now, timeline);
+    return goesOn && kept != null && hasInstance(kept) ? kept.length() - 1 : now;
   }
 
   /** Without an event of the table's instance, that may have begun after all of these. */
@@ -265,11 +267,13 @@ final class LaneHeads extends Marks {
     // The last lane ends with the picture.
     double beyond = look.strip() != null ? BELOW_LANE : plan.hasRuler() ? 0 : -4;
     bottom = Math.min(low, view.area().bottom() + sketch.px(beyond));
+    // The name of the object may stand right below the lanes.
+    boolean crowded = plan.hasObject() && view.laneHeight() < sketch.px(ABOVE_OBJECT);
     if (group != null) {
       String servers = group.nodes().size() + " servers";
       sketch.fitted(left, next, width - left, servers, sketch.font(14, false), theme.second());
-    } else if (second && (stopped || timeline.isClient(lane))) {
-      String role = stopped ? "stopped" : "client";
+    } else if (second && !crowded && (stopped || timeline.isClient(lane))) {
+      String role = stopped ? "crashed" : "client";
       sketch.fitted(left, next, room, role, sketch.font(14, false), theme.second());
     }
     if (!cells) {
@@ -294,7 +298,7 @@ final class LaneHeads extends Marks {
               : "learned " + ValueLabel.of(state.chosen(), VALUE, timeline);
       boolean many = holdings.forgetting() && Acceptors.of(timeline).manyInstances();
       if (second && !fate.isEmpty() && !look.parts() && !many) {
-        // Below a column it would read as a part of that, and beside "stopped" as one phrase.
+        // Below a column it would read as a part of that, and beside "crashed" as one phrase.
         next += stopped && next + sketch.px(LINE) <= bottom ? sketch.px(LINE) : 0;
         double x = stopped && next == below ? firstColumn : left;
         sketch.fitted(x, next, width - x, fate, sketch.font(14, true), plan.chosenInk(instance));

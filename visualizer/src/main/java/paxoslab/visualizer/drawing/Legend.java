@@ -20,7 +20,6 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
-import paxoslab.wire.Brief;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
 final class Legend extends Marks {
@@ -33,11 +32,17 @@ final class Legend extends Marks {
   /** The first messages of a long run show all kinds that it has. */
   private static final int FIRST = 5_000;
 
+  private static final int NAMES = 4;
+
   private final List<Entry> entries = new ArrayList<>();
   private double unit;
 
-  /** Chooses the entries for what is drawn. */
-  Legend(Plan plan) {
+  /**
+   * Chooses the entries for what is drawn.
+   *
+   * @param alone true if the lanes are in another drawing: then it explains all that they may show
+   */
+  Legend(Plan plan, boolean alone) {
     super(plan);
     if (ShardHistory.of(timeline).isPresent() && look.strip() == null) {
       int faint = theme.faint(theme.muted(), 0.3);
@@ -48,32 +53,38 @@ final class Legend extends Marks {
       omitted();
       return;
     }
-    BitSet shown = plan.shown();
-    Stream<Arrow> all =
-        look.kept() == null || shown == null
-            ? timeline.arrows().stream()
-            : shown.stream().boxed().flatMap(timeline.arrows()::leaving);
-    Stream<Arrow> kept = all.limit(FIRST).filter(plan::isDrawn);
-    List<Arrow> drawn =
-        kept.filter(a -> !plan.isHidden(a.end() < 0 ? timeline.size() : a.end())).toList();
+    boolean exact = !alone && look.strip() == null && !view.dense();
+    List<Arrow> drawn = exact ? plan.routes().stream().map(Route::arrow).toList() : candidates();
     List<Phase> seen = drawn.stream().map(Arrow::phase).toList();
-    boolean phases = Holdings.areVotes(timeline) || seen.contains(Phase.ACCEPT);
     // Where Paxos is folded, its decisions have signs.
-    boolean decided = timeline.foldsPaxos() || seen.contains(Phase.DECIDE);
-    String time = Roles.of(timeline).time();
-    if (timeline.hasClients() && time.isEmpty()) {
-      line(phases || decided ? "client message" : "message", theme.phase(Phase.STORE), 0);
+    IntStream inSight =
+        IntStream.range(view.first(), view.end()).filter(i -> plan.isKept(i) && !plan.isHidden(i));
+    boolean signs =
+        timeline.foldsPaxos()
+            && (!exact || inSight.mapToObj(timeline::event).anyMatch(EventMarks::chosen));
+    boolean decided = signs || seen.contains(Phase.DECIDE);
+    if (seen.contains(Phase.STORE)
+        && timeline.hasClients()
+        && Roles.of(timeline).time().isEmpty()) {
+      boolean others =
+          timeline.isPaxos() || decided || seen.stream().anyMatch(p -> p != Phase.STORE);
+      line(others ? "client message" : "message", theme.phase(Phase.STORE), 0);
     }
-    boolean dots = look.strip() != null && look.endsNow() && timeline.isPaxosAlone();
-    if (dots) {
+    // Where somebody chooses what happens, the legend stays the same.
+    boolean both = !exact && Holdings.areVotes(timeline);
+    if (look.strip() != null && look.endsNow() && timeline.isPaxosAlone()) {
       sign("prepare", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.prepare())));
       sign("accept", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.accept())));
-    } else if (phases) {
-      line("phase 1, prepare", theme.phase(Phase.PREPARE), 0);
-      line("phase 2, accept", theme.phase(Phase.ACCEPT), 0);
-    }
-    if (decided && !dots) {
-      line(look.strip() == null ? "decided" : "decision", theme.decided(), 0);
+    } else {
+      if (both || seen.contains(Phase.PREPARE)) {
+        line("phase 1, prepare", theme.phase(Phase.PREPARE), 0);
+      }
+      if (both || seen.contains(Phase.ACCEPT)) {
+        line("phase 2, accept", theme.phase(Phase.ACCEPT), 0);
+      }
+      if (decided) {
+        line(look.strip() == null ? "decided" : "decision", theme.decided(), 0);
+      }
     }
     if (seen.contains(Phase.FORGET)) {
       line("done", theme.phase(Phase.FORGET), 0);
@@ -89,8 +100,8 @@ final class Legend extends Marks {
       return;
     }
     // A loss that somebody has chosen has its word.
-    dropped(drawn.stream().filter(a -> !plan.isChosen(a)).toList());
-    if (!view.axis().pauses().isEmpty()) {
+    dropped(drawn.stream().filter(a -> !plan.isChosen(a) && !plan.isHidden(a.end())).toList());
+    if (view.axis().pauses().stream().anyMatch(p -> !exact || PauseMarks.isDrawn(p, plan))) {
       sign("time passes", at -> PauseMarks.sign(sketch, at));
     }
     if (look.strip() != null) {
@@ -98,15 +109,16 @@ final class Legend extends Marks {
       if (rings.anyMatch(ServerTable.of(timeline)::beginsElection)) {
         sign("timeout", at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));
       }
-    } else if (look.kept() == null || sketch.hasDashes()) {
+    } else if ((alone && look.kept() == null) || sketch.hasDashes()) {
       line("in flight, or later", theme.second(), 4);
     }
     IntFunction<String> name =
-        i -> timeline.laneName(i) + (timeline.killedAt(i) < plan.present() ? " (stopped)" : "");
+        i -> timeline.laneName(i) + (timeline.killedAt(i) < plan.present() ? " (crashed)" : "");
     var lanes = view.folded().stream().filter(i -> look.strip() == null || !timeline.isClient(i));
     List<String> absent = lanes.mapToObj(name).toList();
-    if (absent.size() > 2 || !view.lanes().containsAll(timeline.peerLanes())) {
-      note("not shown: " + Brief.fit(String.join(", ", absent), 32));
+    if (absent.size() > (look.isForClass() ? 2 : 0)
+        || !view.lanes().containsAll(timeline.peerLanes())) {
+      note("not shown: " + listed(absent));
     }
     omitted();
     boolean table = look.strip() == null && view.area().x() > LaneHeads.names(sketch, timeline);
@@ -116,11 +128,31 @@ final class Legend extends Marks {
       if (table) {
         note("log: " + LogBoxes.source(timeline));
       }
-      note("filled: " + filled);
+      if (table || !exact) {
+        note("filled: " + filled);
+      }
     }
     if (look.strip() == null) {
       sources(table);
     }
+  }
+
+  /** The messages that the lanes may show, in sight or not. */
+  private List<Arrow> candidates() {
+    BitSet shown = plan.shown();
+    Stream<Arrow> all =
+        look.kept() == null || shown == null
+            ? timeline.arrows().stream()
+            : shown.stream().boxed().flatMap(timeline.arrows()::leaving);
+    Stream<Arrow> kept = all.limit(FIRST).filter(plan::isDrawn);
+    return kept.filter(a -> !plan.isHidden(a.end() < 0 ? timeline.size() : a.end())).toList();
+  }
+
+  /** The first names of a long list, and how many follow. */
+  private static String listed(List<String> names) {
+    return names.size() <= NAMES + 2
+        ? String.join(", ", names)
+        : String.join(", ", names.subList(0, NAMES)) + " and " + (names.size() - NAMES) + " more";
   }
 
   /**
@@ -133,8 +165,9 @@ final class Legend extends Marks {
       Roles roles = Roles.of(timeline);
       note((columns ? "bands, table: " : "bands: " + roles.time() + " ") + roles.source());
       // A leader that gives up without a write or a message leaves no event.
-      IntStream begins = roles.begins(timeline).filter(i -> !plan.isHidden(i));
-      if (begins.anyMatch(i -> !view.isFolded(timeline.lane(i)))) {
+      IntStream begins = roles.begins(timeline).filter(i -> !plan.isHidden(i) && view.shows(i));
+      if (begins.anyMatch(i -> !view.isFolded(timeline.lane(i)))
+          || view.lanes().stream().anyMatch(lane -> roles.at(view.first(), lane).leads())) {
         note("frame: took charge, may have stepped down");
       }
     } else if (columns) {
@@ -156,7 +189,7 @@ final class Legend extends Marks {
       line("a server is down", theme.second(), 0);
     }
     if (!crashes.omitted().isEmpty()) {
-      note("crashes not shown: " + Brief.fit(String.join(", ", crashes.omitted()), 32));
+      note("crashes not shown: " + listed(crashes.omitted()));
     }
   }
 

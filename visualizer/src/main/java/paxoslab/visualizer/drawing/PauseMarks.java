@@ -2,7 +2,6 @@ package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
-import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
@@ -12,7 +11,6 @@ import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Columns;
 import paxoslab.visualizer.drawing.layout.Pause;
-import paxoslab.visualizer.playback.Findings;
 
 /** Breaks the lanes where a long time passes, and says how long. */
 final class PauseMarks extends Marks {
@@ -30,6 +28,11 @@ final class PauseMarks extends Marks {
   static double needed(Pause pause, Viewport view, TextMeasure measure) {
     Font font = new Font(FONT * view.scale(), false);
     return measure.width(pause.words(view.timeline()), font) + 3 * Sizes.DISC * view.scale();
+  }
+
+  static boolean isDrawn(Pause pause, Plan plan) {
+    Viewport view = plan.view();
+    return view.shows(pause.before()) && view.shows(pause.after()) && !plan.isHidden(pause.after());
   }
 
   void draw() {
@@ -60,8 +63,7 @@ final class PauseMarks extends Marks {
     List<Point> places = new ArrayList<>();
     String words = pause.words(timeline);
     boolean passes = !last && !pause.isWait(timeline);
-    int accused = Findings.main(timeline.trace()).map(Finding::peer).orElse(-1);
-    int waits = last ? accused : timeline.lane(pause.after());
+    int waits = last ? -1 : timeline.lane(pause.after());
     for (int lane : view.lanes()) {
       double y = view.y(lane);
       sketch.box(cut(middle, lane), 0, theme.ground());

@@ -37,6 +37,9 @@ record Route(Arrow arrow, List<Point> points) {
 
   private static final double BEFORE_SIGN = 16;
 
+  /** So wide a lost message has to be for its label. */
+  private static final double LABELLED = 110;
+
   private static final int LOOP_PIECES = 12;
 
   /** So near to a sign a line seems to run through it. */
@@ -111,27 +114,65 @@ record Route(Arrow arrow, List<Point> points) {
     return this;
   }
 
+  /** A cross stands before the first step that is later than the drop, or it would get its time. */
+  Route beforeLater(Plan plan) {
+    double last = latest(plan);
+    boolean over = end().x() > last && points.size() == 2;
+    return over ? new Route(arrow, List.of(start(), new Point(last, end().y()))) : this;
+  }
+
+  /** How far to the right the times below the lanes allow its end to be. */
+  private double latest(Plan plan) {
+    Timeline run = plan.timeline();
+    Viewport view = plan.view();
+    if (!dropped() || plan.sketch().isDown() || !plan.hasRuler()) {
+      return Double.MAX_VALUE;
+    }
+    // The drop itself need not be drawn.
+    int drop =
+        run.arrows()
+            .leaving(arrow.start())
+            .filter(a -> a.copy() == arrow.copy())
+            .mapToInt(Arrow::end)
+            .max()
+            .orElse(-1);
+    if (drop < 0) {
+      return Double.MAX_VALUE;
+    }
+    // It stays nearer to the drop, unless its label would have no room then.
+    double room = BEFORE_SIGN * view.scale();
+    double near = view.x(drop) + LABELLED * view.scale();
+    return IntStream.range(drop + 1, view.end())
+        .filter(i -> run.time(i) > run.time(drop) && plan.isKept(i) && run.lane(i) >= 0)
+        .mapToDouble(view::x)
+        .map(next -> Math.max((view.x(drop) + next) / 2, Math.min(next - room, near)))
+        .findFirst()
+        .orElse(Double.MAX_VALUE);
+  }
+
   /**
    * Moves each loose end off the ways of other messages, which would seem to end there.
    *
    * @param cross the width of a cross, with the room around it
    */
-  static List<Route> apart(List<Route> routes, double cross, Viewport view) {
+  static List<Route> apart(List<Route> routes, double cross, Plan plan) {
     List<Route> placed = new ArrayList<>(routes);
     for (int i = 0; i < placed.size(); i++) {
       Route route = placed.get(i);
       List<Route> others = new ArrayList<>(placed);
       others.remove(i);
+      double latest = route.latest(plan);
       for (int k = 0; k < ASIDE && route.isLoose() && route.points.size() == 2; k++) {
         int steps = (k % 2 == 0 ? -1 : 1) * ((k + 1) / 2);
         Point end = route.end().plus(steps * cross / 2, 0);
         Route moved = new Route(route.arrow, List.of(route.start(), end));
         Predicate<Route> meets = o -> o.isCrossedOut(moved, cross) || moved.isCrossedOut(o, cross);
         boolean passesPause =
-            view.axis().pauses().stream()
-                .mapToDouble(view::x)
+            plan.view().axis().pauses().stream()
+                .mapToDouble(plan.view()::x)
                 .anyMatch(sign -> route.end().x() <= sign && sign < end.x());
-        if (end.x() > route.start().x() && !passesPause && others.stream().noneMatch(meets)) {
+        boolean inTime = end.x() > route.start().x() && end.x() <= latest && !passesPause;
+        if (inTime && others.stream().noneMatch(meets)) {
           placed.set(i, moved);
           break;
         }

@@ -11,6 +11,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Disks;
+import paxoslab.visualizer.playback.state.Forgetting;
 
 /**
  * The words beside a peer's name that replace the dashes of an empty acceptor. Dashes would say
@@ -31,18 +32,28 @@ record RowWords(String text, int ink) {
       return Optional.of(new RowWords("not checked", theme.muted()));
     }
     boolean silent = state.np() < 0 && state.na() < 0 && state.chosen() == null;
+    if (!silent || timeline.size() == 0) {
+      return Optional.empty();
+    } else if (state.fate() == Fate.FORGOTTEN) {
+      // Beside done and min, the lane's head says so itself.
+      boolean ballots = !Forgetting.of(timeline).isTopic(plan.present());
+      return Optional.of(new RowWords("forgotten", theme.muted())).filter(any -> ballots);
+    }
     var disk = Disks.of(timeline).at(index, lane);
     boolean holds = disk.stream().anyMatch(entry -> entry.safe() != null);
-    return silent && holds
-        ? crash(timeline, index, lane).map(its -> new RowWords(its + ", disk only", theme.muted()))
-        : Optional.empty();
+    return crash(timeline, index, lane)
+        .map(its -> new RowWords(its + (holds ? ", disk only" : ", empty disk"), theme.muted()));
   }
 
   /** The fate of a peer that has lost its memory, in a few words; empty for all others. */
   private static Optional<String> crash(Timeline timeline, int index, int lane) {
     return timeline
         .last(index, lane, Origins::isCrash)
-        .filter(event -> !(event instanceof TraceEvent.Restart back && back.memory()))
-        .map(e -> e instanceof TraceEvent.Kill ? EventMarks.stopped(e, timeline) : "restarted");
+        .filter(
+            event ->
+                event instanceof TraceEvent.Restart back
+                    ? !back.memory()
+                    : Disks.of(timeline).forgets(timeline.indexOf(event.id())))
+        .map(event -> event instanceof TraceEvent.Kill ? "crashed" : "restarted");
   }
 }

@@ -342,7 +342,8 @@ class DiagramTest {
     Trace run = Samples.adapted(b.build());
     Timeline timeline = new Timeline(run);
     assertThat(timeline.indexOf(run.findings().get(0))).isEqualTo(run.events().size() - 1);
-    assertThat(texts(draw(run, run.events().size() - 1))).contains("still waiting after 30 s");
+    assertThat(texts(draw(run, run.events().size() - 1)))
+        .contains("the test still waits after 30 s");
     assertThat(new Pause(0, timeline.size()).words(timeline))
         .as("after an event that others follow")
         .doesNotContain("nothing more");

@@ -240,7 +240,10 @@ class DiagramsMatchTracesTest {
       DiagramAudit audit =
           new DiagramAudit(run, facts, layout, frame.theme(), present, filter.endsNow());
       audit.ofMarks();
-      Stream.of(audit.ofCards(cards), new MessageAudit(run, facts, layout).problems(cards))
+      Stream.of(
+              audit.ofCards(cards),
+              new MessageAudit(run, facts, layout).problems(cards),
+              new MarginAudit(run, layout, frame.theme(), present).problems())
           .flatMap(Set::stream)
           .forEach(
               problem ->

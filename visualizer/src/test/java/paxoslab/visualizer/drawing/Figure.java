@@ -17,6 +17,7 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -35,10 +36,24 @@ public final class Figure {
 
   private final Timeline timeline;
   private final TextMeasure measure;
+  private final Axis axis;
 
   public Figure(Trace trace, TextMeasure measure) {
     this.timeline = new Timeline(withEnd(trace));
     this.measure = measure;
+    this.axis = axis(timeline);
+  }
+
+  /** Equal steps, except that a lost message and its label need room before the next one. */
+  private static Axis axis(Timeline run) {
+    int steps = run.columnCount();
+    double[] middles = IntStream.range(0, steps).mapToDouble(step -> step + 0.5).toArray();
+    Axis axis = new Axis(run, middles, steps, List.of());
+    for (Arrow lost : run.arrows().stream().filter(Arrow::isLost).toList()) {
+      int next = run.lastOfStep(lost.end()) + 1;
+      axis = next < run.size() - 1 ? axis.wider(lost.start(), next, 2) : axis;
+    }
+    return axis;
   }
 
   /** A moment after all: so nothing is in the future, and no event is the one that is looked at. */
@@ -72,7 +87,7 @@ public final class Figure {
   }
 
   private Drawing draw(double column, double lane) {
-    int columns = timeline.columnCount();
+    double columns = axis.length();
     double width = Math.max(NARROWEST, NAMES + column * columns + 10);
     double wide = Math.max(column * (columns + 1), width - NAMES);
     Box area = new Box(NAMES, TOP, wide, lane * timeline.laneNames().size());
@@ -89,9 +104,6 @@ public final class Figure {
 
   private Plan plan(Sketch sketch, Box area, Box picture) {
     int end = timeline.size() - 1;
-    int steps = timeline.columnCount();
-    double[] middles = IntStream.range(0, steps).mapToDouble(step -> step + 0.5).toArray();
-    Axis axis = new Axis(timeline, middles, steps, List.of());
     Viewport view = Viewport.of(axis, area, 1, axis.at(end), 1);
     Box room = new Box(area.x(), 4, picture.right() - area.x() - 4, area.bottom() - 4);
     return Plan.of(sketch, view, new Labels(sketch, room, true), end, ViewFilter.ALL, null);

@@ -61,7 +61,7 @@ class IdleClientsTest {
   void clientsOfWhichNothingIsInSightAreOnlyNamedInTheLegend() {
     assertThat(texts(draw(run, run.size() - 1)))
         .contains("s0", "s1", "s2", "c4")
-        .anyMatch(text -> text.startsWith("not shown: c0, c1, c2, c3, c5"))
+        .anyMatch(text -> text.equals("not shown: c0, c1, c2, c3 and 15 more"))
         .doesNotContain("c0", "c3", "c5", "c19");
   }
 

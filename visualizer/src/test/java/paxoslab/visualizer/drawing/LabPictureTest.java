@@ -443,13 +443,13 @@ class LabPictureTest {
     assertThat(List.of(1, 2, 3, 4).stream().map(Theme.DARK::term)).doesNotHaveDuplicates();
   }
 
-  /** Beside the sender, what it still sends to others would seem to pass the cut. */
+  /** Between s0 and s1, or s1 and s2, a wall would seem to part those. */
   @Test
-  void aOneWayCutIsDrawnBesideWhoHearsNothing() throws IOException {
+  void aOneWayCutAcrossAnotherLaneIsDrawnAboveAll() throws IOException {
     List<Mark.Words> words = whole(run("raft", "forgotten-vote")).marks(Mark.Words.class);
     assertThat(words.stream().sorted(Comparator.comparing(word -> word.left().y())))
         .extracting(Mark.Words::text)
-        .containsSubsequence("s0", "s2 can't reach s0", "s1", "s2");
+        .containsSubsequence("s2 can't reach s0", "s0", "s1", "s2");
   }
 
   @Test

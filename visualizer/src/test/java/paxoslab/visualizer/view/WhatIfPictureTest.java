@@ -265,7 +265,7 @@ class WhatIfPictureTest {
   void aServerThatHasStoppedIsOnlyNamedInTheLegend() throws Exception {
     String run = "labs/raft/gallery/03-next-leader";
     assertThat(drawn(run, false, KeyCode.DIGIT2)).contains("s1", "s2").doesNotContain("s0");
-    assertThat(drawn(run, true, KeyCode.DIGIT2)).contains("not shown: s0 (stopped)");
+    assertThat(drawn(run, true, KeyCode.DIGIT2)).contains("not shown: s0 (crashed)");
   }
 
   @Test

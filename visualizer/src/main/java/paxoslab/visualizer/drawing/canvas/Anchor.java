@@ -133,8 +133,9 @@ sealed interface Anchor {
    * Above or below such a stretch, or a little before it.
    *
    * @param off how far from the lane
+   * @param others the stretches of the lane to which it would seem to belong if it stood there
    */
-  record BesideRibbon(InRibbon ribbon, double off) implements Anchor {
+  record BesideRibbon(InRibbon ribbon, double off, List<Box> others) implements Anchor {
     @Override
     public Stream<Spot> spots(Box size, Area area) {
       Point start = ribbon.start();
@@ -146,9 +147,14 @@ sealed interface Anchor {
       DoubleStream flush =
           DoubleStream.of(size.width() / 2).filter(x -> x <= ribbon.right() - start.x());
       return DoubleStream.concat(flush, DoubleStream.concat(along, before))
+          .filter(x -> ribbon.isDown() || isClear(start.x() + x, size.width() / 2 - step))
           .boxed()
           .flatMap(x -> Stream.of(start.plus(x, -off), start.plus(x, off)))
           .map(at -> new Spot(place(at), place(start), null, false));
+    }
+
+    private boolean isClear(double middle, double half) {
+      return others.stream().noneMatch(it -> it.x() < middle + half && middle - half < it.right());
     }
 
     private Point place(Point at) {

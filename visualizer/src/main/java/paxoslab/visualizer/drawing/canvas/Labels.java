@@ -158,12 +158,17 @@ public final class Labels {
     }
   }
 
-  /** The first of a leader's texts that has room in or beside its ribbon. */
-  public void role(Line lane, Box ribbon, int fill, List<RoleText> texts, Font font, int ink) {
+  /**
+   * The first of a leader's texts that has room in or beside its ribbon.
+   *
+   * @param others its lane's ribbons of other terms, beside which it must not stand
+   */
+  public void role(
+      Line lane, Box ribbon, List<Box> others, int fill, List<RoleText> texts, Font font, int ink) {
     // Far from where the role begins, a label beside it or with votes would mark an election there.
     double reach = Math.min(ribbon.width(), area.px(ROLE_REACH));
     Anchor.InRibbon near = inside(lane, new Box(ribbon.x(), ribbon.y(), reach, ribbon.height()));
-    Anchor beside = new Anchor.BesideRibbon(near, ribbon.height() / 2 + font.size());
+    Anchor beside = new Anchor.BesideRibbon(near, ribbon.height() / 2 + font.size(), others);
     Anchor in = inside(lane, ribbon);
     RoleText first = texts.get(0);
     var label =

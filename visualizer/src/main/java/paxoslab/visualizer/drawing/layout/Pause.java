@@ -97,7 +97,7 @@ public record Pause(int before, int after) {
   /** Such as {@code p0 waits 660 ms}. */
   public String words(Timeline timeline) {
     if (after == timeline.size()) {
-      return "still waiting after " + MissedDeadline.of(timeline);
+      return "the test still waits after " + MissedDeadline.of(timeline);
     }
     TraceEvent next = timeline.event(after);
     return isWait(timeline)

@@ -17,7 +17,7 @@ public record AcceptorState(
     int np, int na, @Nullable Object va, @Nullable Fate fate, @Nullable Object chosen) {
   public static final AcceptorState UNKNOWN = new AcceptorState(-1, -1, null, null, null);
 
-  /** Stands for a ballot that a restarted peer may have read from its disk, but has not stated. */
+  /** Stands for a ballot that a peer has not stated since it restarted, or forgot the instance. */
   static final int UNSTATED = -2;
 
   static final AcceptorState ON_DISK = new AcceptorState(UNSTATED, UNSTATED, null, null, null);
@@ -40,10 +40,10 @@ public record AcceptorState(
     return new AcceptorState(np, n, v, fate, chosen);
   }
 
-  /** After an answer of its status: of a forgotten instance nothing is left. */
+  /** After an answer of its status: what it said of a forgotten instance holds no more. */
   public AcceptorState answered(@Nullable Fate newFate, @Nullable Object value) {
     return newFate == Fate.FORGOTTEN
-        ? new AcceptorState(-1, -1, null, newFate, null)
+        ? new AcceptorState(UNSTATED, UNSTATED, null, newFate, null)
         : new AcceptorState(np, na, va, newFate, value);
   }
 }

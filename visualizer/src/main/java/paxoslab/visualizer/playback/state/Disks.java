@@ -50,7 +50,8 @@ public final class Disks {
 
     /** True if that value is, or contains, another one. */
     boolean holds(Value part) {
-      return Records.within(latest(), Value.class).anyMatch(part::equals);
+      Value value = latest();
+      return value != null && value.contains(part);
     }
   }
 
@@ -147,7 +148,7 @@ public final class Disks {
   }
 
   /** True if an event leaves a peer with its disk alone: it is killed, and wasn't only slow. */
-  boolean forgets(int index) {
+  public boolean forgets(int index) {
     return events.get(index) instanceof Kill kill
         && RunIndex.all(events.subList(index, events.size()), Restart.class)
             .filter(back -> back.peer() == kill.peer())

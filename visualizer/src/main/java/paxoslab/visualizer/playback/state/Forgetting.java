@@ -104,12 +104,14 @@ public final class Forgetting {
     int keeps = Math.max(0, min(present, lane));
     List<String> silent =
         timeline.peerLanes().stream()
-            .filter(peer -> done.at(present, List.of(lane, peer)) < keeps)
+            .filter(peer -> peer != lane && done.at(present, List.of(lane, peer)) < keeps)
             .map(timeline::laneName)
             .toList();
     // Above 0, all have said that they are done with lower ones.
     String missing = keeps > 0 ? "done > " + (keeps - 1) : "done";
-    boolean some = !silent.isEmpty() && silent.size() < timeline.peerLanes().size();
+    boolean knowsAny =
+        done(present, lane) >= keeps || silent.size() < timeline.peerLanes().size() - 1;
+    boolean some = !silent.isEmpty() && knowsAny;
     String waits = some ? "no %s from %s".formatted(missing, Names.listed(silent)) : "";
     if (isTopic(present) || min(present, lane) == UNASKED) {
       return waits; // The columns show min, or it is unknown.

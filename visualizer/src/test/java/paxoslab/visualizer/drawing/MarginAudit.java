@@ -1,0 +1,191 @@
+package paxoslab.visualizer.drawing;
+
+import java.math.BigDecimal;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import paxoslab.api.AcceptReply;
+import paxoslab.api.PrepareReply;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.VirtualTime;
+import paxoslab.visualizer.drawing.canvas.Labels;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.state.Holdings;
+import paxoslab.wire.Messages;
+
+/**
+ * The part of {@link DiagramAudit} that compares the lanes with what stands around them: the ruler,
+ * the table and the legend.
+ */
+final class MarginAudit {
+  private static final Pattern TIME = Pattern.compile("([\\d.]+) (m?s)");
+  private static final Pattern SAVED_LIST = Pattern.compile("\\w+ (\\[[-\\d, ]+])");
+  private static final Pattern NESTED_CLASS = Pattern.compile("[A-Z]\\w*\\$[A-Z…]");
+  private static final Pattern LEADS = Pattern.compile("(?:leads|of) (?:term|view|ballot) (\\d+)");
+  private static final Map<String, Phase> LINES =
+      Map.of(
+          "message", Phase.STORE,
+          "client message", Phase.STORE,
+          "phase 1, prepare", Phase.PREPARE,
+          "phase 2, accept", Phase.ACCEPT,
+          "done", Phase.FORGET);
+
+  /** In pixels: the height of the legend. */
+  private static final double LEGEND = 36;
+
+  private final Timeline run;
+  private final DiagramLayout layout;
+  private final Viewport view;
+  private final Theme theme;
+  private final int present;
+  private final List<Mark.Words> words;
+  private final Set<String> problems = new LinkedHashSet<>();
+
+  MarginAudit(Timeline run, DiagramLayout layout, Theme theme, int present) {
+    this.run = run;
+    this.layout = layout;
+    this.view = layout.view();
+    this.theme = theme;
+    this.present = present;
+    this.words = layout.drawing().marks(Mark.Words.class);
+  }
+
+  Set<String> problems() {
+    for (Mark.Words one : words) {
+      String text = one.text();
+      require(!NESTED_CLASS.matcher(text).find(), "value: '%s' has a binary class name", text);
+      require(!text.matches("stopped.*|.*\\(stopped.*"), "crash: '%s' isn't a report's word", text);
+      if (one.left().y() > layout.drawing().height() - LEGEND) {
+        require(view.dense() || isDrawn(text), "legend: '%s' is not drawn", text);
+      } else if (one.left().y() > view.area().bottom() && TIME.matcher(text).matches()) {
+        checkTick(one);
+      } else if (one.left().x() < layout.left()) {
+        checkCell(one);
+      }
+    }
+    layout.labels().forEach(this::checkCaption);
+    return problems;
+  }
+
+  private void require(boolean holds, String problem, Object... values) {
+    if (!holds) {
+      problems.add(problem.formatted(values));
+    }
+  }
+
+  /** True if the lanes have what an entry of the legend explains, or it names no symbol. */
+  private boolean isDrawn(String entry) {
+    Stream<Arrow> arrows = layout.routes().stream().map(Route::arrow);
+    return switch (entry) {
+      case "lost", "receiver down", "lost, or receiver down" ->
+          layout.drawing().marks(Mark.Cross.class).stream()
+              .anyMatch(cross -> cross.centre().y() <= view.area().bottom());
+      case "too late" -> arrows.anyMatch(arrow -> Route.isTooLate(arrow, run));
+      case "rejected" -> arrows.anyMatch(Arrow::rejected);
+      case "time passes" -> view.axis().pauses().stream().anyMatch(p -> view.shows(p.before()));
+      default -> !LINES.containsKey(entry) || arrows.anyMatch(a -> a.phase() == LINES.get(entry));
+    };
+  }
+
+  /** No message is crossed out at or after a time that is later than its loss. */
+  private void checkTick(Mark.Words tick) {
+    double x = tick.left().x() + 10 * view.scale();
+    for (Route route : layout.routes()) {
+      int end = route.arrow().end();
+      if (route.dropped() && end >= 0 && route.end().x() >= x) {
+        require(
+            micros(VirtualTime.precise(run.time(end))) >= micros(tick.text()),
+            "loss: the cross of event %d stands under the later tick %s",
+            run.event(end).id(),
+            tick.text());
+      }
+    }
+  }
+
+  private static long micros(String time) {
+    String[] parts = time.split(" ", 2);
+    return new BigDecimal(parts[0]).movePointRight(parts[1].equals("s") ? 6 : 3).longValue();
+  }
+
+  private void checkCell(Mark.Words cell) {
+    double y = cell.left().y();
+    words.stream()
+        .filter(other -> other.left().x() == cell.left().x() && other.left().y() > y)
+        .filter(other -> other.left().y() - y < other.font().size())
+        .forEach(other -> require(false, "table: '%s' touches '%s'", cell.text(), other.text()));
+    int lane = view.lanes().stream().filter(l -> view.y(l) <= y).reduce((a, b) -> b).orElse(-1);
+    Matcher saved = SAVED_LIST.matcher(cell.text());
+    if (run.isPaxos() && saved.matches()) {
+      Predicate<TraceEvent> writes =
+          e ->
+              e instanceof TraceEvent.Disk disk
+                  && saved.group(1).equals(String.valueOf(disk.value()));
+      require(last(lane, writes) >= 0, "table: '%s' is not written yet", cell.text());
+    }
+    boolean promised =
+        words.stream()
+            .anyMatch(w -> w.text().equals("promised") && w.left().x() == cell.left().x());
+    if (promised && cell.text().equals(Holdings.NOTHING)) {
+      int claim = last(lane, this::isClaim);
+      require(claim < 0, "table: %s has a dash, but has promised", run.laneName(lane));
+    }
+  }
+
+  /** True for a reply that agrees to a ballot of the table's instance. */
+  private boolean isClaim(TraceEvent event) {
+    int instance =
+        words.stream()
+            .filter(head -> head.left().x() < layout.left() && head.text().matches("#\\d+"))
+            .mapToInt(head -> Integer.parseInt(head.text().substring(1)))
+            .findFirst()
+            .orElse(0);
+    return event instanceof TraceEvent.Reply reply
+        && (reply.msg() instanceof PrepareReply || reply.msg() instanceof AcceptReply)
+        && Messages.isYes(reply.msg())
+        && run.matter().instance(run.indexOf(reply.id())) == instance;
+  }
+
+  /** The index of a node's last such event so far, or -1. */
+  private int last(int lane, Predicate<TraceEvent> which) {
+    return IntStream.rangeClosed(0, present)
+        .filter(i -> run.lane(i) == lane && which.test(run.event(i)))
+        .max()
+        .orElse(-1);
+  }
+
+  /** A leader's caption doesn't reach along its lane's band of another term. */
+  private void checkCaption(Labels.Written label) {
+    Matcher leads = LEADS.matcher(label.text());
+    boolean numbered =
+        layout.drawing().marks(Mark.Disc.class).stream()
+            .anyMatch(d -> d.radius() >= Sizes.DISC && d.centre().distance(label.meant()) < 1);
+    if (numbered || !leads.find()) {
+      return;
+    }
+    int term = theme.term(Integer.parseInt(leads.group(1)));
+    for (Mark.Box band : layout.drawing().marks(Mark.Box.class)) {
+      boolean beside =
+          band.height() == view.ribbon()
+              && Math.abs(band.y() + band.height() / 2 - label.meant().y()) < 1
+              && band.width() > 0
+              && band.x() < label.box().right() - Sizes.DISC
+              && band.x() + band.width() > label.box().x() + Sizes.DISC;
+      require(
+          !beside
+              || band.ink() == theme.faint(term, LaneMarks.SHADE)
+              || band.ink() == theme.faint(term, LaneMarks.LEADER_SHADE),
+          "leader: '%s' stands at the band of another term",
+          label.text());
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package paxoslab.visualizer.drawing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import paxoslab.api.PrepareArgs;
+import paxoslab.api.PrepareReply;
+import paxoslab.config.ProjectRoot;
+import paxoslab.lab.Labs;
+import paxoslab.rules.HostRules;
+import paxoslab.rules.Severity;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.canvas.Drawing;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.Notes;
+import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.sample.TraceBuilder;
+import paxoslab.wire.Value;
+
+/** What stands around the lanes agrees with them, in runs that the galleries lack. */
+class MarginsTest {
+  private static final Path ROOT = ProjectRoot.ofProcess();
+  private static final DrawingOptions FRAME = DrawingOptions.of(1280, 720, Theme.LIGHT);
+
+  private static Diagram diagram(Timeline run) {
+    return new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
+  }
+
+  private static Mark.Words word(Drawing drawing, String text) {
+    List<Mark.Words> words = drawing.marks(Mark.Words.class);
+    return words.stream().filter(one -> one.text().equals(text)).findFirst().orElseThrow();
+  }
+
+  @Test
+  void aPeerThatHasForgottenOrLostItsPromiseHasNoDashes() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    int start = b.start(0, 0, "x");
+    for (int peer : new int[] {1, 2}) {
+      int asked = b.deliver(b.send(0, peer, new PrepareArgs(0, 3), start));
+      b.deliverReply(b.reply(asked, new PrepareReply(true, 3, -1, null)));
+    }
+    b.forgotten(1, 0);
+    b.kill(2);
+    b.restart(2, false);
+
+    assertThat(DiagramsMatchTracesTest.problems(new Timeline(b.build()))).isEmpty();
+  }
+
+  @Test
+  void aRecordIsNamedAsInTheSource() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
+    b.proposes(0, 0, new Value.Struct("KvServer$Batch", List.of()), TraceEvent.NONE);
+
+    assertThat(LabPictureTest.texts(diagram(new Timeline(b.build())).draw(FRAME, 0)))
+        .contains("#0 start Batch[]");
+  }
+
+  @Test
+  void onlyATraceThatIsCutSaysSo() {
+    assertThat(cardsAfterLogging(200_001)).anyMatch(card -> card.contains("Only the first 2 "));
+    assertThat(cardsAfterLogging(10)).noneMatch(card -> card.contains("Only the first"));
+  }
+
+  private static List<String> cardsAfterLogging(int letters) {
+    TraceBuilder b = new TraceBuilder("T", "test", 1);
+    int log = b.log(0, "x".repeat(letters), b.start(0, 0, "x"));
+    b.finding(HostRules.RUN_LIMITS.id(), log, 0, "The run is too large.", List.of());
+    Timeline run = new Timeline(b.build());
+    return ProofPoint.of(run.trace().findings().get(0), run).stream()
+        .map(ProofPoint::words)
+        .toList();
+  }
+
+  @Test
+  void aDiskDoesNotShowTheWriteOfTheNextEvent() throws IOException {
+    Trace trace = TraceFile.open(ROOT.resolve("docs/gallery/17-all-crash.jsonl")).trace();
+    Timeline whole = new Timeline(trace);
+    int write = whole.where(TraceEvent.Disk.class::isInstance).nextSetBit(0);
+    int cause = whole.event(write - 1).id();
+    assertThat(whole.event(write).cause()).isEqualTo(cause);
+    Finding found = new Finding("max-law", Severity.HARD, cause, 0, "Wrong.", List.of(cause), null);
+    Diagram diagram =
+        diagram(new Timeline(new Trace(trace.header(), List.of(), trace.events(), List.of(found))));
+
+    assertThat(LabPictureTest.texts(diagram.draw(FRAME, write - 1))).doesNotContain("writing");
+    assertThat(LabPictureTest.texts(diagram.draw(FRAME, write))).contains("writing");
+  }
+
+  /** The prepare reaches s0 and s2 at one time, and the proof has only the one to s0. */
+  @Test
+  void ribbonsThatBeginAtOneTimeBeginAtOneTick() throws IOException {
+    Labs.use("multipaxos", ROOT);
+    Path file = ROOT.resolve("visualizer/src/test/resources/first-ballot.jsonl");
+    Timeline run = new Timeline(TraceFile.open(file).trace());
+
+    DiagramLayout layout = diagram(run).layOut(FRAME, run.size() - 1, ViewFilter.ofProof(true));
+
+    assertThat(layout.routes()).noneMatch(r -> r.arrow().to() == 2 && r.arrow().isHeard());
+    assertThat(ribbon(layout, 2).x()).isEqualTo(ribbon(layout, 0).x());
+  }
+
+  private static Mark.Box ribbon(DiagramLayout layout, int lane) {
+    return layout.drawing().marks(Mark.Box.class).stream()
+        .filter(box -> box.height() == layout.view().ribbon())
+        .filter(box -> Math.abs(box.y() + box.height() / 2 - layout.view().y(lane)) < 1)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void theNameOfTheObjectTouchesNoHeadOfALane() throws IOException {
+    Labs.use("backup", ROOT);
+    Path file = ROOT.resolve("labs/backup/gallery/split-brain.jsonl");
+    Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
+    Stops stops = Stops.of(run);
+
+    Drawing drawing =
+        diagram(run).drawStop(FRAME.scaled(1.2), stops, stops.notes().lastKey(), false);
+
+    Mark.Words name = word(drawing, "ada should be");
+    assertThat(drawing.marks(Mark.Words.class))
+        .filteredOn(other -> other.left().x() == name.left().x())
+        .filteredOn(
+            other -> Math.abs(other.left().y() - name.left().y()) < 1.2 * name.font().size())
+        .containsExactly(name);
+  }
+}
