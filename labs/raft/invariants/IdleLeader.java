@@ -169,7 +169,7 @@ final class IdleLeader {
             .breaks(
                 "%s sends no entry for %s, although it leads term %d: %s."
                     .formatted(now.node(), word, term, why),
-                asked.first().step("{p} gets %s", word));
+                asked.first().cause("{p} gets %s", word).at("new Entry"));
       }
       return;
     }

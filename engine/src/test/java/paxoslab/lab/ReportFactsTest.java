@@ -107,6 +107,19 @@ class ReportFactsTest {
     assertThat(failure.text()).doesNotContain("a0");
   }
 
+  @Nightly
+  @Test
+  void commandWithoutAnEntryIsShownWhereItArrives() throws IOException {
+    String append = "log.add(new Entry(term, args.word(), args.clientId(), args.opId()));";
+    SeedRun run = mutated("raft", "RaftServer.java", append, "{}", "T09");
+    Finding failure = run.failure().orElseThrow();
+    RunIndex index = new RunIndex(run.trace().events());
+
+    assertThat(failure.rule()).isEqualTo("leader-serves");
+    assertThat(index.event(index.eventOfLine(failure)))
+        .containsInstanceOf(TraceEvent.Deliver.class);
+  }
+
   @Test
   void serverThatGotNoReplyIsNotAskedWhichItCounted() throws IOException {
     String refusal = ": new SubmitReply(false, \"\");";
