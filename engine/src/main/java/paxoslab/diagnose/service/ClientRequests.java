@@ -141,9 +141,8 @@ final class ClientRequests {
             .takeWhile(send -> send.to() == server && send.id() > parted.id())
             .reduce((later, earlier) -> earlier)
             .orElse(null);
-    long began = Math.max(operation.call.t(), parted.t());
-    if (first == null || first.t() - began > operation.now() - first.t()) {
-      return Optional.empty(); // It tries one server after the other.
+    if (first == null || isRecent(first, Math.max(operation.call.t(), parted.t()))) {
+      return Optional.empty();
     }
     String name = operation.name(server);
     String why =
@@ -162,6 +161,11 @@ final class ClientRequests {
                     Stream.concat(Stream.of(operation.call, parted, last), end.limit(1)))
                 .headed("%s keeps asking %s, which it can't reach".formatted(who, name)))
         .filter(any -> operation.isOld(first));
+  }
+
+  /** True in the second half of a wait: any client may ask one server a few times in a row. */
+  private boolean isRecent(Send request, long began) {
+    return request.t() - began > operation.now() - request.t();
   }
 
   /** None of its requests has arrived anywhere. */
@@ -187,7 +191,7 @@ final class ClientRequests {
     List<Send> latest = asked.stream().takeWhile(send -> send.to() == last.to()).toList();
     Send first = latest.get(latest.size() - 1);
     String text = "%s has asked only %s since %s; none of these %d requests arrived";
-    return arrivedSince(first)
+    return arrivedSince(first) || isRecent(first, operation.call.t())
         ? Optional.empty()
         : dropped(
             text.formatted(

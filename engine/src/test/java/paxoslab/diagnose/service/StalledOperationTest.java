@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.api.AppendArgs;
 import paxoslab.api.AppendReply;
 import paxoslab.api.Fate;
@@ -402,6 +404,21 @@ class StalledOperationTest {
     }
 
     expect(Cause.REQUESTS_LOST, "c0 keeps asking s1 although s1 was killed at 0 s");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, SERVER_IDLE", "30, REQUESTS_LOST"})
+  void lostRequestsBlameTheClientOnlyIfTheyFillMostOfTheWait(int lost, Cause cause) {
+    calls();
+    asks(0);
+    after(10_000);
+    for (int i = 0; i < lost; i++) {
+      AppendArgs request = new AppendArgs("k", "a", "c0", 1);
+      add(new TraceEvent.Send(id(), now, id(), C0, 1, request, NONE, null));
+      after(500);
+    }
+
+    assertThat(diagnosis().orElseThrow().cause()).isEqualTo(cause);
   }
 
   @Test
