@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.api.Request;
 import paxoslab.check.store.OperationMatcher;
+import paxoslab.host.Effect;
 import paxoslab.host.Effect.PeerCalled;
-import paxoslab.host.LonePeer;
 import paxoslab.host.Stimulus;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
@@ -91,14 +91,25 @@ final class WithheldProposal {
             IntStream.range(asked + 1, reads.size())
                 .filter(turn -> !reads.get(turn).isEmpty())
                 .limit(MOST_TURNS))
-        .mapToObj(turn -> server.firstDecision(turn, turns -> proposes(operation, turns)))
+        .mapToObj(
+            turn -> server.firstDecision(turn, turns -> proposes(operation, server.last(turns))))
         .flatMap(Optional::stream)
-        .map(PeerReplay::placeOf)
-        .findFirst();
+        .findFirst()
+        .or(() -> handOver(asked, operation))
+        .map(PeerReplay::placeOf);
   }
 
-  private boolean proposes(List<Object> operation, List<LonePeer.Turn> turns) {
-    return server.last(turns).stream()
+  /** A handler may only queue the operation, for another task to propose in a later turn. */
+  private Optional<String> handOver(int asked, List<Object> operation) {
+    return server
+        .conditions(asked, Math.min(asked + MOST_TURNS, reads.size() - 1))
+        .filter(trial -> proposes(operation, trial.effects()))
+        .findFirst()
+        .map(trial -> trial.here().at());
+  }
+
+  private static boolean proposes(List<Object> operation, List<Effect> effects) {
+    return effects.stream()
         .anyMatch(
             effect ->
                 effect instanceof PeerCalled call
