@@ -115,6 +115,35 @@ class RecordingTest {
   }
 
   @Test
+  @Nightly
+  void aPatternAfterElseIsListedOnlyIfItIsTested() throws DebugException {
+    String pattern = "} else if (any instanceof Integer number) {";
+    String code =
+        """
+        Object any = args.opId() == 1 ? "text" : 7;
+        if (any instanceof String text) {
+          boolean some = !text.isEmpty();
+          if (some) {
+            text.length();
+          }
+        %s
+          number.intValue();
+        }
+        """
+            .formatted(pattern);
+    DebuggedRun run = DebuggedRun.of("counter", "Z01", ADDITION, ADDITION + "\n" + code);
+    List<Integer> requests = run.events(TraceEvent.Deliver.class, 0);
+    Recording server = run.debugger().record(0);
+
+    assertThat(server.step(requests.get(0)).orElseThrow().lines())
+        .noneMatch(line -> run.code(line.place()).equals(pattern));
+    assertThat(server.step(requests.get(1)).orElseThrow().lines())
+        .filteredOn(line -> run.code(line.place()).equals(pattern))
+        .flatMap(Line::locals)
+        .contains(new Local("number", "7"));
+  }
+
+  @Test
   void aChangeShowsAValueThatNoLocalVariableHeld() throws DebugException {
     DebuggedRun run =
         DebuggedRun.of(

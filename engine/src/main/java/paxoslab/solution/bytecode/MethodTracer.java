@@ -117,7 +117,7 @@ final class MethodTracer {
   private void visit(AbstractInsnNode insn) {
     int op = insn.getOpcode();
     if (insn instanceof LineNumberNode line) {
-      lineBegins(line, line.line);
+      lineBegins(start(line), line.line);
     } else if (insn instanceof JumpInsnNode jump) {
       jumps(jump);
     } else if (insn instanceof VarInsnNode access) {
@@ -137,6 +137,21 @@ final class MethodTracer {
     }
   }
 
+  /** The compiler may count the jump that ends a block as part of a pattern's line after it. */
+  private static AbstractInsnNode start(LineNumberNode line) {
+    AbstractInsnNode first = Lines.next(line);
+    if (first != null && first.getOpcode() == Opcodes.GOTO) {
+      for (AbstractInsnNode insn = first;
+          insn != null && !(insn instanceof LineNumberNode);
+          insn = insn.getNext()) {
+        if (insn.getOpcode() == Opcodes.INSTANCEOF) {
+          return first;
+        }
+      }
+    }
+    return line;
+  }
+
   /** A loop over elements goes back into the middle of its first line, where no line begins. */
   private void jumps(JumpInsnNode jump) {
     if (method.instructions.indexOf(jump.label) < method.instructions.indexOf(jump)) {
@@ -150,8 +165,8 @@ final class MethodTracer {
     }
   }
 
-  private void lineBegins(AbstractInsnNode label, int line) {
-    AbstractInsnNode first = Lines.next(label);
+  private void lineBegins(AbstractInsnNode previous, int line) {
+    AbstractInsnNode first = Lines.next(previous);
     if (first != null) {
       // Frames name a new object by the label before its "new", so nothing may come between.
       MethodNode piece = piece(first.getOpcode() == Opcodes.NEW ? after : before, first);
