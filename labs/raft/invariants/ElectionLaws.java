@@ -212,11 +212,11 @@ final class ElectionLaws {
       String second = stands ? "was a candidate itself" : "voted for " + candidate;
       Moment deed = now.cause("{p} %s in the same term", second);
       // No request of another server led to a candidacy, so the code that grants votes didn't.
-      Moment clued =
-          stands
-              ? deed.asks(
-                  "What makes {p} request votes, and does it always begin a new term first?")
-              : deed.decidedAt(".candidateId()");
+      Moment clued = stands ? deed : deed.decidedAt(".candidateId()");
+      if (stands && !now.crashedSince(before.since())) {
+        clued =
+            clued.asks("What makes {p} request votes, and does it always begin a new term first?");
+      }
       clued
           .label(
               stands

@@ -120,6 +120,20 @@ class ReportFactsTest {
         .containsInstanceOf(TraceEvent.Deliver.class);
   }
 
+  @Nightly
+  @Test
+  void voteThatACrashUndidIsToldInOrderAndWithItsWrite() throws IOException {
+    SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", "writes++;", "{}", "T21", 5);
+    Finding failure = run.failure().orElseThrow();
+    int vote = failure.blamed().orElseThrow().event();
+
+    assertThat(failure.rule()).isEqualTo("one-vote");
+    assertThat(failure.text()).doesNotContain("Then");
+    assertThat(new RunIndex(run.trace().events()).event(vote - 1))
+        .containsInstanceOf(TraceEvent.Disk.class);
+    assertThat(failure.evidence()).contains(vote - 1);
+  }
+
   @Test
   void serverThatGotNoReplyIsNotAskedWhichItCounted() throws IOException {
     String refusal = ": new SubmitReply(false, \"\");";

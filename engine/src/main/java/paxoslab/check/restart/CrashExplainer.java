@@ -129,10 +129,27 @@ public final class CrashExplainer {
           && (write.id() < said.id() || disks.task(write.cause()) == disks.task(said.cause()))) {
         Finding late =
             writtenLate(finding, who, said, write, crash).because(Cause.WRITTEN_LATE.id());
+        // A handler may write a record twice, and only the last version has all that it answered.
+        int last =
+            own.stream()
+                .filter(its -> its.id() < said.id() && disks.isLost(its))
+                .filter(its -> Objects.equals(its.name(), write.name()))
+                .mapToInt(Disk::id)
+                .max()
+                .orElse(write.id());
         Finding told =
             blame(
                 said,
-                with(late, "", List.of(), write.at(), write.id(), said.id(), crash, back.id()));
+                with(
+                    late,
+                    "",
+                    List.of(),
+                    write.at(),
+                    write.id(),
+                    last,
+                    said.id(),
+                    crash,
+                    back.id()));
         // Many handlers share the line that writes, and only this one doesn't wait.
         return told.blamed().isPresent() ? told.blaming(said.at()) : told;
       }
@@ -194,7 +211,7 @@ public final class CrashExplainer {
     Finding explained =
         finding.extended(
             causeFirst
-                ? "%s, and a crash undid the %s \"%s\". Then %s"
+                ? "%s, and a crash undid the %s \"%s\". %s"
                     .formatted(early, what, write.name(), sentence)
                 : "%s %s, %s crashed, and its disk lost the %s \"%s\": %3$s had %s before %s."
                     .formatted(
