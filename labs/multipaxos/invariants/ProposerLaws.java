@@ -38,7 +38,7 @@ final class ProposerLaws {
         Law.of(
                 "highest-ballot",
                 "In each slot, a leader proposes the command with the highest ballot that a"
-                    + " majority's promises report.")
+                    + " majority's promises report. The slots in a reported snapshot are already chosen.")
             .from("Paxos Made Simple, 2.2, P2c")
             .asks("How does {p} merge the promises, its own included?")
             .sends(AcceptArgs.class, (now, args) -> eachNew(now, args, this::checkAdoption)),
