@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
@@ -182,10 +181,7 @@ final class SnapshotContents {
       return Optional.empty();
     }
     String right = text.substring(0, states.get(index).length());
-    int other = IntStream.range(1, states.size()).filter(i -> isAfter(i, saved)).max().orElse(0);
-    if (other > 0 && !recordsWriteAfter(other, snapshot)) {
-      return Optional.of("that holds the state after entry " + other);
-    } else if (saved.startsWith(OF_MACHINE)) {
+    if (saved.startsWith(OF_MACHINE)) {
       return Optional.of("whose state doesn't include each command up to that entry exactly once");
     } else if (onMachine) {
       return Optional.of("whose state isn't what machine.save() returns");
@@ -194,19 +190,6 @@ final class SnapshotContents {
     return Optional.of(
         "whose state has %s where the committed entries give %s"
             .formatted(quoted(saved, from), quoted(right, from)));
-  }
-
-  /** If so, a text that equals the one after that entry may do so by chance: words repeat. */
-  private boolean recordsWriteAfter(int index, Snapshot snapshot) {
-    List<Answered> all = snapshot.answered() == null ? List.of() : snapshot.answered();
-    return states.subList(index + 1, states.size()).stream()
-        .filter(After::counts)
-        .map(After::entry)
-        .anyMatch(
-            entry ->
-                all.stream()
-                    .anyMatch(
-                        one -> one.clientId() == entry.clientId() && one.opId() == entry.opId()));
   }
 
   /** An index shortly before the first difference between two texts. */
