@@ -340,7 +340,7 @@ class BackupLessons {
     bank.expect(
         ready || lostBackup || !view.backup().isEmpty(),
         alone + unready + before + ".",
-        "Why did the view service start this view, and when does its primary report that it is ready?");
+        "When does a primary report that it is ready? If this is not the first view, why did the view service start it?");
     // Without a question of the test's own, the law view-ends may explain it.
     bank.expect(!view.backup().isEmpty(), alone + (ready ? "" : unready) + before);
     return view;
