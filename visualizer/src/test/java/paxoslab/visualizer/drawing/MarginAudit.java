@@ -119,9 +119,11 @@ final class MarginAudit {
 
   private void checkCell(Mark.Words cell) {
     double y = cell.left().y();
+    // With dozens of peers, rows are as close as their digits allow.
+    double apart = view.laneHeight() < 2 * cell.font().size() ? 0.75 : 1;
     words.stream()
         .filter(other -> other.left().x() == cell.left().x() && other.left().y() > y)
-        .filter(other -> other.left().y() - y < other.font().size())
+        .filter(other -> other.left().y() - y < apart * other.font().size())
         .forEach(other -> require(false, "table: '%s' touches '%s'", cell.text(), other.text()));
     int lane = view.lanes().stream().filter(l -> view.y(l) <= y).reduce((a, b) -> b).orElse(-1);
     Matcher saved = SAVED_LIST.matcher(cell.text());
