@@ -31,12 +31,13 @@ final class LastMessages {
         finding.peer() >= 0
             ? List.of(finding.peer())
             : finding.facts().nodes().stream().filter(node -> run.killedAt(node) > end).toList();
-    Predicate<Arrow> touches =
-        a -> named.isEmpty() || named.contains(a.from()) || named.contains(a.to());
-    Predicate<Arrow> theirs = touches.and(a -> !a.loopback());
-    Predicate<Arrow> shown = a -> a.end() >= 0 && events.get(a.start()) && events.get(a.end());
     // Such a violation is at the run's latest event, whatever that is.
     boolean anywhere = finding.peer() < 0 && finding.evidence().isEmpty();
+    // The node of that event is drawn too, and would seem silent until then.
+    Predicate<Integer> counts = node -> named.contains(node) || (anywhere && node == run.lane(end));
+    Predicate<Arrow> touches = a -> named.isEmpty() || counts.test(a.from()) || counts.test(a.to());
+    Predicate<Arrow> theirs = touches.and(a -> !a.loopback());
+    Predicate<Arrow> shown = a -> a.end() >= 0 && events.get(a.start()) && events.get(a.end());
     if (!finding.marks().isEmpty()
         || (!anywhere && run.arrows().stream().anyMatch(theirs.and(shown)))) {
       return events;

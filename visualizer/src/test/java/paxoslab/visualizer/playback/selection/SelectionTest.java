@@ -21,6 +21,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
+import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TextOnlyFindings;
@@ -47,6 +48,26 @@ class SelectionTest {
 
   private static Selection selection(Timeline run) {
     return Selection.of(run);
+  }
+
+  @Test
+  void theNodeOfTheLastEventDoesNotSeemSilentBesideTheNamedOne() {
+    TraceBuilder b = new TraceBuilder("T", "pings", 3);
+    int last = 0;
+    for (int i = 0; i < 20; i++) {
+      int sent = b.after(1_000).send(1 + i % 2, 0, new PrepareArgs(0, i), TraceEvent.NONE);
+      last = b.deliverReply(b.reply(b.deliver(sent), new PrepareReply(false, 99, -1, null)));
+    }
+    Trace trace = b.build();
+    Facts names = new Facts("", List.of(1), List.of(), List.of(), List.of(), 0, 0, false, false);
+    Finding failed = Finding.of(LabRules.PROGRESS, "No end.").at(last, -1).with(names);
+    Timeline run =
+        new Timeline(new Trace(trace.header(), List.of(), trace.events(), List.of(failed)));
+
+    for (BitSet version : Selection.of(run).proof(failed)) {
+      assertThat(run.arrows().stream().filter(a -> a.from() == 2 && version.get(a.start())))
+          .hasSizeGreaterThan(1);
+    }
   }
 
   @Test
