@@ -29,7 +29,7 @@ public final class LabRules {
           .from("Herlihy and Wing, Linearizability")
           .asks(
               "Which operations had taken effect at the server when it returned this result, and"
-                  + " which should have?");
+                  + " which should have? Did each have the right effect?");
 
   public static final RuleEntry PROGRESS =
       rule(BOUND, "", "progress", "Every operation completes")
