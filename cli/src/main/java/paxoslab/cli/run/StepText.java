@@ -119,8 +119,11 @@ record StepText(Map<String, List<String>> sources, boolean all) {
   }
 
   private static String heading(@Nullable Line before, Line line, Step step) {
+    // Hidden lines may include the heading that ended the earlier ones.
     boolean newStep =
-        before == null ? line.event() != step.event() : before.event() != line.event();
+        before == null
+            ? !step.earlier().isEmpty() || line.event() != step.event()
+            : before.event() != line.event();
     String file = line.place().file();
     if (line.asked() && (before == null || !before.asked())) {
       return "  %s, when the simulator then calls status, min or max\n".formatted(file);

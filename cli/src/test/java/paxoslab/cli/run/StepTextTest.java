@@ -43,4 +43,24 @@ class StepTextTest {
         .containsSubsequence("130 more lines", "A.java", "term = 7")
         .containsOnlyOnce("term = 7");
   }
+
+  @Test
+  void linesAfterHiddenOnesAreNotTakenForThoseOfAnEarlierEvent() {
+    List<Line> lines =
+        IntStream.rangeClosed(1, 200)
+            .mapToObj(
+                n -> {
+                  int event = n <= 10 ? 4 : 23;
+                  return new Line(
+                      new Place("A.java", n), "a", 0, event, false, List.of(), List.of());
+                })
+            .toList();
+    Step step =
+        new Step(
+            23, List.of(23), lines.subList(0, 10), lines.subList(10, 200), List.of(), List.of());
+    StepText text = new StepText(Map.of("A.java", Collections.nCopies(200, "go();")), false);
+
+    assertThat(text.lines(step, any -> true))
+        .containsSubsequence("event 4", "130 more lines", "event 23");
+  }
 }
