@@ -157,6 +157,18 @@ public final class StalledOperation {
             });
   }
 
+  /** However recent the request is, no decision will come in an instance that is forgotten. */
+  private Optional<Diagnosis> givenUp(Deliver request) {
+    int server = request.to();
+    Call start = startOf(request);
+    if (start == null
+        || decisions.first(Fate.FORGOTTEN, start.seq(), it -> it.peer() == server) == null) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(decisions.doneTooEarly(start))
+        .map(done -> gaveUp(name(server), start, done));
+  }
+
   /** A server that let its peer forget an instance which it needs now. */
   private Diagnosis gaveUp(String who, Call start, Call done) {
     String text = "%s called done(%d) at %s, before it had learned the decision of instance %d";
@@ -199,7 +211,7 @@ public final class StalledOperation {
   Optional<Diagnosis> diagnosis(int server, String only) {
     Optional<Deliver> request = arrivals(server).findFirst();
     if (request.isEmpty() || !isOld(request.get())) {
-      return Optional.empty();
+      return request.flatMap(this::givenUp);
     }
     String who = only + name(server);
     Call own = startOf(request.get());

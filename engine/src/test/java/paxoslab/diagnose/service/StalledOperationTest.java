@@ -181,6 +181,20 @@ class StalledOperationTest {
   }
 
   @Test
+  void doneThatCameTooEarlyIsToldAfterAShortWaitIfTheInstanceIsForgotten() {
+    done(0, 1);
+    calls();
+    asks(0);
+    start(0, 1, "k a c0 1");
+    after(400);
+    status(0, 0, Fate.FORGOTTEN);
+    assertThat(diagnosis()).as("the decision may still come").isEmpty();
+
+    status(0, 1, Fate.FORGOTTEN);
+    assertThat(diagnosis().map(Diagnosis::cause)).contains(Cause.SERVER_DONE_EARLY);
+  }
+
+  @Test
   void serverThatWasDoneWithAnInstanceMayStillWaitForIt() {
     status(0, 1, Fate.CHOSEN);
     done(0, 1);
