@@ -58,7 +58,7 @@ public final class BackupLab implements Lab {
         CopyReply.class,
         "acknowledged",
         PingReply.class,
-        "current view {view.number}",
+        "current view {view.number}, primary {view.primary} | current view {view.number}, no primary",
         ViewReply.class,
         "view {view.number}, primary {view.primary} | view {view.number}, no primary");
   }
