@@ -222,7 +222,7 @@ public final class ServiceChecks extends AnswerChecks {
     return suspects(finding, misfit)
         .filter(one -> !isDone(one))
         .findFirst()
-        .map(one -> madeUp(finding, one))
+        .map(one -> madeUp(finding, one, misfit))
         .or(
             () ->
                 suspects(finding, misfit)
@@ -372,15 +372,17 @@ public final class ServiceChecks extends AnswerChecks {
     return answer.msg() instanceof LabReply reply && reply.isRefusal();
   }
 
-  private Finding madeUp(Finding finding, ClientOperation one) {
+  private Finding madeUp(Finding finding, ClientOperation one, ClientOperation misfit) {
     Reply refusal = ground(one);
     Send last = one.sends().isEmpty() ? null : one.sends().get(one.sends().size() - 1);
     String instead =
         refusal != null
             ? name(refusal.from()) + " rejected it"
             : last == null ? "no request was sent for it" : "no reply to its request had arrived";
+    String text =
+        one == misfit ? "%s completed although %s; %s" : "%s completed although %s. Then %s";
     return finding
-        .saying("%s completed although %s. Then %s".formatted(words(one), instead, finding.text()))
+        .saying(text.formatted(words(one), instead, finding.text()))
         .at(finding.at(), one.call().peer())
         .shownBy(finding.evidence(), last == null ? null : last.at())
         .because(Cause.MADE_UP.id());

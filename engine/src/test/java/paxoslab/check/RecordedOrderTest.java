@@ -90,14 +90,34 @@ class RecordedOrderTest {
     assertThat(ofRegister()).isEmpty();
   }
 
+  @Test
+  void aWrongResultIsToldAsLaterOnlyIfItIsThatOfAnotherOperation() {
+    call(C0, "write", "hello");
+    done(C0, "write", null);
+    call(C1, "read", null);
+    done(C1, "read", "");
+    assertThat(findingsOfRegister().get(0).text()).containsSubsequence("write", "Then", "read");
+
+    events.clear();
+    call(C1, "read", null);
+    done(C1, "read", "hello");
+    assertThat(findingsOfRegister().get(0).text())
+        .containsSubsequence("no request", "hello")
+        .doesNotContain("Then");
+  }
+
   private List<String> ofRegister() {
+    return findingsOfRegister().stream().map(Finding::rule).toList();
+  }
+
+  private List<Finding> findingsOfRegister() {
     Model register = () -> new Holds("");
     List<Finding> findings = new ArrayList<>();
     ServiceChecks checks =
         new ServiceChecks(
             header(Map.of(Header.LAB, "register")), new RunIndex(events), register, findings::add);
     events.forEach(checks::on);
-    return findings.stream().map(Finding::rule).toList();
+    return findings;
   }
 
   /** A register that holds one text; its key is an argument. */

@@ -23,6 +23,7 @@ import paxoslab.debug.Variable;
 import paxoslab.debug.Wait;
 import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
+import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
@@ -62,7 +63,7 @@ final class VarsReport {
 
   /**
    * The failing step. Clients and handlers only pass a wrong result on, so that is where it was
-   * applied.
+   * applied, unless the client made it up.
    */
   Optional<Position> failing() throws DebugException {
     if (debugger.failingEvent().isEmpty()) {
@@ -80,7 +81,8 @@ final class VarsReport {
             .filter(own -> own instanceof TraceEvent.Result || own instanceof TraceEvent.Reply)
             .filter(own -> own.peer() == node)
             .isPresent();
-    Optional<Applied> applied = isResult ? debugger.applied(event) : Optional.empty();
+    boolean passedOn = isResult && !Cause.MADE_UP.id().equals(failure.cause());
+    Optional<Applied> applied = passedOn ? debugger.applied(event) : Optional.empty();
     return Optional.of(
         applied.map(at -> new Position(at.node(), at.event())).orElse(new Position(node, event)));
   }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.ZipFile;
 import paxoslab.cli.common.Lab;
+import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.config.ProjectRoot;
 import paxoslab.junit.Nightly;
 import paxoslab.report.QuietPeer;
@@ -137,6 +138,21 @@ class VarsCommandTest {
 
     assertThat(whyOfLeakAt("PaxosPeer.java:11")).contains("max -1 → 1");
     assertThat(whyOfLeakAt("PaxosPeer.java:13")).doesNotContain("max -1 → 1", "is not shown");
+  }
+
+  @Test
+  @Nightly
+  void whyListsTheClientsStepIfItReturnedWithoutAnAcknowledgement() throws IOException {
+    Path copy = root.resolve("labs/raft");
+    VerdictWorkers.copy(ProjectRoot.ofProcess().resolve("labs/raft"), copy);
+    Path client = copy.resolve("reference/RaftClient.java");
+    Files.writeString(client, Files.readString(client).replace(" && reply.get().ok()", ""));
+    assertThat(lab.run("test --lab raft --solution reference --only T09 --seed 1".split(" ")))
+        .as(lab.err())
+        .isEqualTo(1);
+
+    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out()).contains("return reply.get().text();").doesNotContain("hasDone");
   }
 
   private String whyOfLeakAt(String line) throws IOException {
