@@ -77,7 +77,7 @@ final class EndlessRetries {
           .label("still rejects")
           .asks("Where does {p} get its reply's ok from, once submit has returned?")
           .breaks(
-              "%s's %s was rejected at least %d times by a server that had waited for the replicated log."
+              "%s's %s was rejected at least %d times after a wait for the replicated log."
                   .formatted(now.other(), now.operation(), replies.size()),
               replies.get(0).step("{p} rejects {other}'s %s", now.operation()));
     }
