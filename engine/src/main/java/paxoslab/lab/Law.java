@@ -202,7 +202,9 @@ public final class Law {
    * Judges a run that has failed although no law broke: an operation is not complete, or a lesson
    * expected something in vain. The judge gets the run's last moment, and may say what a node has
    * left undone: the first law that {@linkplain Moment#breaks breaks} here takes the place of the
-   * symptom, also if it is {@linkplain #asAdvice advice} otherwise. It can't make a run fail.
+   * symptom, also if it is {@linkplain #asAdvice advice} otherwise. It can't make a run fail, but
+   * it counts as a missed bound, which allows partial credit where the failed expectation would
+   * not.
    */
   public Law stalls(Consumer<Moment> judge) {
     stalls.add(judge);
