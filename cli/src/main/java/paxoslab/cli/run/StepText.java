@@ -78,7 +78,7 @@ record StepText(Map<String, List<String>> sources, boolean all) {
     }
     int more = all ? 0 : rows.size() - MOST_LINES;
     String shown =
-        more <= 0
+        more <= 1
             ? rows(rows, step, hasCode)
             : rows(rows.subList(0, FIRST_LINES), step, hasCode)
                 + "  … %d more lines; ./lab vars --all shows them\n".formatted(more)
