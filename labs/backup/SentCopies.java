@@ -79,7 +79,10 @@ final class SentCopies {
             })
         .receives(
             CopyArgs.class,
-            (now, args) -> first.keySet().removeIf(its -> its.get(0).equals(now.node())))
+            (now, args) -> {
+              first.keySet().removeIf(its -> its.get(0).equals(now.node()));
+              again.keySet().retainAll(first.keySet());
+            })
         .answers(
             DepositArgs.class,
             (now, deposit, answer) -> {

@@ -110,14 +110,14 @@ final class StuckView {
       told.step("{p} still keeps view %d", view.number())
           .asks("What should {p} do when the primary or the backup stops pinging?")
           .breaks(
-              "%s keeps %s as the %s of view %d, although that server's last ping arrived %d ms ago."
+              "%s keeps %s as the %s of view %d, although it last answered a ping from that server %d ms ago."
                   .formatted(
                       told.node(),
                       last.other(),
                       primary ? "primary" : "backup",
                       view.number(),
                       told.millisSince(last)),
-              last.step("{p} gets the last ping from {other}"));
+              last.step("{p} answers a ping from {other} for the last time"));
     }
   }
 

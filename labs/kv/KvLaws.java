@@ -145,11 +145,13 @@ final class KvLaws {
                           && isTwiceIn(String.valueOf(answer.value()), append, writes.keySet())) {
                         Moment first = arrivals.get(0);
                         Moment again = arrivals.get(arrivals.size() - 1);
-                        now.cause("{p} returns a value that has \"%s\" twice", append.value())
+                        now.cause(
+                                "{p} returns a value that has \"%s\" more than once",
+                                append.value())
                             .at(".opId()")
                             .explains(
                                 now,
-                                "{p} returned a value that contains %s's %s twice: that request arrived at %s and later at %s, and {p} returned \"%s\"."
+                                "{p} returned a value that contains %s's %s more than once: that request arrived at %s and later at %s, and {p} returned \"%s\"."
                                     .formatted(
                                         first.other(),
                                         first.operation(),

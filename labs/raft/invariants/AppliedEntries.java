@@ -213,16 +213,16 @@ final class AppliedEntries {
     Moment again =
         entries
             .first(its.again())
-            .step("{p} sends \"%s\" again, as entry %d", entry.word(), its.again().index())
-            .label("sends \"%s\" again", entry.word());
+            .step("{p} sends \"%s\" as entry %d, too", entry.word(), its.again().index())
+            .label("sends \"%s\", too", entry.word());
     String between =
         next.isPresent() ? "; another operation of the same client lies between them" : "";
-    now.cause("{p}'s reply has \"%s\" twice", entry.word())
-        .label("has \"%s\" twice", entry.word())
+    now.cause("{p}'s reply has \"%s\" more than once", entry.word())
+        .label("repeats \"%s\"", entry.word())
         .at(".opId()", ".word()")
         .explains(
             now,
-            "%s's reply has \"%s\" twice: entries %d and %d hold that one operation%s."
+            "%s's reply has \"%s\" more than once: entries %d and %d hold that one operation%s."
                 .formatted(
                     now.node(), entry.word(), its.first().index(), its.again().index(), between),
             first,

@@ -36,7 +36,9 @@ final class ElectionTimeout {
             (now, args, reply) -> {
               if (reply.term() == args.term()) {
                 String deed =
-                    reply.ok() ? "heard from its leader " : "rejected a request of its leader ";
+                    reply.ok()
+                        ? "accepted a request of its leader "
+                        : "rejected a request of its leader ";
                 timeout.calms(now, deed + args.leaderId());
               }
             })

@@ -109,7 +109,7 @@ final class Heartbeats {
     if (last != null && !last.isDown() && now.millisSince(last) >= TIMEOUT) {
       String waits = awaited.map(", and its last call to %s got no reply"::formatted).orElse("");
       String text =
-          "%s sent %s no heartbeat for %d ms%s. Then %2$s started an election, although %1$s led term %d."
+          "%s sent %s no heartbeat for %d ms%s. Then %2$s asked for votes, although %1$s led term %d."
               .formatted(last.node(), now.node(), now.millisSince(last), waits, its.term);
       if (latest != null && latest.text().equals(text) && now.millisSince(latest.stood()) == 0) {
         return; // It asks its next voter.
@@ -123,9 +123,9 @@ final class Heartbeats {
                   .label("no heartbeat to %s for %d ms", now.node(), now.millisSince(last))
                   .at(".sleep()", ".await()"),
               now.step(
-                      "{p} starts an election %d ms later; a heartbeat is due every 100 ms",
+                      "{p} asks for votes %d ms later; a heartbeat is due every 100 ms",
                       now.millisSince(last))
-                  .label("times out"));
+                  .label("asks for votes"));
     }
   }
 

@@ -235,7 +235,11 @@ final class IdleLeader {
           .breaks(
               "%s hasn't sent %s entry %d for %d ms, although %2$s has acknowledged all earlier entries."
                   .formatted(
-                      last.node(), last.other(), its.index() + 1, end.millisSince(its.first())),
+                      last.node(),
+                      last.other(),
+                      its.index() + 1,
+                      Math.min(
+                          end.millisSince(its.first()), end.millisSince(entries.get(its.index())))),
               entries.get(its.index()).step("{p} has entry %d", its.index() + 1));
     }
   }

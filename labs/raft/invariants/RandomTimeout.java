@@ -125,7 +125,7 @@ final class RandomTimeout {
                 .label("times out with %s", other));
       }
     }
-    now.cause("They time out together for the %dth time in a row", TERMS)
+    now.cause("They time out together again")
         .label("with %s again", other)
         .at(".random()", "Millis()")
         .breaks(
@@ -157,7 +157,7 @@ final class RandomTimeout {
     if (all.size() == WAITS
         && waited < CALL
         && all.stream().allMatch(wait -> Math.abs(wait.millis() - waited) < AT_ONCE)) {
-      now.cause("{p} waits the same %d ms for the %dth time", waited, WAITS)
+      now.cause("{p} waits about %d ms again", waited)
           .label("after %d ms again", waited)
           .at(".random()", "Millis()")
           .breaks(

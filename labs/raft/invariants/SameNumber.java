@@ -74,7 +74,7 @@ final class SameNumber {
         .label("takes a new opId")
         .at("new WriteArgs")
         .breaks(
-            "%s retried the %s with a new opId: first %d, then %d. Later, a reply of %s had that string twice."
+            "%s retried the %s with a new opId: first %d, then %d. Later, a reply of %s had that string more than once."
                 .formatted(
                     again.node(),
                     Commands.of(its.first().write()),
@@ -87,7 +87,7 @@ final class SameNumber {
                     "{p} sends the write of \"%s\" with opId %d",
                     its.first().write().word(), its.first().write().opId()),
             shows
-                .step("{p}'s reply has that string twice")
-                .label("has \"%s\" twice", its.first().write().word()));
+                .step("{p}'s reply has that string more than once")
+                .label("repeats \"%s\"", its.first().write().word()));
   }
 }

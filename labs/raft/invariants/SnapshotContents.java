@@ -182,7 +182,7 @@ final class SnapshotContents {
     }
     String right = text.substring(0, states.get(index).length());
     if (saved.startsWith(OF_MACHINE)) {
-      return Optional.of("whose state doesn't include each command up to that entry exactly once");
+      return Optional.of("whose state doesn't result from exactly the commands up to that entry");
     } else if (onMachine) {
       return Optional.of("whose state isn't what machine.save() returns");
     }

@@ -110,7 +110,7 @@ final class UnansweredCommits {
         .label("announces the commit")
         .asks("What does {p}'s handler wait for before it replies, and what ends that wait?")
         .breaks(
-            "{p} doesn't reply in time to committed commands: %d ms after it announced %s as committed, it hadn't replied, and a retry reached %s. The same happened %d times before."
+            "{p} doesn't reply in time to committed commands: %d ms after it announced %s as committed, it hadn't replied, and a retry reached %s. The same happened at least %d times before."
                 .formatted(waited, command, latest.retry().node(), inARow - 1),
             request.got.cause("{p} gets %s", command).label("gets a command"),
             latest

@@ -70,7 +70,7 @@ final class WaitingWords {
         .label("sends it %d ms later", waited)
         .asks("What does {p} wait for before it sends a new entry to the other servers?")
         .breaks(
-            "{p} is too slow with new entries: it sent the %s %d ms after receiving it, and each of the previous %d entries also waited over %d ms."
+            "{p} is too slow with new entries: it sent the %s %d ms after it last received it, and each of the previous %d entries also waited over %d ms."
                 .formatted(latest.command(), waited, inARow - 1, LONG),
             keeps);
   }

@@ -128,7 +128,7 @@ final class WonElections {
     if (won == null || its.leads || now.time().minus(won.time()).compareTo(TO_BEGIN) <= 0) {
       return;
     }
-    Moment began = won.sent().step("{p} starts an election in term %d", its.term);
+    Moment began = won.sent().step("{p} asks {other} for its vote in term %d", its.term);
     if (its.rejectedItself != null && its.votes.size() == won.majority()) {
       won.step("{p} lacks only its own vote, and sends no heartbeat in term %d", its.term)
           .label("lacks its own vote")

@@ -47,7 +47,7 @@ class CauseFirstTest {
   void whatALeaderLeftUndoneIsToldInsteadOfTheFailedExpectation() {
     Finding finding = FaultyRun.of("raft", "slow-heartbeats", "T02", 1).failure().orElseThrow();
 
-    assertThat(finding.text()).startsWith("s0 sent s1 no heartbeat for 375 ms. Then s1 started");
+    assertThat(finding.text()).startsWith("s0 sent s1 no heartbeat for 375 ms. Then s1 asked");
     assertThat(finding.severity()).isEqualTo(Severity.BOUND);
   }
 

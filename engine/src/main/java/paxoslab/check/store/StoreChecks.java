@@ -162,7 +162,7 @@ public final class StoreChecks extends AnswerChecks {
         String text = isAppend(write) ? text(write) : "";
         int first = text.isEmpty() ? -1 : text(read).indexOf(text);
         if (first >= 0 && text(read).indexOf(text, first + text.length()) >= 0 && isAlone(write)) {
-          return Optional.of(tookEffectAgain(write, read, "contains that write twice"));
+          return Optional.of(tookEffectAgain(write, read, "contains that write more than once"));
         }
       }
     }

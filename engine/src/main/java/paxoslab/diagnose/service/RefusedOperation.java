@@ -254,16 +254,17 @@ public final class RefusedOperation {
   private Step[] steps(Reply earliest, Reply last) {
     String client = name(call.peer());
     String server = name(last.from());
-    String again = "%s still asks %s, and tries no other server".formatted(client, server);
+    String stays = "%s still asks %s, and tries no other server".formatted(client, server);
+    String again = count(List.of(last.from())) > 1 ? " again" : "";
     int asks = Objects.requireNonNull(requests.get(last.rpc())).id();
     Clue calls = new Clue(List.of(".call()"), false);
     return new Step[] {
       new Step(earliest.id(), "%s rejects %s's request".formatted(name(earliest.from()), client)),
-      new Step(asks, again, "asks " + server + " again", true, calls, null),
+      new Step(asks, stays, "asks " + server + again, true, calls, null),
       new Step(
           last.id(),
           "%s has been rejected %d times".formatted(client, count(asked)),
-          "rejects again")
+          "rejects" + again)
     };
   }
 }

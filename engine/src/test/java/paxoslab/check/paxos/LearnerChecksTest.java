@@ -94,7 +94,7 @@ class LearnerChecksTest {
     Finding earned = only("choose-earned");
     assertThat(earned.text())
         .endsWith(
-            "a majority is 2 of 3. p0 had replied ok twice (events %d and %d)."
+            "a majority is 2 of 3. p0 had replied ok more than once (events %d and %d)."
                 .formatted(first, run.last() - 2));
     assertThat(earned.cause()).isEqualTo(Cause.COUNTED_TWICE.id());
     assertThat(earned.evidence()).containsExactly(first + 1, run.last() - 1, run.last());

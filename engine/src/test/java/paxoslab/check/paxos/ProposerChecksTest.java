@@ -178,7 +178,7 @@ class ProposerChecksTest {
     Finding finding = only("quorum-before-accept");
     assertThat(finding.text())
         .endsWith(
-            "a majority is 2 of 3. p0 had replied ok twice (events %d and %d)."
+            "a majority is 2 of 3. p0 had replied ok more than once (events %d and %d)."
                 .formatted(first, run.last() - 2));
     assertThat(finding.cause()).isEqualTo(Cause.COUNTED_TWICE.id());
   }

@@ -44,7 +44,7 @@ class StoreChecksTest {
               assertThat(finding.text())
                   .isEqualTo(
                       "Results are as if c0's append(k, \"(a)\") took effect more than once: c1's get(k) contains"
-                          + " that write twice. c0 sent append(k, \"(a)\") 2 times.");
+                          + " that write more than once. c0 sent append(k, \"(a)\") 2 times.");
             });
   }
 
