@@ -108,8 +108,17 @@ final class RefusedVotes {
       String compared =
           "whose request says that its log %s; {p} has accepted no later entry"
               .formatted(Commands.end(end));
-      // A server that has ever changed its candidate doesn't stick to its first one.
-      if (old == null || changesCandidate || old.candidate().equals(vote.candidateId())) {
+      int first =
+          terms.keySet().stream()
+              .filter(term -> old != null && term > old.term())
+              .findFirst()
+              .orElse(vote.term());
+      // A server that has ever changed its candidate doesn't stick to its first one, and a single
+      // refusal since its vote doesn't show that it does.
+      if (old == null
+          || changesCandidate
+          || first == vote.term()
+          || old.candidate().equals(vote.candidateId())) {
         proof.add(
             now.sent()
                 .step("{p}'s RequestVote says that its log %s", Commands.end(end))
@@ -129,8 +138,6 @@ final class RefusedVotes {
           old.candidate().equals(now.node())
               ? old.since().step("{p} is a candidate in term %d", old.term())
               : old.since().step("{p} votes for %s in term %d", old.candidate(), old.term()));
-      int first =
-          terms.keySet().stream().filter(term -> term > old.term()).findFirst().orElse(vote.term());
       proof.add(
           requireNonNull(terms.get(first))
               .cause("Term %d begins, so {p} may vote again, but it rejects {other}", first)

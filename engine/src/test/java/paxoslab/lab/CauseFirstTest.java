@@ -60,6 +60,18 @@ class CauseFirstTest {
         .doesNotContain("enough votes");
   }
 
+  @Nightly
+  @Test
+  void oneRejectionSinceAVoteIsNotToldAsTwo() throws IOException {
+    String sameTerm = "args.lastLogTerm() == lastTerm";
+    String wrong = sameTerm.replace("==", "!=");
+    SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", sameTerm, wrong, "T01");
+    Finding finding = run.failure().orElseThrow();
+
+    assertThat(finding.rule()).isEqualTo("good-candidate");
+    assertThat(finding.steps()).extracting(Finding.Step::event).doesNotHaveDuplicates();
+  }
+
   @Test
   void candidateThatAsksTooFewServersIsNotSentToItsTimer() throws IOException {
     String all = "    int[] votes = {0};\n    for (String server : servers) {";
