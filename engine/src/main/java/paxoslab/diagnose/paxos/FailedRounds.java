@@ -60,7 +60,8 @@ public final class FailedRounds {
     Set<Integer> asked = new TreeSet<>();
     rounds.forEach(round -> round.prepare.asked.forEach(one -> asked.add(one.send().to())));
     asked.remove(last.proposer); // It may ask itself without a message.
-    if (asked.size() + 1 >= log.majority()) {
+    // A proposer that asks one peer after another may stop at the first rejection.
+    if (asked.size() + 1 >= log.majority() || inEachRound((round, refusal) -> true).isPresent()) {
       return Optional.empty();
     }
     String text =

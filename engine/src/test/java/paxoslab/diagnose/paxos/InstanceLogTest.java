@@ -232,6 +232,14 @@ class InstanceLogTest {
   }
 
   @Test
+  void proposerThatStopsAtARejectionIsNotBlamedForAskingTooFew() {
+    for (int n = 0; n < 15; n += 3) {
+      refuse(0, 0, n, n);
+    }
+    assertThat(mistakes()).extracting(Diagnosis::cause).containsExactly(Cause.REFUSES_ITSELF);
+  }
+
+  @Test
   void majorityOfPromisesThatIsGivenUpIsNamed() {
     for (int n = 0; n < 15; n += 3) {
       promise(0, 0, n);
