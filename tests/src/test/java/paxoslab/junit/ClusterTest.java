@@ -316,14 +316,14 @@ class ClusterTest {
   }
 
   @Test
-  void valueThatComesBackIsShownWithTheMessageThatBroughtIt() {
+  void valueThatComesLateIsShownWithTheMessageThatBroughtIt() {
     String refusal = "if (args.seq() < min()) return new ChooseReply(false);";
     String keeper =
         "if (args.seq() < min()) { archive.add(args.v()); return new ChooseReply(false); }";
     Finding failure = failure("late", GoodPeer.but(refusal, keeper));
     assertThat(failure.text())
         .isEqualTo(
-            "since a late choose, p2 holds the value of instance 0 again, though its min() is 1:"
+            "since a late choose, p2 holds the value of instance 0, though its min() is 1:"
                 + " PaxosPeer.archive → ArrayList[0]");
     assertThat(failure.where()).startsWith("PaxosPeer.java:");
   }

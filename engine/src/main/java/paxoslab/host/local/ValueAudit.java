@@ -198,13 +198,14 @@ final class ValueAudit {
       Object value = h.seq() < min ? h.value().get() : null;
       if (value != null) {
         Late late = returned.get(h.seq());
-        String again =
+        // The late message may be the first that brought the value to this peer.
+        String holds =
             late == null
                 ? name + " still holds the value of instance " + h.seq()
-                : "since a late %s, %s holds the value of instance %d again"
+                : "since a late %s, %s holds the value of instance %d"
                     .formatted(late.message(), name, h.seq());
         ReferencePath path = path(List.of(peer), value);
-        String text = "%s, though its min() is %d: %s".formatted(again, min, words(path));
+        String text = "%s, though its min() is %d: %s".formatted(holds, min, words(path));
         String line = path == null && waiting.size() == 1 ? waiting.get(0) : keeper(path, late);
         return Optional.of(new Held(text, line != null || late == null ? line : late.at()));
       }
