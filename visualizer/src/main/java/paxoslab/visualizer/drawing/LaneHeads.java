@@ -168,12 +168,16 @@ final class LaneHeads extends Marks {
     }
   }
 
+  /** True if words such as "forgotten" replace the ballots in every row. */
+  boolean hasOnlyWords() {
+    return holdings.hasBallots() && view.lanes().stream().allMatch(l -> rowWords(l).isPresent());
+  }
+
   private void titles(double wanted) {
     Font font = sketch.font(14, false);
     // Near the upper edge they stand closer to their columns.
     double baseline = Math.max(font.size(), wanted);
-    Predicate<Integer> worded = lane -> holdings.hasBallots() && rowWords(lane).isPresent();
-    if (baseline > wanted + font.size() || view.lanes().stream().allMatch(worded)) {
+    if (baseline > wanted + font.size() || hasOnlyWords()) {
       return; // There is no room above so many lanes, or no row has ballots.
     }
     if (holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {

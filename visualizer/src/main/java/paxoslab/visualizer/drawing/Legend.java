@@ -133,7 +133,7 @@ final class Legend extends Marks {
       }
     }
     if (look.strip() == null) {
-      sources(table);
+      sources(table, alone);
     }
   }
 
@@ -158,7 +158,7 @@ final class Legend extends Marks {
   /**
    * A trace has no server's memory, so the legend says where the state that is drawn comes from.
    */
-  private void sources(boolean table) {
+  private void sources(boolean table, boolean alone) {
     Holdings holdings = Holdings.of(timeline, plan.lastInstance(), plan.present());
     boolean columns = table && !holdings.heads().isEmpty();
     if (view.ribbon() > 0) {
@@ -171,7 +171,9 @@ final class Legend extends Marks {
         note("frame: took charge, may have stepped down");
       }
     } else if (columns) {
-      note("table: " + holdings.source());
+      if (alone || !new LaneHeads(plan, view.area().x()).hasOnlyWords()) {
+        note("table: " + holdings.source());
+      }
       if (holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {
         note("#%d: instance %<d".formatted(plan.lastInstance()));
       }

@@ -49,6 +49,15 @@ class RowWordsTest {
         .doesNotContain("forgotten");
   }
 
+  @Test
+  void theLegendNamesNoSourceOfBallotsIfNoRowHasAny() throws IOException {
+    Trace run = gallery("17-all-crash");
+    String source = "table: " + new Holdings(new Timeline(run), 0).source();
+
+    assertThat(texts(run, 50)).contains("promised", source);
+    assertThat(texts(run, 57)).doesNotContain("promised", source);
+  }
+
   /** The same run, at whose end a peer still holds a value. */
   private static Trace kept(Trace run, int peer) {
     int end = run.events().get(run.events().size() - 1).id();
