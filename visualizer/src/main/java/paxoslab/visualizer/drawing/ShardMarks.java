@@ -13,6 +13,7 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
 import paxoslab.visualizer.playback.state.Difference;
+import paxoslab.visualizer.playback.state.ReportedValues;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ShardHistory.Effect;
 import paxoslab.visualizer.playback.state.ShardHistory.Move;
@@ -226,6 +227,8 @@ final class ShardMarks extends Marks {
             difference.orElseThrow().client() < 0
                 || Findings.expectsOnly('"' + one.value() + '"', timeline.trace());
         text = only && sketch.width(should, font) <= wide - sketch.px(8) ? should : text + "?";
+      } else if (isInDoubt(object, one, all)) {
+        text += "?";
       }
       boolean tight = sketch.width(text, font) > wide - sketch.px(28);
       double room = wide - sketch.px(tight ? 8 : 28);
@@ -234,7 +237,10 @@ final class ShardMarks extends Marks {
       int ink = past(one.from(), one.wrong() ? theme.violation() : calm);
       // Appended values differ at their ends, and a question mark stands there too.
       String told = first ? text : sketch.fitEnd(text, font, room);
-      sketch.fitted(x, y + font.size() * 0.36, room, told.isEmpty() ? text : told, font, ink);
+      told = sketch.fit(told.isEmpty() ? text : told, font, room);
+      // A value in doubt is never drawn without its question mark.
+      boolean cut = text.endsWith("?") && (!told.endsWith("\"?") || told.equals("\"…\"?"));
+      sketch.fitted(x, y + font.size() * 0.36, room, cut ? "?" : told, font, ink);
     }
   }
 
@@ -247,6 +253,14 @@ final class ShardMarks extends Marks {
             .filter(its -> its.index() == all.get(next).from() && its.late().isEmpty())
             .filter(its -> its.group() == one.group() && !its.value().equals(one.value()))
             .isPresent();
+  }
+
+  /** True if the group has reported another value, though no finding may be about that. */
+  private boolean isInDoubt(String object, Held one, List<Held> all) {
+    int next = all.indexOf(one) + 1;
+    int until = next < all.size() ? all.get(next).from() : timeline.size();
+    return new ReportedValues(timeline, parts, plan.present())
+        .contradict(one.group(), object, one.value(), one.from(), until);
   }
 
   // ---- operations ----

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.faults.FaultFile;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Theme;
@@ -54,6 +57,20 @@ class ShardValuesTest {
     Timeline run = new Timeline(TraceFile.open(Files.writeString(file, once)).trace());
 
     assertThat(Difference.of(run, ShardHistory.of(run).orElseThrow())).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1, false", "2, 1, true", "1, 2, true"})
+  void aValueIsInDoubtIfItsGroupReportsAnother(
+      String read, String handed, boolean inDoubt, @TempDir Path folder) throws IOException {
+    Timeline run = new Timeline(ShardRuns.readAndHandedOver(read, handed, folder));
+    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
+    DrawingOptions frame = DrawingOptions.of(1600, 900, Theme.DARK);
+    DiagramLayout layout = diagram.layOut(frame, run.size() - 1, ViewFilter.ALL);
+
+    assertThat(LabPictureTest.texts(layout.drawing()))
+        .filteredOn(text -> text.endsWith("?"))
+        .isEqualTo(inDoubt ? List.of("\"1\"?") : List.of());
   }
 
   /** The test swaps three keys and appends "+" to the third, but a diagram has room for two. */

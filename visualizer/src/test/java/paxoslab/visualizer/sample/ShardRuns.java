@@ -137,6 +137,44 @@ public final class ShardRuns {
         folder);
   }
 
+  /** A group acknowledges put(a, "1"), answers a get with one value, and hands over another. */
+  public static Trace readAndHandedOver(String read, String handed, Path folder)
+      throws IOException {
+    String number = "{\"type\":\"int\",\"value\":%s}";
+    String id = "\"clientId\":%s,\"opId\":%s,".formatted(number, number.formatted(1));
+    String asks = "\"msg\":{\"type\":\"%s\",\"fields\":{" + id + "\"key\":\"a\"%s}}";
+    String says = "\"msg\":{\"type\":\"StoreReply\",\"fields\":{\"ok\":true,\"value\":\"%s\"}}";
+    String shard =
+        "{\"type\":\"Shard\",\"fields\":{\"number\":%s,\"entries\":{\"type\":\"list\",\"items\":[%s]}}}"
+            .formatted(number.formatted(0), ENTRY.replace("1", handed));
+    return read(
+        numbered(
+            law("hard", "Something else is wrong with c0's put(a, \\\"1\\\").", "[3,14]"),
+            "\"call\",\"peer\":9,\"op\":\"put\",\"seq\":0,\"key\":\"a\",\"value\":\"1\"",
+            "\"send\",\"rpc\":1,\"from\":9,\"to\":3,\"cause\":0,"
+                + asks.formatted("PutArgs", 0, ",\"value\":\"1\""),
+            "\"deliver\",\"rpc\":1,\"from\":9,\"to\":3,\"send\":1",
+            "\"reply\",\"rpc\":1,\"from\":3,\"to\":9,\"cause\":2," + says.formatted(""),
+            "\"deliver-reply\",\"rpc\":1,\"from\":3,\"to\":9,\"send\":3",
+            "\"result\",\"peer\":9,\"op\":\"put\",\"seq\":0,\"cause\":4",
+            "\"call\",\"peer\":10,\"op\":\"get\",\"seq\":0,\"key\":\"a\"",
+            "\"send\",\"rpc\":2,\"from\":10,\"to\":3,\"cause\":6,"
+                + asks.formatted("GetArgs", 1, ""),
+            "\"deliver\",\"rpc\":2,\"from\":10,\"to\":3,\"send\":7",
+            "\"reply\",\"rpc\":2,\"from\":3,\"to\":10,\"cause\":8," + says.formatted(read),
+            "\"deliver-reply\",\"rpc\":2,\"from\":3,\"to\":10,\"send\":9",
+            "\"result\",\"peer\":10,\"op\":\"get\",\"seq\":0,\"value\":\"%s\",\"cause\":10"
+                .formatted(read),
+            "\"send\",\"rpc\":3,\"from\":3,\"to\":6,\"msg\":{\"type\":\"GiveArgs\",\"fields\":{"
+                + "\"config\":%1$s,\"from\":%1$s,\"to\":%2$s,"
+                    .formatted(number.formatted(1), number.formatted(2))
+                + "\"shards\":{\"type\":\"list\",\"items\":[%s]}}}".formatted(shard),
+            "\"deliver\",\"rpc\":3,\"from\":3,\"to\":6,\"send\":12",
+            "\"reply\",\"rpc\":3,\"from\":6,\"to\":3,\"cause\":13,"
+                + "\"msg\":{\"type\":\"GiveReply\",\"fields\":{\"ok\":true}}"),
+        folder);
+  }
+
   /** The breach of a law that shows at the last of some events. */
   private static String law(String severity, String text, String marks) {
     return ("{\"kind\":\"finding\",\"rule\":\"own\",\"severity\":\"%s\",\"at\":%s,\"peer\":3,"
