@@ -77,7 +77,7 @@
     <!-- Holds the arrows between the packages. -->
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Presses keys and drags the mouse as a user would: events take the toolkit's own way. -->
