@@ -60,7 +60,7 @@ class ReleasedTest {
 
   /** The file lists, for each trace, what the first release read in it. */
   @ParameterizedTest
-  @CsvFileSource(files = "src/test/released/traces.csv", numLinesToSkip = 1)
+  @CsvFileSource(resources = "traces.csv", numLinesToSkip = 1)
   void tracesOpenWhole(String name, int events, int findings, String hash) throws IOException {
     Path file = RELEASED.resolve("traces").resolve(name);
     assertThat(Files.size(file)).isPositive();
