@@ -2,7 +2,9 @@ package paxoslab.visualizer.view.whatif;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import javafx.application.Platform;
 import javafx.scene.control.MenuItem;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.RunSummary;
@@ -17,6 +19,13 @@ public record WhatIfProbe(Branches branches) {
   /** Waits until the run that is being played is shown. */
   public void await() throws Exception {
     branches.playing.work.get(60, TimeUnit.SECONDS);
+  }
+
+  /** Also waits for the key presses that are queued behind the present one. */
+  public void awaitQueued() throws Exception {
+    CompletableFuture<Void> last = new CompletableFuture<>();
+    Platform.runLater(() -> branches.playing.inTurn(() -> last.complete(null)));
+    last.get(60, TimeUnit.SECONDS);
   }
 
   public Branch shown() {
