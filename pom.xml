@@ -42,10 +42,11 @@
     <!-- How many JVMs share out the test classes. -->
     <lab.forks>1</lab.forks>
     <!-- Whether a JVM runs two test classes at a time. A module whose tests allow it sets
-         lab.parallel to this. A second thread is cheaper than a second JVM, which would load and
-         compile all code again. -->
+         lab.parallel to this. The visualizer's tests don't allow it, so neither does test-jvm. -->
     <lab.parallelModules>true</lab.parallelModules>
     <lab.parallel>false</lab.parallel>
+    <!-- The test classes that visualizer/test-jvm runs for other modules; empty if it isn't in this build. -->
+    <lab.runElsewhere>${session.projectMap(paxoslab:test-jvm:0.1.0).properties(lab.takenOver)}</lab.runElsewhere>
     <!-- When a JVM of tests is given up, in seconds; 0: never, so that a student can debug. -->
     <lab.testSeconds>0</lab.testSeconds>
     <!-- Tests are over before the optimizing compiler pays: with it they take twice the CPU time.
@@ -55,6 +56,8 @@
     <!-- More of them for the staff's tests. -->
     <lab.staffJvmArguments></lab.staffJvmArguments>
     <lab.hugePages></lab.hugePages>
+    <!-- With these, the visualizer's tests need no screen. -->
+    <lab.headless>-Djava.awt.headless=true -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw -Dheadless.geometry=1920x1080-32 -Dtestfx.robot=glass -Dtestfx.headless=true</lab.headless>
     <!-- A file with more arguments for the JVMs of tests; only Windows needs one. -->
     <lab.lineFeed></lab.lineFeed>
     <!-- How many random runs each correct peer of the harness's tests plays. -->
@@ -126,6 +129,34 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>1.5.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.testfx</groupId>
+        <artifactId>testfx-junit5</artifactId>
+        <version>4.0.18</version>
+        <exclusions>
+          <!-- It would bring older ones. -->
+          <exclusion>
+            <groupId>org.assertj</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.osgi</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.testfx</groupId>
+        <artifactId>openjfx-monocle</artifactId>
+        <version>17.0.10</version>
+        <exclusions>
+          <!-- It would bring an older toolkit beside the one above. -->
+          <exclusion>
+            <groupId>org.openjfx</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -321,6 +352,7 @@
         </file>
       </activation>
       <modules>
+        <module>visualizer/test-jvm</module>
         <module>reference-solution</module>
         <module>labs</module>
         <module>cli/own-project</module>
@@ -342,8 +374,9 @@
         <!-- Without the optimizing compiler the code cache has only 48 MB. Hundreds of solutions
              overflow it, and the JVM would keep discarding and recompiling the same code.
              Their classes would also cause a full collection each time the metaspace grows.
-             A young generation that grew would look like a full heap, and cause one between runs. -->
-        <lab.staffJvmArguments>${lab.hugePages} -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=15 -Xms768m -Xmn256m "-Dlab.compileCache=${lab.root}/target/compile-cache"</lab.staffJvmArguments>
+             A young generation that grew would look like a full heap, and cause one between runs.
+             What outlives two collections is mostly a cache, and not worth copying again. -->
+        <lab.staffJvmArguments>${lab.hugePages} -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=15 -Xms768m -Xmn256m -XX:MaxTenuringThreshold=2 "-Dlab.compileCache=${lab.root}/target/compile-cache"</lab.staffJvmArguments>
       </properties>
       <build>
         <plugins>

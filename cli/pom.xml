@@ -67,7 +67,26 @@
             <!-- The stub, which the API's jar lacks: the handout's examples use it. -->
             <element>${lab.root}/lab-skeleton/target/classes</element>
           </additionalClasspathElements>
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>${lab.runElsewhere}</exclude>
+          </excludes>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- For test-jvm, which runs these tests. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Even an empty one, with -Dmaven.test.skip: Maven looks for it anyway. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -44,6 +44,15 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>${lab.runElsewhere}</exclude>
+          </excludes>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- Other modules' tests use these tests' helpers. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -84,33 +84,13 @@
     <dependency>
       <groupId>org.testfx</groupId>
       <artifactId>testfx-junit5</artifactId>
-      <version>4.0.18</version>
       <scope>test</scope>
-      <exclusions>
-        <!-- It would bring older ones. -->
-        <exclusion>
-          <groupId>org.assertj</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.osgi</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- A screen in memory: the window's tests need no real one. -->
     <dependency>
       <groupId>org.testfx</groupId>
       <artifactId>openjfx-monocle</artifactId>
-      <version>17.0.10</version>
       <scope>test</scope>
-      <exclusions>
-        <!-- It would bring an older toolkit beside the one above. -->
-        <exclusion>
-          <groupId>org.openjfx</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 
@@ -120,8 +100,27 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${lab.lineFeed} ${lab.jvmArguments} ${lab.staffJvmArguments} -Djava.awt.headless=true -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw -Dheadless.geometry=1920x1080-32 -Dtestfx.robot=glass -Dtestfx.headless=true</argLine>
+          <argLine>${lab.lineFeed} ${lab.jvmArguments} ${lab.staffJvmArguments} ${lab.headless}</argLine>
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>${lab.runElsewhere}</exclude>
+          </excludes>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- For test-jvm, which runs these tests. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Even an empty one, with -Dmaven.test.skip: Maven looks for it anyway. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
