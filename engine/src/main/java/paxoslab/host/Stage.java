@@ -63,9 +63,6 @@ public final class Stage {
   /** Rises when a turn begins and when it ends: between turns only the lab works. */
   private final AtomicLong turns = new AtomicLong();
 
-  /** The turn in which a peer was last asked for values that it still holds. */
-  private long lastAudit = -TICKS_A_TURN;
-
   /** Hosts that must be unwound after the present one. */
   private final Queue<Host> stopping = new ArrayDeque<>();
 
@@ -166,13 +163,9 @@ public final class Stage {
     return switches;
   }
 
-  /** Collects garbage for an audit; once for all peers that are audited one after another. */
+  /** Collects garbage for an audit. */
   public void collectGarbage() {
-    long turn = turns.get();
-    if (turn != lastAudit + TICKS_A_TURN) {
-      FullCollection.run();
-    }
-    lastAudit = turn;
+    FullCollection.run();
   }
 
   /** The sentence on peers that keep too much memory; null while they don't. */

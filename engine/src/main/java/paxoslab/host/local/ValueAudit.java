@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.AppendArgs;
@@ -153,7 +154,7 @@ final class ValueAudit {
 
   /** A server may keep data that it derives from its operations, but none of their long texts. */
   private Optional<Held> heldText(String name, List<Object> roots) {
-    collector.run();
+    collectUnlessGone(texts.stream());
     for (WeakReference<String> reference : texts) {
       String text = reference.get();
       if (text != null) {
@@ -190,10 +191,7 @@ final class ValueAudit {
   }
 
   private Optional<Held> heldValue(String name, Object peer, int min, List<String> waiting) {
-    if (handed.stream().noneMatch(h -> h.seq() < min)) {
-      return Optional.empty();
-    }
-    collector.run();
+    collectUnlessGone(handed.stream().filter(h -> h.seq() < min).map(Handed::value));
     for (Handed h : handed) {
       Object value = h.seq() < min ? h.value().get() : null;
       if (value != null) {
@@ -212,6 +210,13 @@ final class ValueAudit {
     }
     handed.removeIf(h -> h.seq() < min);
     return Optional.empty();
+  }
+
+  /** A full collection is slow, and the one for another peer has usually cleared these too. */
+  private void collectUnlessGone(Stream<? extends WeakReference<?>> references) {
+    if (references.anyMatch(reference -> !reference.refersTo(null))) {
+      collector.run();
+    }
   }
 
   /** The shortest path to a value; null if there is none. */
