@@ -40,7 +40,14 @@ final class CourseLessons {
     PrintWriter out = new PrintWriter(report, true);
     Surroundings quiet =
         new Surroundings(
-            process.root(), process.directory(), out, out, false, false, process.environment());
+            process.root(),
+            process.directory(),
+            out,
+            out,
+            false,
+            false,
+            process.environment(),
+            process.classPath());
     List<String> command = new ArrayList<>(List.of("test"));
     for (String option : OPTIONS) {
       String value = System.getProperty("lab." + option, "").strip();

@@ -3,6 +3,7 @@ package paxoslab.cli;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import paxoslab.cli.common.Surroundings;
 import picocli.CommandLine;
@@ -15,7 +16,8 @@ public final class LabCommands {
   public static CommandLine line() {
     PrintWriter nowhere = new PrintWriter(new StringWriter());
     Path here = Path.of("");
-    return new Main(new Surroundings(here, here, nowhere, nowhere, false, false, Map.of()))
+    return new Main(
+            new Surroundings(here, here, nowhere, nowhere, false, false, Map.of(), List.of()))
         .commandLine();
   }
 }

@@ -25,10 +25,9 @@ final class ThirdParty {
 
   private static final Pattern APACHE = Pattern.compile("\\s*Apache License\\s+Version 2\\.0,");
 
-  /** Libraries under the Apache License whose jars don't hold its text; tests bring some. */
+  /** Libraries under the Apache License whose jars don't hold its text. */
   private static final Pattern APACHE_BY_NAME =
-      Pattern.compile(
-          "(?:archunit|assertj|error_prone_annotations|gson|jspecify|picocli|snakeyaml)-.*");
+      Pattern.compile("(?:error_prone_annotations|gson|jspecify|picocli|snakeyaml)-.*");
 
   private static final String RULE = "=".repeat(80) + "\n";
 

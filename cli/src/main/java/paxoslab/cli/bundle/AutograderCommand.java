@@ -73,7 +73,7 @@ public final class AutograderCommand extends ZipCommand {
     boolean own = lessons.stream().anyMatch(LessonMethod::isOwn);
     Autograder autograder =
         Autograder.of(
-                BundleCommand.classPath(),
+                surroundings().classPath(),
                 options.rubricFile(),
                 secret,
                 options.numbers(),

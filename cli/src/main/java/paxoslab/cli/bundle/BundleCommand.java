@@ -1,6 +1,5 @@
 package paxoslab.cli.bundle;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +77,7 @@ public final class BundleCommand extends ZipCommand {
     }
     FaultsCommand.sources(root());
     if (staff) {
-      byte[] zip = StaffPackage.of(root(), classPath(), toolkit()).zip();
+      byte[] zip = StaffPackage.of(root(), surroundings().classPath(), toolkit()).zip();
       ZipFile.write(file, zip, force);
       out().printf("%s: %s, WITH THE SOLUTION: not for students%n", out, size(zip.length));
       return ExitStatus.PASSED;
@@ -93,7 +92,7 @@ public final class BundleCommand extends ZipCommand {
       Map<String, byte[]> pages = new TreeMap<>(StudentsCourse.files(root()));
       pages.putAll(galleries(warnings));
       ExcludedLabFiles untaught = StudentsCourse.untaught(root()).withTests(leftOutTests(pages));
-      bundle = Bundle.of(root(), pages, untaught, classPath(), toolkit);
+      bundle = Bundle.of(root(), pages, untaught, surroundings().classPath(), toolkit);
       if (bundle.problems().isEmpty()) {
         progress.now("running a test in the bundle");
         lesson = BundleTrial.play(bundle, root());
@@ -187,12 +186,6 @@ public final class BundleCommand extends ZipCommand {
 
   private Path toolkit() throws IOException, InterruptedException {
     return new Build(root(), surroundings().environment(), System.err).toolkit();
-  }
-
-  static List<Path> classPath() {
-    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .map(Path::of)
-        .toList();
   }
 
   private void tell(List<Problem> problems) {

@@ -1,12 +1,15 @@
 package paxoslab.cli.common;
 
+import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import paxoslab.config.ProjectRoot;
 import paxoslab.report.Palette;
 import paxoslab.report.RunAgain;
@@ -20,7 +23,8 @@ public record Surroundings(
     PrintWriter err,
     boolean outTerminal,
     boolean errTerminal,
-    Map<String, String> environment) {
+    Map<String, String> environment,
+    List<Path> classPath) {
   /** A terminal that says that it is narrower doesn't know its width. */
   private static final int LEAST_COLUMNS = 20;
 
@@ -42,7 +46,14 @@ public record Surroundings(
         new PrintWriter(terminal.writer(new FileOutputStream(FileDescriptor.err)), true),
         Boolean.getBoolean("lab.terminal.out"),
         Boolean.getBoolean("lab.terminal.err"),
-        System.getenv());
+        System.getenv(),
+        classPathOfProcess());
+  }
+
+  static List<Path> classPathOfProcess() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .map(Path::of)
+        .toList();
   }
 
   /** The width of the terminal that shows the results, if there is one and it is known. */

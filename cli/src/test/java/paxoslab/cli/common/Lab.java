@@ -5,12 +5,18 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import paxoslab.cli.Main;
+import paxoslab.config.ProjectRoot;
 import picocli.CommandLine;
 
 /** The command line in a project that holds a student's part and nothing else. */
 public final class Lab {
+  private static final Pattern TEST_LIBRARY =
+      Pattern.compile("archunit|assertj|byte-buddy|hamcrest|openjfx-monocle|slf4j|testfx");
+
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
   private final Path root;
@@ -52,8 +58,18 @@ public final class Lab {
             new PrintWriter(err, true),
             false,
             false,
-            Map.of());
+            Map.of(),
+            classPath());
     return new Main(surroundings, workers);
+  }
+
+  /** What a bundle is made of: the command line, without what only this JVM's tests need. */
+  private static List<Path> classPath() {
+    Path visualizer = ProjectRoot.ofProcess().resolve("visualizer");
+    return Surroundings.classPathOfProcess().stream()
+        .filter(entry -> !entry.startsWith(visualizer))
+        .filter(entry -> !TEST_LIBRARY.matcher(String.valueOf(entry.getFileName())).lookingAt())
+        .toList();
   }
 
   public String out() {

@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,8 @@ class SurroundingsTest {
   private static boolean coloured(boolean terminal, Map<String, String> environment) {
     Path here = Path.of("");
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-    return new Surroundings(here, here, nowhere, nowhere, terminal, terminal, environment)
+    return new Surroundings(
+            here, here, nowhere, nowhere, terminal, terminal, environment, List.of())
         .palette()
         .coloured();
   }
@@ -39,7 +41,8 @@ class SurroundingsTest {
   private static String told(boolean terminal, String notice) {
     StringWriter err = new StringWriter();
     PrintWriter both = new PrintWriter(err, true);
-    new Surroundings(Path.of(""), Path.of(""), both, both, false, terminal, Map.of()).tell(notice);
+    new Surroundings(Path.of(""), Path.of(""), both, both, false, terminal, Map.of(), List.of())
+        .tell(notice);
     return err.toString();
   }
 

@@ -156,7 +156,7 @@ class TraceCommandsTest {
     Path place = ProjectRoot.ofProcess();
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     Surroundings surroundings =
-        new Surroundings(place, place, nowhere, nowhere, false, false, Map.of());
+        new Surroundings(place, place, nowhere, nowhere, false, false, Map.of(), List.of());
     Finding broken =
         new Finding("once", Severity.HARD, 0, 0, "twice", List.of(), "RaftServer.java:41");
     Trace run = new Trace(searched("1"), List.of(), List.of(), List.of(broken));
