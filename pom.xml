@@ -420,6 +420,21 @@
       </properties>
     </profile>
     <profile>
+      <!-- A misspelled name would skip all tests and succeed: let Maven say that it doesn't exist. -->
+      <id>no-such-module</id>
+      <activation>
+        <property>
+          <name>lab.module</name>
+        </property>
+        <file>
+          <missing>${maven.multiModuleProjectDirectory}/${lab.module}/pom.xml</missing>
+        </file>
+      </activation>
+      <modules>
+        <module>${lab.module}</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- For a long night: what is rare shows, if it is there. -->
       <id>nightly</id>
       <properties>
