@@ -37,6 +37,9 @@ import paxoslab.trace.TraceWriter;
 
 /** Describes the results of lessons in words, and writes the run of each new mistake to files. */
 final class FailureFiles {
+  /** Only a flood of messages leaves a longer trace, and drawing it would hold up the grader. */
+  private static final int MOST_DRAWN_EVENTS = 20_000;
+
   /** A longer trace helps nobody, and those of two hundred students would fill a disk. */
   private static final long LONGEST_TRACE = 2_000_000;
 
@@ -134,7 +137,7 @@ final class FailureFiles {
   private Told told(LessonResult result, SeedRun run, Trace trace) throws IOException {
     String name = result.lesson().id() + "-" + run.seed();
     String file = trace.events().isEmpty() ? null : traceFile(name, trace);
-    if (file == null || diagrams.isEmpty()) {
+    if (file == null || diagrams.isEmpty() || trace.events().size() > MOST_DRAWN_EVENTS) {
       return new Told(blocks(result, file), file, null, null);
     }
     // A diagram shows the first finding, which must be the mistake and not a remark before it.

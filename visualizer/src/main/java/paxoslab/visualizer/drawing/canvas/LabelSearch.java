@@ -39,6 +39,11 @@ final class LabelSearch {
   private static final int DIRECTIONS = 32;
 
   /**
+   * More than fit on any screen. Each is compared with every line, and a flood has many of both.
+   */
+  private static final int MOST_LABELS = 1_000;
+
+  /**
    * A label, without its colours: they don't affect its place.
    *
    * @param fallback what is written instead if this has no room
@@ -102,7 +107,12 @@ final class LabelSearch {
   private List<Placement> run() {
     // Of equals the first one given comes first.
     Comparator<Integer> rank = Comparator.comparingDouble(i -> labels.get(i).rank());
-    List<Integer> all = IntStream.range(0, labels.size()).boxed().sorted(rank.reversed()).toList();
+    List<Integer> all =
+        IntStream.range(0, labels.size())
+            .boxed()
+            .sorted(rank.reversed())
+            .limit(MOST_LABELS)
+            .toList();
     List<Integer> first = all.stream().filter(i -> labels.get(i).rank() >= PROOF - 2).toList();
     // A label that has room where it belongs isn't pushed aside by one that may go elsewhere.
     for (int i : first.stream().filter(i -> !place(i) && !cover(i)).toList()) {
