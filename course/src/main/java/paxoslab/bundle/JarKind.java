@@ -23,7 +23,7 @@ enum JarKind {
           "tests", "paxoslab/graded/GradedSuite.class",
           "course", "paxoslab/bundle/JarKind.class",
           "cli", "paxoslab/cli/Main.class")),
-  WINDOW("lab-window", Map.of("visualizer", "paxoslab/visualizer/view"));
+  WINDOW("lab-window", Map.of("visualizer", "paxoslab/visualizer/view/LabPane.class"));
 
   /** Left out: students have these files as sources, and the lab compiles them itself. */
   private static final String STUDENT = "paxoslab/student/";

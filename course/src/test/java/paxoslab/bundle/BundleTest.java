@@ -384,7 +384,7 @@ class BundleTest {
     List<Path> classPath =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .map(Path::of)
-            .filter(entry -> !entry.toString().endsWith(".jar") && !entry.endsWith("test-classes"))
+            .filter(entry -> !entry.toString().endsWith(".jar"))
             .toList();
     JavaFxJars none = new JavaFxJars("javafx-0", new TreeMap<>());
     return Bundle.of(
