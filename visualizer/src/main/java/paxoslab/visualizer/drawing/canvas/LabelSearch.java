@@ -41,7 +41,7 @@ final class LabelSearch {
   /**
    * More than fit on any screen. Each is compared with every line, and a flood has many of both.
    */
-  private static final int MOST_LABELS = 1_000;
+  static final int MOST_LABELS = 1_000;
 
   /**
    * A label, without its colours: they don't affect its place.

@@ -173,4 +173,15 @@ class LabelsTest {
     labels.near(List.of(at), "another word", FONT, 1, 0);
     assertThat(written()).extracting(Mark.Words::text).containsExactly("leads");
   }
+
+  @Test
+  void ofAFloodOfLabelsOnlyTheMostImportantAreTried() {
+    Point outside = new Point(-SIDE, -SIDE);
+    labels.near(List.of(new Point(100, 50)), "last", FONT, 1, 0);
+    for (int i = 0; i < LabelSearch.MOST_LABELS; i++) {
+      labels.near(List.of(outside), "no room", FONT, 1, 1);
+    }
+    labels.near(List.of(new Point(100, 150)), "first", FONT, 1, 2);
+    assertThat(written()).extracting(Mark.Words::text).containsExactly("first");
+  }
 }
