@@ -15,7 +15,7 @@ final class BallotUnique extends Monitor {
     // A played peer can't know which ballots the student's scheme gives to whom.
     if (first != round && !book.isPlayed(first.proposer)) {
       String text =
-          "%s uses ballot %d for instance %d, although %s already uses it."
+          "%s uses ballot %d for instance %d, although %s has already used it."
               .formatted(name(send.from()), round.ballot, round.instance.seq, name(first.proposer));
       report(
           round.instance.seq,

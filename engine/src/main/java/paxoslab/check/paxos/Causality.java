@@ -175,7 +175,7 @@ public final class Causality extends Monitor {
     int known = Long.bitCount(past(seq).tookPart[event.peer()]);
     if (known < book.majority()) {
       String text =
-          "%s knows the decision of instance %d, but has information from only %d of %d peers; a majority is %d"
+          "%s treats instance %d as decided, but has information about it from only %d of %d peers; a majority is %d"
               .formatted(name(event.peer()), seq, known, book.peers(), book.majority());
       report(seq, event, text);
     }

@@ -39,7 +39,7 @@ final class DoneHonest extends Monitor {
         && !dones.get(peer).contains(args.seq())) {
       String called =
           book.done(peer) < 0
-              ? "its application has not called done yet"
+              ? "its application has not called done for any instance"
               : book.done(peer) > args.seq()
                   ? "its application's highest call is done(%d)".formatted(book.done(peer))
                   : "its application has called done only up to %d".formatted(book.done(peer));

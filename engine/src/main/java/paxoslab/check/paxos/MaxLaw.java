@@ -100,6 +100,7 @@ final class MaxLaw extends Monitor {
     } else if (number > its.known.seq) {
       String above = its.known.seq < 0 ? "" : " above %d".formatted(its.known.seq);
       String text = ", but it has started or heard of no instance" + above;
+      text += its.ignored.at == TraceEvent.NONE ? "" : ", except below its min()";
       if (number == its.asked.seq) {
         text += "; a call of status(%d) doesn't count".formatted(number);
         report(max, text, Cause.STATUS_COUNTED, its.known.at, its.asked.at);

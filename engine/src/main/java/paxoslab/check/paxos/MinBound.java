@@ -16,7 +16,9 @@ final class MinBound extends Monitor {
       report(0, min, text(min, "min() starts at 0"));
     } else if (min.number() > 1L + done) {
       String called =
-          done < 0 ? "has not called done yet" : "has called done only up to %d".formatted(done);
+          done < 0
+              ? "has not called done for any instance"
+              : "has called done only up to %d".formatted(done);
       String why = "the application at %s %s".formatted(name(slowest), called);
       report(0, min, text(min, why), book.doneAt(slowest));
     }

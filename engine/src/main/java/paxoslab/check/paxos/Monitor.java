@@ -96,12 +96,18 @@ abstract class Monitor {
                 yes.seq(),
                 did(yes.isAccept()),
                 yes.ballot());
-    report(
-        yes.seq(),
-        yes.reply(),
-        text,
-        step(before.at(), yes.peer(), "%s ballot %d", did(before.byAccept()), before.ballot()),
-        step(yes.reply(), "then %s ballot %d", did(yes.isAccept()), yes.ballot()));
+    Finding lower =
+        violation(
+            yes.reply(),
+            text,
+            List.of(before.at()),
+            null,
+            step(before.at(), yes.peer(), "%s ballot %d", did(before.byAccept()), before.ballot()),
+            step(yes.reply(), "then %s ballot %d", did(yes.isAccept()), yes.ballot()));
+    // The rule's own headline speaks of a promise.
+    String headline =
+        "%s %s a ballot that was too low".formatted(name(yes.peer()), did(yes.isAccept()));
+    report(yes.seq(), before.byAccept() ? lower.headed(headline) : lower);
   }
 
   static String did(boolean accept) {
@@ -153,7 +159,7 @@ abstract class Monitor {
     return violation(shows.id(), shows.peer(), shows.at(), text, evidence, cause, steps);
   }
 
-  private Finding violation(
+  final Finding violation(
       int shows,
       int peer,
       @Nullable String where,

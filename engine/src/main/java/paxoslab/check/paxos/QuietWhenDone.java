@@ -9,6 +9,7 @@ import paxoslab.api.SeqReply;
 import paxoslab.check.ballots.Handling;
 import paxoslab.check.ballots.InstanceRecord;
 import paxoslab.rules.Rules;
+import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deaf;
 import paxoslab.trace.TraceEvent.DeliverReply;
@@ -115,7 +116,8 @@ final class QuietWhenDone extends Monitor {
       // Apart from what this peer itself sends too often.
       int once = book.nodes() + link.to;
       Reply reply = answer.reply();
-      report(once, got.id(), link.to, reply.at(), text, List.of(reply.id()), null);
+      Finding refuses = violation(got.id(), link.to, reply.at(), text, List.of(reply.id()), null);
+      report(once, refuses.headed(name(link.to) + " doesn't acknowledge a done number"));
     }
   }
 

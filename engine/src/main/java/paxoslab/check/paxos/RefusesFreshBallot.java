@@ -24,13 +24,15 @@ final class RefusesFreshBallot extends Monitor {
     handling.groundless = true;
     String promised =
         now.ballot() < 0
-            ? "nothing"
+            ? "promised nothing"
             : own
-                ? "ballot %d to %s".formatted(n, name(now.sender()))
-                : "nothing above " + now.ballot();
+                ? "%s ballot %d %s %s"
+                    .formatted(
+                        did(now.byAccept()), n, now.byAccept() ? "from" : "to", name(now.sender()))
+                : "promised nothing above " + now.ballot();
     String request = handling.isPrepare() ? "prepare" : "accept";
     String text =
-        "%s has promised %s for instance %d, but rejects %s %d."
+        "%s has %s for instance %d, but rejects %s %d."
             .formatted(name(handling.peer()), promised, handling.seq(), request, n);
     report(
         handling.seq(),
@@ -38,7 +40,7 @@ final class RefusesFreshBallot extends Monitor {
         text,
         List.of(handling.deliver, now.at()),
         null,
-        step(now.at(), handling.peer(), "has promised %s", promised),
+        step(now.at(), handling.peer(), "has %s", promised),
         step(handling.reply(), "rejects %s %d", request, n));
   }
 

@@ -77,7 +77,7 @@ final class ValueAdopted extends Monitor {
                 name(send.from()),
                 args.n(),
                 Brief.of(value));
-    String other = otherReading(round, highest);
+    String other = highest.at() == own.at() ? otherReading(round, own) : "";
     // Where it asked the others, it should have asked itself.
     String where = other.isEmpty() || !round.ownPromise.isUnasked() ? send.at() : round.beganAt;
     report(
@@ -130,13 +130,11 @@ final class ValueAdopted extends Monitor {
    * A proposer that calls its own handler directly shows no promise of its own: then the proposal
    * may be right, and the acceptor wrong.
    */
-  private String otherReading(Round round, Round.PromiseGot highest) {
-    return highest.acceptor() == round.proposer
-            && round.ownPromise.isUnknown()
-            && highest.at() > round.began
+  private String otherReading(Round round, Accepted own) {
+    return own.at() > round.began
         ? (" %s had accepted ballot %d after it had begun ballot %d, which its own acceptor must"
                 + " also promise.")
-            .formatted(name(round.proposer), highest.na(), round.ballot)
+            .formatted(name(round.proposer), own.ballot(), round.ballot)
         : "";
   }
 

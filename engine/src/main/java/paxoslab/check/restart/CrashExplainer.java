@@ -117,7 +117,7 @@ public final class CrashExplainer {
     List<Disk> until = disks.writes(said.peer(), begin, latest);
     Optional<Disk> deletion = disks.deletion(said, until);
     if (deletion.isPresent()) {
-      return deleted(finding, who, said, deletion.get(), until, latest);
+      return deleted(finding, who, said, deletion.get(), until);
     }
     int crash = disks.crashBefore(back);
     List<Disk> all = disks.writes(said.peer(), TraceEvent.NONE, back);
@@ -243,13 +243,14 @@ public final class CrashExplainer {
   }
 
   private Finding deleted(
-      Finding finding, String who, TraceEvent said, Disk deletion, List<Disk> since, Restart back) {
+      Finding finding, String who, TraceEvent said, Disk deletion, List<Disk> since) {
     String text = " %s, %s deleted %s from its disk, and crashed%s.";
     Optional<Disk> late =
         since.stream()
             .filter(write -> write.id() > deletion.id() && disks.isLost(write))
             .filter(write -> write.op() == DiskOp.WRITE)
             .findFirst();
+    Restart back = disks.backAfter(late.orElse(deletion)).orElseThrow();
     String more = late.map(w -> ", losing its later write of " + w.name()).orElse("");
     return with(
         finding.because(Cause.DELETED_EARLY.id()),

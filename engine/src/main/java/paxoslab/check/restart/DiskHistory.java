@@ -60,6 +60,7 @@ final class DiskHistory {
   Restart latestBack(Finding finding, Restart first) {
     return restarts.stream()
         .filter(restart -> restart.peer() == first.peer() && restart.id() < finding.at())
+        .filter(restart -> restart.id() > first.id())
         .reduce((earlier, later) -> later)
         .orElse(first);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareReply;
 import paxoslab.check.TraceBuilder;
+import paxoslab.diagnose.Verdict;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 
@@ -272,6 +273,14 @@ class AcceptorChecksTest {
     assertThat(run.broken()).containsExactly("refuses-fresh-ballot");
     assertThat(only("refuses-fresh-ballot").text())
         .isEqualTo("p1 has promised ballot 3 to p0 for instance 0, but rejects accept 3.");
+  }
+
+  @Test
+  void acceptanceWithoutAPrepareIsNotCalledAPromise() {
+    run.prepare(0, 0, 3).prepare(0, 2, 3).prepare(2, 2, 5).prepare(2, 0, 5).accept(2, 1, 5, "c");
+    run.acceptRefused(2, 1, 5, "c").accept(0, 1, 3, "a");
+    assertThat(only("refuses-fresh-ballot").text()).startsWith("p1 has accepted ballot 5 from p2");
+    assertThat(Verdict.of(only("promise-kept"), run.trace())).doesNotContain("promise");
   }
 
   @Test

@@ -107,8 +107,8 @@ class CausalityTest {
     run.chosen(0, "a");
     assertThat(only())
         .isEqualTo(
-            "p0 knows the decision of instance 0, but has information from only 1 of 3 peers; a"
-                + " majority is 2");
+            "p0 treats instance 0 as decided, but has information about it from only 1 of 3 peers;"
+                + " a majority is 2");
   }
 
   /** The request left, its answer never came: p1 took part, and p0 can't know. */

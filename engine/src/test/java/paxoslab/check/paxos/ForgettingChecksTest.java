@@ -20,7 +20,8 @@ class ForgettingChecksTest {
     run.done(0, 5).done(1, 3).min(0, 4);
     assertThat(run.broken()).containsExactly("min-bound");
     assertThat(only("min-bound").text())
-        .isEqualTo("p0 returns min() = 4, but the application at p2 has not called done yet.");
+        .isEqualTo(
+            "p0 returns min() = 4, but the application at p2 has not called done for any instance.");
     run.done(2, 2).min(1, 4);
     assertThat(run.findings()).hasSize(1);
   }
@@ -82,6 +83,12 @@ class ForgettingChecksTest {
     run.instance(9).start(1, "a").instance(3).start(0, "a").max(0, 9);
     assertThat(only("max-law").text())
         .isEqualTo("p0 returns max() = 9, but it has started or heard of no instance above 3.");
+  }
+
+  @Test
+  void maxThatIsTooHighDoesNotDenyAForgottenInstance() {
+    run.done(0, 7).done(1, 7).done(2, 7).min(0, 8).instance(5).start(0, "a").max(0, 6);
+    assertThat(only("max-law").text()).endsWith("heard of no instance, except below its min().");
   }
 
   @Test

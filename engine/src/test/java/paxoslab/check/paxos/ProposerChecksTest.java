@@ -401,7 +401,7 @@ class ProposerChecksTest {
     Finding finding = only("ballot-unique");
     assertThat(finding.severity()).isEqualTo(Severity.ADVICE);
     assertThat(finding.text())
-        .isEqualTo("p2 uses ballot 3 for instance 0, although p0 already uses it.");
+        .isEqualTo("p2 uses ballot 3 for instance 0, although p0 has already used it.");
     assertThat(run.broken()).containsExactly("ballot-unique");
   }
 

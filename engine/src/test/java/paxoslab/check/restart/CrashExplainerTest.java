@@ -56,6 +56,22 @@ class CrashExplainerTest {
   }
 
   @Test
+  void writeIsLostInTheCrashThatFollowsIt() {
+    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
+    int accept = run.sendAccept(0, 1, 3, "a");
+    run.deliver(accept).disk(1, DiskOp.WRITE, "vote/0", NONE).accepted(accept);
+    int write =
+        run.disk(1, DiskOp.DELETE, "vote/0", NONE).disk(1, DiskOp.WRITE, "min", NONE).last();
+    int crash = run.kill(1).last();
+    run.disk(1, DiskOp.LOST, "min", write).restart(1).kill(1).restart(1).prepare(2, 1, 5);
+
+    assertThat(forgotten(run).steps())
+        .filteredOn(step -> step.text().contains("losing"))
+        .extracting(Finding.Step::event)
+        .containsExactly(crash);
+  }
+
+  @Test
   void recordThatWasDeletedAndWrittenAgainIsNotGone() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     int accept = run.sendAccept(0, 1, 3, "a");
