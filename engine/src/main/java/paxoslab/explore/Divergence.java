@@ -66,9 +66,14 @@ public record Divergence(int event, String text) {
         // The same event at another time is no difference that a reader sees.
         if (!fails.equals(instead)) {
           String text =
-              "A run with one different random choice passes. At event %d of the failing run, %s;"
-                  + " in the passing run, %s.";
-          return Optional.of(new Divergence(event, text.formatted(event, fails, instead)));
+              "A run with one different random choice %s. At event %d of the failing run, %s;"
+                  + " in the other run, %s.";
+          // A run of that length was cut off, and might have failed later.
+          String fate =
+              passing.length() < MOST_TIMES_LONGER * failing.length()
+                  ? "has no failure"
+                  : "has no failure in its first %,d events".formatted(passing.length());
+          return Optional.of(new Divergence(event, text.formatted(fate, event, fails, instead)));
         }
       }
     }

@@ -24,7 +24,6 @@ import paxoslab.host.Host;
 import paxoslab.host.WaitingTask;
 import paxoslab.lab.InstalledLab;
 import paxoslab.localize.RunInspector;
-import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
@@ -286,10 +285,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
     FirstUndecided awaited = new FirstUndecided(world(), seq, seq + 1, world().peers());
     Duration now = Duration.ofNanos(world().now() * 1_000);
     Finding late = late(Rules.DECIDES_AFTER_HEAL.id(), now, awaited, 0, false);
-    String reason =
-        Cause.DUEL.id().equals(late.cause())
-            ? "one proposer had lost %d rounds".formatted(LostRounds.ENDLESS)
-            : RefusedRounds.in(events, seq, this::name).orElseThrow();
+    String reason = RefusedRounds.in(events, seq, this::name).orElseThrow();
     String end = late.text().endsWith(".") ? "" : ".";
     String stopped = " The simulator stopped the run early, because " + reason + ".";
     return late.saying(late.text() + end + stopped, late.steps()).withAside(stopped);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareArgs;
 import paxoslab.trace.Header;
@@ -42,8 +43,16 @@ class DivergenceTest {
         .contains(
             new Divergence(
                 2,
-                "A run with one different random choice passes. At event 2 of the failing run,"
-                    + " prepare 5 from p0 to p1 is lost; in the passing run, p1 gets prepare 5 from p0."));
+                "A run with one different random choice has no failure. At event 2 of the failing"
+                    + " run, prepare 5 from p0 to p1 is lost; in the other run, p1 gets prepare 5 from p0."));
+  }
+
+  @Test
+  void runThatWasCutOffIsJudgedOnlySoFar() {
+    Trace failing = run(4, new TraceEvent.Drop(2, 0, 0, TraceEvent.Why.LOSS));
+    Trace cut =
+        run(7, IntStream.range(2, 60).mapToObj(id -> arrives(id, 9, 0)).toArray(TraceEvent[]::new));
+    assertThat(Divergence.of(failing, cut).orElseThrow().text()).contains("first 60 events");
   }
 
   @Test

@@ -105,8 +105,7 @@ class SchedulesTest {
     PlayedRun failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
     ShrinkResult shrunk = schedules.shrink(failing);
     Divergence nearest = schedules.nearest(shrunk).orElseThrow();
-    assertThat(nearest.text())
-        .startsWith("A run with one different random choice passes. At event ");
+    assertThat(nearest.text()).startsWith("A run with one different random choice has no failure");
     assertThat(shrunk.trace().choices())
         .anySatisfy(
             choice -> {

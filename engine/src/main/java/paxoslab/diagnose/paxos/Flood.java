@@ -1,8 +1,10 @@
 package paxoslab.diagnose.paxos;
 
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -41,7 +43,7 @@ public final class Flood {
         .map(
             sent ->
                 rivals(events, last(sent), names)
-                    .orElseGet(() -> diagnosis(sent, since > 0, names)));
+                    .orElseGet(() -> diagnosis(events, sent, since > 0, names)));
   }
 
   private static Send last(List<Send> sent) {
@@ -55,10 +57,15 @@ public final class Flood {
         : RivalProposers.in(events, vote.from(), seq -> true, names);
   }
 
-  private static Diagnosis diagnosis(List<Send> sent, boolean partial, IntFunction<String> names) {
+  private static Diagnosis diagnosis(
+      List<TraceEvent> events, List<Send> sent, boolean partial, IntFunction<String> names) {
     Send last = last(sent);
-    long again =
-        sent.size() - sent.stream().map(send -> List.of(send.to(), send.msg())).distinct().count();
+    Set<List<?>> seen =
+        TraceIndex.all(events, Send.class)
+            .filter(send -> send.from() == last.from() && send.id() < sent.get(0).id())
+            .map(send -> List.of(send.to(), send.msg()))
+            .collect(Collectors.toCollection(HashSet::new));
+    long again = sent.stream().filter(send -> !seen.add(List.of(send.to(), send.msg()))).count();
     String before =
         again == 0
             ? "none of which it had sent to the same peer before"

@@ -168,6 +168,11 @@ public final class InstanceLog {
         .flatMap(attempt -> Stream.of(attempt.prepare, attempt.accept))
         .flatMap(phase -> phase.asked.stream())
         .filter(one -> one.send().to() == refusal.send().to())
+        // A duplicate may get another reply than the one that its sender heard.
+        .flatMap(
+            one ->
+                run.about(one.send(), TraceEvent.Reply.class)
+                    .map(reply -> new Asked(one.send(), reply, null)))
         .filter(one -> BallotAttempt.isYes(one.reply()))
         .filter(one -> one.answeredAt() < refusal.answeredAt());
   }

@@ -63,8 +63,8 @@ public final class MissingChoose {
         Send last = own.get(own.size() - 1);
         String text =
             "%s learned the decision, and has sent choose to %s without getting a reply (%d"
-                + " times since %s), but none to %s in that time";
-        String since = VirtualTime.of(own.get(first).t());
+                + " times from event %d on), but none to %s in between";
+        int since = own.get(first).id();
         text = text.formatted(log.name(teller), log.name(last.to()), times, since, log.name(peer));
         return Optional.of(
             Diagnosis.of(Cause.CHOOSE_BLOCKED, text, teller, last.at(), Stream.of(last)));

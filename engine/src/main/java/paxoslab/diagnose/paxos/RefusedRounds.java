@@ -15,7 +15,7 @@ public final class RefusedRounds {
   private RefusedRounds() {}
 
   /**
-   * Such as {@code p1 and p2 had rejected 100 of p0's ballots, most recently ballot 98}.
+   * Such as {@code p0 had heard p1 and p2 reject 100 of its ballots, most recently ballot 98}.
    *
    * @param names of the peers
    */
@@ -33,7 +33,7 @@ public final class RefusedRounds {
     Send latest = all.get(all.size() - 1);
     List<Send> its = all.stream().filter(send -> send.from() == latest.from()).toList();
     return Optional.of(
-        "%1$s had rejected %3$d of %2$s's ballots, most recently ballot %4$d"
+        "%2$s had heard %1$s reject %3$d of its ballots, most recently ballot %4$d"
             .formatted(
                 Names.listed(
                     its.stream().map(Send::to).distinct().sorted().map(names::apply).toList()),

@@ -131,8 +131,7 @@ public record UndecidedCause(InstanceLog log) {
 
   private Diagnosis lost(List<BallotAttempt> all) {
     BallotAttempt lost = all.get(all.size() - 2);
-    String text =
-        "%s has begun %d rounds without success%s; the second-to-last round ended with %s";
+    String text = "%s has begun %d rounds%s; the second-to-last round ended with %s";
     text =
         text.formatted(
             log.name(lost.proposer), all.size(), log.sinceRestart(lost.proposer), text(lost));

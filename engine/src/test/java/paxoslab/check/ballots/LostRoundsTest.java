@@ -89,6 +89,6 @@ class LostRoundsTest {
       run.deliver(rpc).refuse(rpc, -1).receive(rpc);
     }
     assertThat(RefusedRounds.in(run.trace().events(), 0, peer -> "p" + peer))
-        .hasValue("p1 and p2 had rejected 2 of p0's ballots, most recently ballot 7");
+        .hasValue("p0 had heard p1 and p2 reject 2 of its ballots, most recently ballot 7");
   }
 }

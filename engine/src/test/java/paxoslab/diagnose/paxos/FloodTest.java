@@ -38,6 +38,15 @@ class FloodTest {
   }
 
   @Test
+  void requestRepeatsOneFromBeforeTheCountBegan() {
+    send(0, new SeqArgs(0, 1));
+    send(0, new SeqArgs(0, 1));
+
+    assertThat(Flood.in(events, 1, send -> true, peer -> "p" + peer).orElseThrow().text())
+        .contains(", 1 of which");
+  }
+
+  @Test
   void equalRequestsToSeveralPeersAreNeitherRepeatsNorDifferent() {
     for (int to = 0; to < 3; to++) {
       events.add(new TraceEvent.Send(to, 0, to, 0, to, new SeqArgs(0, 1), TraceEvent.NONE, null));

@@ -198,7 +198,7 @@ class InstanceLogTest {
     refuse(0, 2, 3003, 3001);
     expect(
         Cause.ROUNDS_ALIKE,
-        "p0 has begun 6 rounds without success; the second-to-last round ended with prepare 12 at 0"
+        "p0 has begun 6 rounds; the second-to-last round ended with prepare 12 at 0"
             + " s (p2 rejected)");
   }
 
@@ -305,6 +305,20 @@ class InstanceLogTest {
   }
 
   @Test
+  void promiseCountsThoughOnlyTheRejectionOfItsDuplicateArrives() {
+    int send = ask(1, 0, new PrepareArgs(0, 100));
+    add(new TraceEvent.Deliver(id(), now, send, 1, 0, send));
+    Record promise = new PrepareReply(true, 100, -1, null);
+    add(new TraceEvent.Reply(id(), now, send, 0, 1, promise, id() - 1, null));
+    answer(1, 0, send, new PrepareReply(false, 100, -1, null));
+    for (int n = 0; n < 15; n += 3) {
+      refuse(0, 0, n, 100);
+      promise(0, 1, n);
+    }
+    assertThat(mistakes()).extracting(Diagnosis::cause).doesNotContain(Cause.REFUSES_ITSELF);
+  }
+
+  @Test
   void whoWasNeverToldTheDecisionIsNamedWithThoseWhoWere() {
     chosen(0);
     ask(0, 1, new ChooseArgs(0, V));
@@ -335,7 +349,7 @@ class InstanceLogTest {
     expect(
         Cause.CHOOSE_BLOCKED,
         "p0 learned the decision, and has sent choose to p1 without getting a reply (5 times"
-            + " since 600 ms), but none to p2 in that time");
+            + " from event 2 on), but none to p2 in between");
   }
 
   @Test
