@@ -190,9 +190,7 @@ final class WrongAnswer {
               long count =
                   writes(known()).filter(o -> o.operation().isAlike(write.operation())).count();
               String once =
-                  count == 1
-                      ? "once, by c" + write.operation().client()
-                      : count + " times, first by c" + write.operation().client();
+                  count == 1 ? "once, by c" + write.operation().client() : count + " times";
               return OperationText.call(write.operation()) + " had been called only " + once;
             });
   }

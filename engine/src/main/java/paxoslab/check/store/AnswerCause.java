@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.api.GetReply;
 import paxoslab.history.ClientOperation;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
@@ -23,10 +24,27 @@ import paxoslab.wire.Value;
  * a server tell a stale copy from an answer to somebody else, or from a write that got lost.
  */
 record AnswerCause(StoreChecks store, ServerLog log) {
+  /** The finding with the server's reply, if the client returned something else. */
+  Optional<Finding> altered(Finding finding, ClientOperation get) {
+    Reply answer = StoreChecks.answer(get);
+    if (answer == null
+        || !(answer.msg() instanceof GetReply reply)
+        || reply.value().equals(StoreChecks.text(get))) {
+      return Optional.empty();
+    }
+    String text =
+        "%s replied %s to %s"
+            .formatted(
+                store.server(answer), Brief.of(new Value.Text(reply.value())), store.numbered(get));
+    String asked = get.sends().get(0).at();
+    return told(finding, answer, text, Cause.DONE_IGNORED)
+        .map(found -> found.at(found.at(), get.call().peer()).shownBy(found.evidence(), asked));
+  }
+
   /** The finding with an answer that was meant for another operation, if this one's was. */
   Optional<Finding> mistaken(Finding finding, ClientOperation one) {
     Reply answer = StoreChecks.answer(one);
-    if (answer == null || !decidedBy(answer, one).isEmpty()) {
+    if (answer == null || store.hasNamesake(one) || !decidedBy(answer, one).isEmpty()) {
       return Optional.empty();
     }
     Call start = log.start(answer, StoreChecks.parts(one));
@@ -192,7 +210,9 @@ record AnswerCause(StoreChecks store, ServerLog log) {
   private Optional<Finding> chosenAgain(
       Finding finding, Read read, Lost lost, List<ClientOperation> others) {
     for (ClientOperation put : others) {
-      if (StoreChecks.isRead(put) || StoreChecks.isAppend(put) || !isShown(put, read.operation)) {
+      if (StoreChecks.isRead(put)
+          || StoreChecks.isAppend(put)
+          || !StoreChecks.text(read.operation).startsWith(StoreChecks.text(put))) {
         continue;
       }
       List<Result> decisions = decidedBy(read.answer, put);

@@ -24,7 +24,8 @@ import paxoslab.wire.Value;
 public final class OperationMatcher {
   private static final Pattern SEPARATORS = Pattern.compile("[\\s,;:|/#]+");
 
-  private static final Pattern PUT = Pattern.compile("\\bput\\b", Pattern.CASE_INSENSITIVE);
+  private static final Pattern PUT =
+      Pattern.compile("\\bput\\b(?!=false)", Pattern.CASE_INSENSITIVE);
   private static final Pattern APPEND = Pattern.compile("append", Pattern.CASE_INSENSITIVE);
 
   /** The texts and numbers that stand together in a record or a list. */

@@ -207,15 +207,24 @@ public final class StoreChecks extends AnswerChecks {
 
   private List<Result> findInstances(ClientOperation one) {
     List<Result> exactly =
-        instancesWith(
-            one.sends().stream()
-                .map(send -> OperationMatcher.parts(send.msg()))
-                .distinct()
-                .toList());
+        hasNamesake(one)
+            ? List.of()
+            : instancesWith(
+                one.sends().stream()
+                    .map(send -> OperationMatcher.parts(send.msg()))
+                    .distinct()
+                    .toList());
     // Servers that take an operation for a new one may not agree on its client and number.
     return !exactly.isEmpty() || isRead(one) || !isAlone(one)
         ? exactly
         : instancesWith(List.of(List.of(key(one), text(one))));
+  }
+
+  /** True if another operation has the same ids and key: a proposal may then be either one. */
+  boolean hasNamesake(ClientOperation one) {
+    return !one.sends().isEmpty()
+        && on(key(one)).stream()
+            .anyMatch(o -> o != one && !o.sends().isEmpty() && parts(o).equals(parts(one)));
   }
 
   private List<Result> instancesWith(List<List<Object>> any) {
@@ -269,8 +278,9 @@ public final class StoreChecks extends AnswerChecks {
             .filter(write -> !isRead(write) && write.isCompleteBy(misfit.result().id()))
             .sorted(Comparator.comparingInt(write -> write.result().id()))
             .toList();
-    return early
-        .done(whole, misfit.result())
+    return causes
+        .altered(whole, misfit)
+        .or(() -> early.done(whole, misfit.result()))
         .or(() -> causes.unlearnt(whole, misfit, others))
         .or(() -> causes.mistaken(whole, misfit))
         .or(() -> first(acknowledged, write -> causes.mistaken(whole, write)))
@@ -312,7 +322,7 @@ public final class StoreChecks extends AnswerChecks {
 
   private Optional<Finding> early(Finding finding, ClientOperation write) {
     Reply answer = answer(write);
-    return answer == null
+    return answer == null || hasNamesake(write)
         ? Optional.empty()
         : early.explain(
             finding,
@@ -357,6 +367,7 @@ public final class StoreChecks extends AnswerChecks {
   Optional<ClientOperation> operationIn(Result decision, Object number) {
     return operations().stream()
         .filter(one -> !one.sends().isEmpty() && log.isOf(decision.value(), parts(one)))
+        .filter(one -> !hasNamesake(one))
         .max(Comparator.comparing(one -> number(one).equals(number)));
   }
 

@@ -7,8 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import paxoslab.api.KvResult;
+import paxoslab.check.store.OperationMatcher;
 import paxoslab.diagnose.Diagnosis;
+import paxoslab.diagnose.StoreText;
 import paxoslab.rules.Cause;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
@@ -50,6 +53,7 @@ final class ClientRequests {
             .or(this::neverHeard)
             .or(this::lost)
             .or(this::cutOff)
+            .or(this::reused)
             .or(this::byServer);
   }
 
@@ -115,9 +119,7 @@ final class ClientRequests {
 
   private Optional<Diagnosis> renumbered() {
     long numbers = asked.stream().flatMap(ClientRequests::number).distinct().count();
-    String text =
-        "%s sent the operation %d times with %d different opIds, so no server can detect the"
-            + " duplicates";
+    String text = "%s sent %d requests for the operation, with %d different opIds";
     return numbers < 2
         ? Optional.empty()
         : Optional.of(
@@ -209,6 +211,26 @@ final class ClientRequests {
         : operation
             .diagnosis(Cause.REQUESTS_LOST, text + alone, operation.client, first)
             .map(why -> why.headed(text));
+  }
+
+  /** Another request has the same ids and key, so what servers did with either can't be told. */
+  private Optional<Diagnosis> reused() {
+    Send own = asked.get(0);
+    List<Object> parts = OperationMatcher.parts(own.msg());
+    String text = "its request has the same clientId and opId as %s's %s";
+    return RunIndex.all(operation.events, Send.class)
+        .filter(send -> Messages.isOfStore(send.msg()) && send.from() >= operation.servers)
+        .filter(send -> send.from() != own.from() || !send.msg().equals(own.msg()))
+        .filter(send -> OperationMatcher.parts(send.msg()).equals(parts))
+        .findFirst()
+        .map(
+            other ->
+                Diagnosis.of(
+                    Cause.NUMBER_REUSED,
+                    text.formatted(operation.name(other.from()), StoreText.request(other.msg())),
+                    operation.client,
+                    own.at(),
+                    Stream.of(other, operation.call, own)));
   }
 
   private boolean arrivedSince(TraceEvent event) {

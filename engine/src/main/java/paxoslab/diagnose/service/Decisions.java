@@ -14,7 +14,6 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Result;
-import paxoslab.wire.Messages;
 
 /** What the servers' peers learned and forgot of their instances in a run. */
 record Decisions(List<TraceEvent> events, RunIndex run) {
@@ -33,18 +32,16 @@ record Decisions(List<TraceEvent> events, RunIndex run) {
         .orElse(null);
   }
 
-  /** The instance whose decision a server's peer hears, or reports, at this event; or NONE. */
+  /** The instance whose decision a server's peer hears, tells or reports at this event; or NONE. */
   private int learnedAt(TraceEvent event, int server) {
     if (event.peer() != server) {
       return TraceEvent.NONE;
     } else if (event instanceof Result result && result.isChosen()) {
       return result.seq();
     }
-    return event instanceof Deliver told
-        ? run.request(told)
-            .filter(send -> send.msg() instanceof ChooseArgs)
-            .map(send -> Messages.seq(send.msg()))
-            .orElse(TraceEvent.NONE)
+    TraceEvent sent = event instanceof Deliver told ? run.request(told).orElse(null) : event;
+    return sent instanceof TraceEvent.Send send && send.msg() instanceof ChooseArgs choose
+        ? choose.seq()
         : TraceEvent.NONE;
   }
 

@@ -34,8 +34,8 @@ public final class LastAttempts {
   private enum Outcome {
     ANSWERED("answered in time"),
     REJECTED("rejected"),
-    LATE("answered after the timeout"),
-    REJECTED_LATE("rejected after the timeout"),
+    LATE("answered with a late reply"),
+    REJECTED_LATE("rejected with a late reply"),
     REJECTION_LOST("rejected with a reply that didn't arrive"),
     REPLY_LOST("answered with a reply that didn't arrive"),
     UNANSWERED("delivered but not answered"),

@@ -53,7 +53,7 @@ public final class NeedlessProposals {
     NeedlessProposals run = new NeedlessProposals(header.peers());
     events.forEach(run::see);
     if (run.idle.size() > 1) {
-      String text = "%s began %d instance%s although no client operation was in progress";
+      String text = "%s began %d instance%s after the last client operation had completed";
       return Optional.of(diagnosis(run.idle, header, text));
     } else if (run.doubled.size() > 1 && 2 * run.doubled.size() >= run.starts) {
       String text =
@@ -78,7 +78,8 @@ public final class NeedlessProposals {
       Integer before = proposed.put(which, call.seq());
       if (begun.add(call.seq()) && busy.isEmpty()) {
         idle.add(call);
-      } else if (before != null && before < call.seq() && !decided.contains(before)) {
+      }
+      if (before != null && before < call.seq() && !decided.contains(before)) {
         doubled.add(call);
       }
     }

@@ -237,7 +237,7 @@ public final class RefusedOperation {
       text += ", and %s tries no other server".formatted(client);
       return Optional.of(
           Diagnosis.of(Cause.REQUESTS_LOST, text, call.peer(), null, proof)
-              .with(steps(Objects.requireNonNull(first), last))
+              .with(steps(Objects.requireNonNull(first), last, who))
               .headed("%s asks only %s, without success".formatted(client, who)));
     }
     return Optional.of(
@@ -251,16 +251,18 @@ public final class RefusedOperation {
     return !TraceEvent.PLAYED.equals(reply.at());
   }
 
-  private Step[] steps(Reply earliest, Reply last) {
+  private Step[] steps(Reply earliest, Reply last, String all) {
     String client = name(call.peer());
     String server = name(last.from());
-    String stays = "%s still asks %s, and tries no other server".formatted(client, server);
+    String stays = "%s asks only %s".formatted(client, all);
     String again = count(List.of(last.from())) > 1 ? " again" : "";
     int asks = Objects.requireNonNull(requests.get(last.rpc())).id();
+    boolean before =
+        requests.values().stream().anyMatch(send -> send.to() == last.from() && send.id() < asks);
     Clue calls = new Clue(List.of(".call()"), false);
     return new Step[] {
       new Step(earliest.id(), "%s rejects %s's request".formatted(name(earliest.from()), client)),
-      new Step(asks, stays, "asks " + server + again, true, calls, null),
+      new Step(asks, stays, "asks " + server + (before ? " again" : ""), true, calls, null),
       new Step(
           last.id(),
           "%s has been rejected %d times".formatted(client, count(asked)),

@@ -64,13 +64,13 @@ final class RepeatedProposals {
             .distinct()
             .count();
     String text =
-        ("the servers have proposed %s's %s in %,d instances; %s%s proposed it once more in"
-                + " instance %d")
+        ("the servers have proposed %s's %s in at least %,d instances; %s%s proposed it once"
+                + " more in instance %d")
             .formatted(
                 header.nodes().get(asked.from()).name(),
                 StoreText.request(asked.msg()),
                 instances(starts),
-                chosen == 0 ? "" : "%,d had chosen it when ".formatted(chosen),
+                chosen == 0 ? "" : "at least %,d had chosen it when ".formatted(chosen),
                 header.nodes().get(last.peer()).name(),
                 last.seq());
     return Optional.of(

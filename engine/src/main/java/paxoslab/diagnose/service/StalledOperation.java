@@ -280,7 +280,7 @@ public final class StalledOperation {
       text = text.formatted(who, last, VirtualTime.of(gone.t()));
       return diagnosis(Cause.SERVER_FORGOT, text, server, start, gone);
     } else if (known != null) {
-      String text = "%s's peer has known the decision of %s since %s";
+      String text = "%s's peer had learned the decision of %s by %s";
       text = text.formatted(who, last, VirtualTime.of(known.t()));
       return wentOn
           ? Optional.empty()

@@ -77,7 +77,8 @@ final class UnansweredOperation {
       return Optional.empty();
     }
     String text =
-        "%s's peer has known since %s that instance %d chose the operation, but %1$s "
+        ("by %2$s, %1$s's peer had learned all decisions up to instance %3$d, which chose the"
+                + " operation, but %1$s ")
             .formatted(operation.name(server), VirtualTime.of(since.t()), chosenIn);
     return Retries.since(since, server, operation)
         .map(

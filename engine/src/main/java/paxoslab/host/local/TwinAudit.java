@@ -38,7 +38,7 @@ record TwinAudit(NodeExecutor node, Solution.LoadedPeer loaded) {
     Twins.Differs it = (Twins.Differs) outcome;
     Throwable thrown = it.thrown();
     return thrown != null
-        ? threw(it.text() + " Unlike the original, it then threw ", thrown, null)
+        ? threw(it.text() + " During or after the restore, it threw ", thrown, null)
         : new Effect.Fault(
             RULE, it.text(), loaded.methodLine(it.machine(), it.method()).orElse(null), List.of());
   }

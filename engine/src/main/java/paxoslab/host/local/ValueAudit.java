@@ -162,8 +162,8 @@ final class ValueAudit {
         String held =
             String.format(
                 Locale.ROOT,
-                "%s still holds a value of %,d characters, although its key has a new value,"
-                    + " and its client has had later replies: %s",
+                "%s still holds a value of %,d characters, although a later put to its key has"
+                    + " completed, and its client has had later replies: %s",
                 name,
                 text.length(),
                 words(path));
@@ -195,14 +195,15 @@ final class ValueAudit {
     for (Handed h : handed) {
       Object value = h.seq() < min ? h.value().get() : null;
       if (value != null) {
+        ReferencePath path = path(List.of(peer), value);
         Late late = returned.get(h.seq());
-        // The late message may be the first that brought the value to this peer.
+        // The late message may be the first that brought the value to this peer. Only fields were
+        // searched before it: a task may have held the value all along.
         String holds =
-            late == null
+            late == null || path == null
                 ? name + " still holds the value of instance " + h.seq()
                 : "since a late %s, %s holds the value of instance %d"
                     .formatted(late.message(), name, h.seq());
-        ReferencePath path = path(List.of(peer), value);
         String text = "%s, though its min() is %d: %s".formatted(holds, min, words(path));
         String line = path == null && waiting.size() == 1 ? waiting.get(0) : keeper(path, late);
         return Optional.of(new Held(text, line != null || late == null ? line : late.at()));

@@ -210,6 +210,32 @@ class AnswerCauseTest {
     expect(null, "get(k) returned", "KvServer.java:5");
   }
 
+  @Test
+  void serverIsNotBlamedForAValueThatItDidNotReply() {
+    append(C0, 1, "(a)", 0, 0);
+    get(C0, 2, "(a)", 0, 1);
+    events.remove(id() - 1);
+    add(TraceEvent.Result.ofStore(id(), now, C0, "get", 0, new Value.Text(""), NONE));
+
+    expect("done-ignored", "s0 replied \"(a)\" to c0's get(k) #2. Then get(k) returned \"\"", null);
+  }
+
+  @Test
+  void instanceIsNotAttributedToAnotherOperationWithTheSameIds() {
+    append(C0, 1, "(a)", 0, 0);
+    answers(calls(C1, new AppendArgs("k", "(b)", "c0", 1), 0), 0, new AppendReply(KvResult.DONE));
+    get(C0, 2, "(a)", 0, 1);
+
+    expect(null, "get(k) returned", "KvServer.java:5");
+  }
+
+  @Test
+  void flagThatDeniesAPutIsNoPut() {
+    Value.Field flag = new Value.Field("put", new Value.Scalar(false));
+
+    assertThat(OperationMatcher.isPut(new Value.Struct("Write", List.of(flag)))).isFalse();
+  }
+
   /** One finding with this cause, whose sentence begins so. */
   private void expect(String cause, String text, String where) {
     List<Header.Node> nodes = new ArrayList<>();

@@ -71,7 +71,7 @@ class LabDiagnosisTest {
         .contains(
             "c0's last 3 finished RPCs",
             "1 Any request was rejected",
-            "2 Any requests were answered after the timeout")
+            "2 Any requests were answered with a late reply")
         .doesNotContain("lost");
   }
 
@@ -114,7 +114,7 @@ class LabDiagnosisTest {
     events.add(new TraceEvent.Timeout(next(), next(), lost, CLIENT, lost));
 
     assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow())
-        .contains("after the timeout", "didn't arrive");
+        .contains("late reply", "didn't arrive");
   }
 
   @Test

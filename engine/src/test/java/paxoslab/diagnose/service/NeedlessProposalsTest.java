@@ -21,11 +21,11 @@ class NeedlessProposalsTest {
 
     start(1, 1);
     assertThat(text())
-        .isEqualTo("s1 began 1 instance although no client operation was in progress");
+        .isEqualTo("s1 began 1 instance after the last client operation had completed");
 
     start(1, 2);
     assertThat(text())
-        .isEqualTo("s1 began 2 instances although no client operation was in progress");
+        .isEqualTo("s1 began 2 instances after the last client operation had completed");
   }
 
   private void start(int server, int seq) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.api.AppendArgs;
 import paxoslab.api.AppendReply;
+import paxoslab.api.ChooseArgs;
 import paxoslab.api.Fate;
 import paxoslab.api.KvResult;
 import paxoslab.diagnose.Diagnosis;
@@ -115,7 +116,7 @@ class StalledOperationTest {
     asks(0);
     expect(
         Cause.SERVER_STOPPED,
-        "s1's peer has known the decision of instance 4, the last one that it started, since 5.2 s");
+        "s1's peer had learned the decision of instance 4, the last one that it started, by 5.2 s");
   }
 
   @Test
@@ -308,7 +309,7 @@ class StalledOperationTest {
 
     expect(
         Cause.ANSWERED_RETRY,
-        "s0's peer has known since 20 ms that instance 0 chose the operation, but s0 has replied RETRY 3"
+        "by 20 ms, s0's peer had learned all decisions up to instance 0, which chose the operation, but s0 has replied RETRY 3"
             + " times to later requests, without waiting");
     assertThat(diagnosis())
         .hasValueSatisfying(why -> assertThat(why.where()).isEqualTo("KvServer.java:80"));
@@ -358,13 +359,42 @@ class StalledOperationTest {
     asks(1);
     expect(
         Cause.UNANSWERED,
-        "s0's peer has known since 20 ms that instance 1 chose the operation, but s0 has not replied to the"
+        "by 20 ms, s0's peer had learned all decisions up to instance 1, which chose the operation, but s0 has not replied to the"
             + " request that arrived at 0 s");
 
     start(1, 0, "append k b c1 7");
     assertThat(diagnosis())
         .as("it must apply instance 0 first")
         .hasValueSatisfying(why -> assertThat(why.cause()).isEqualTo(Cause.SERVER_IDLE));
+  }
+
+  @Test
+  void decisionOnAnotherRequestWithTheSameIdsIsNotTakenForTheOperation() {
+    AppendArgs alike = new AppendArgs("k", "b", "c0", 1);
+    add(new TraceEvent.Send(id(), now, id(), C0 + 1, 0, alike, NONE, null));
+    start(0, 0, "append k b c0 1");
+    chosen(0, 0, "append k b c0 1");
+    calls();
+    for (int i = 0; i < 3; i++) {
+      after(1_500);
+      isSentAway();
+    }
+
+    assertThat(diagnosis().map(Diagnosis::cause)).contains(Cause.NUMBER_REUSED);
+  }
+
+  @Test
+  void serverThatAnnouncedADecisionHadLearnedIt() {
+    calls();
+    asks(0);
+    start(0, 0, "append k a c0 1");
+    ChooseArgs choose = new ChooseArgs(0, new Value.Text("append k a c0 1"));
+    add(new TraceEvent.Send(id(), now, id(), 0, 1, choose, NONE, null));
+    done(0, 0);
+    after(3_000);
+    asks(1);
+
+    assertThat(diagnosis().map(Diagnosis::cause)).contains(Cause.UNANSWERED);
   }
 
   @Test
@@ -386,7 +416,7 @@ class StalledOperationTest {
             why -> {
               assertThat(why.text())
                   .isEqualTo(
-                      "the servers have proposed c0's append(k, \"a\") #1 in 21 instances; 1 had"
+                      "the servers have proposed c0's append(k, \"a\") #1 in at least 21 instances; at least 1 had"
                           + " chosen it when s1 proposed it once more in instance 20");
               assertThat(why.evidence()).hasSize(3).endsWith(events.size() - 1);
             });
