@@ -94,7 +94,7 @@ final class BackupLaws {
                 "Only the backup may become the next primary, because no other server has the accounts.")
             .from("handout, \"Views\"")
             .asks("Which server has the latest state when {p} begins this view?")
-            .receives(PingArgs.class, (now, ping) -> heard.put(ping.server(), now));
+            .receives(PingArgs.class, (now, ping) -> heard.put(now.other(), now));
     return begins(
         law,
         (now, view, last) -> {
@@ -110,7 +110,7 @@ final class BackupLaws {
             now.cause(
                     "{p} announces %s as the primary, although that server was not the backup",
                     view.primary())
-                .label("promotes the idle %s", view.primary())
+                .label("promotes %s", view.primary())
                 .at("new View")
                 .breaks(
                     "%s made %s the primary of view %d, although %s was the backup of view %d."
@@ -163,8 +163,8 @@ final class BackupLaws {
           String primary = last.view().primary();
           if (!ready.contains(List.of(primary, last.view().number()))) {
             now.cause(
-                    "{p} announces view %d before any ping has told it that %s is ready",
-                    view.number(), primary)
+                    "{p} announces view %d before any ping has told it that %s is ready for view %d",
+                    view.number(), primary, last.view().number())
                 .label("view %d too early", view.number())
                 .at("new View")
                 .breaks(

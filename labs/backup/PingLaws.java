@@ -56,7 +56,7 @@ final class PingLaws {
                         sent.get(sent.size() - 1)
                             .explains(
                                 now,
-                                "%s sent only %d of its 8 pings in 2 s, and %s began view %d without a backup. The primary %s stopped pinging."
+                                "%s sent only %d of its 8 pings in 2 s, and %s began view %d without a backup. The primary %s has sent no ping for 2 s."
                                     .formatted(
                                         server,
                                         sent.size(),

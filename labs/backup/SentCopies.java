@@ -48,11 +48,11 @@ final class SentCopies {
                 copy.since()
                     .explains(
                         now,
-                        "%s sent a changed state with version %d, which is no higher than the previous version. Later its receiver %s returned %d."
+                        "%s sent %s a changed state with version %d, which is no higher than in its previous state transfer. Later %2$s returned %4$d."
                             .formatted(
                                 copy.since().node(),
-                                copy.args().version(),
                                 now.node(),
+                                copy.args().version(),
                                 answer.balance()),
                         alike.get(0).since());
               }

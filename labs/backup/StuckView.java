@@ -30,7 +30,10 @@ final class StuckView {
   private @Nullable Moment begun;
 
   private @Nullable Moment told;
-  private boolean ready;
+
+  /** The first answered ping in which the primary is ready for that view. */
+  private @Nullable Moment ready;
+
   private final Map<String, Moment> heard = new HashMap<>();
 
   /** The primary's latest ping in this view, if it knew the view by then. */
@@ -61,7 +64,7 @@ final class StuckView {
       before = view;
       view = answer;
       begun = now;
-      ready = false;
+      ready = null;
       unready = null;
       idle = null;
       Moment last = heard.get(before.backup());
@@ -71,9 +74,11 @@ final class StuckView {
     told = now;
     heard.put(ping.server(), now);
     if (ping.server().equals(view.primary())) {
-      ready |= ping.ready() == view.number();
+      if (ready == null && ping.ready() == view.number()) {
+        ready = now.sent();
+      }
       unready = now.sent();
-    } else if (ready
+    } else if (ready != null
         && idle == null
         && view.backup().isEmpty()
         && ping.server().equals(now.other())) {
@@ -86,7 +91,7 @@ final class StuckView {
       return;
     } else if (removed != null && told.millisSince(begun) <= IDLE) {
       removedEarly(begun, removed);
-    } else if (!ready) {
+    } else if (ready == null) {
       if (unready != null
           && unready.millisSince(begun) > OVERDUE
           && !isSilent(view.backup(), unready)) {
@@ -102,7 +107,7 @@ final class StuckView {
         neverReady(begun, told);
       }
     } else if (idle != null) {
-      lacksBackup(begun, idle);
+      lacksBackup(begun, ready, idle);
     } else if (isSilent(view.primary(), told) != isSilent(view.backup(), told)
         && !view.backup().isEmpty()) {
       boolean primary = isSilent(view.primary(), told);
@@ -162,19 +167,23 @@ final class StuckView {
             last.step("{p} answers a ping from {other} for the last time"));
   }
 
-  private void lacksBackup(Moment began, Moment first) {
+  private void lacksBackup(Moment began, Moment reported, Moment first) {
     Moment last = requireNonNull(heard.get(first.other()));
     long waited = last.millisSince(first);
     if (waited > IDLE && requireNonNull(heard.get(view.primary())).millisSince(first) > IDLE) {
       last.step("%d ms later, %s still has no backup", waited, view.primary())
           .label("still no backup")
-          .asks("When does {p} appoint a backup, and how does it find an idle server?")
+          .asks(
+              "When does {p} consider the primary ready, and how does it then find an idle server?")
           .breaks(
-              "{p} gave %s no backup, although %s was idle: that server pinged for at least %d ms in view %d."
+              "{p} gave %s no backup, although %s was idle: %1$s had reported that it was ready for view %4$d, and {p} answered two pings from %2$s, %3$d ms apart, with that view."
                   .formatted(view.primary(), first.other(), waited, view.number()),
               began
                   .step("{p} announces view %d: %s is the primary", view.number(), view.primary())
                   .label("no backup yet"),
+              reported
+                  .step("{p} reports that it is ready for view %d", view.number())
+                  .label("is ready"),
               first
                   .cause("{other} is idle, but {p} doesn't make it the backup")
                   .label("leaves {other} idle")

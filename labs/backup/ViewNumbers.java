@@ -58,6 +58,7 @@ final class ViewNumbers {
 
   static String words(View view) {
     String backup = view.backup().isEmpty() ? "no backup" : "backup " + view.backup();
-    return "view %d (primary %s, %s)".formatted(view.number(), view.primary(), backup);
+    String primary = view.primary().isEmpty() ? "no primary" : "primary " + view.primary();
+    return "view %d (%s, %s)".formatted(view.number(), primary, backup);
   }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.junit.Nightly;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
@@ -55,5 +56,21 @@ class StuckViewTest {
     assertThat(first)
         .isInstanceOfSatisfying(
             TraceEvent.Reply.class, reply -> assertThat(reply.to()).as("the backup").isEqualTo(2));
+  }
+
+  @Nightly
+  @Test
+  void aReadyPingThatTheViewServiceIgnoresIsPartOfTheProof(@TempDir Path folder)
+      throws IOException {
+    String ignores =
+        FAULT.replaceFirst("(?s)--- find.*", "--- find\nready = true;\n--- replace\n{}\n--- end\n");
+    Path fault = Files.writeString(folder.resolve("own.fault"), ignores);
+
+    SeedRun run = FaultyRun.of("backup", fault, "V02", 1);
+
+    RunIndex index = new RunIndex(run.trace().events());
+    assertThat(run.failure().orElseThrow().marks())
+        .map(id -> index.request(index.event(id).orElseThrow()).orElseThrow().msg().toString())
+        .anyMatch(ping -> ping.contains("ready=1"));
   }
 }
