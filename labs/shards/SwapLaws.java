@@ -121,7 +121,7 @@ final class SwapLaws {
       List<Moment> moments = new ArrayList<>(before.stream().map(Access::moment).toList());
       moments.add(last.moment());
       now.breaks(
-          "c%d's %s came between two requests of %s's %s: %sc%1$d wrote %s = \"%s\", and %3$s %s."
+          "c%d's %s came between two requests of %s's %s: %sc%1$d wrote %s = \"%s\", and %3$s overwrote that with \"%8$s\"."
               .formatted(
                   last.asked().clientId(),
                   last.moment().operationName(),
@@ -133,9 +133,7 @@ final class SwapLaws {
                       .collect(Collectors.joining()),
                   put.key(),
                   last.value(),
-                  put.value().equals(last.value())
-                      ? "wrote back a stale value"
-                      : "overwrote that with \"%s\"".formatted(put.value())),
+                  put.value()),
           moments);
     }
   }
@@ -200,7 +198,7 @@ final class SwapLaws {
         one.moment()
             .explains(
                 now,
-                "g%d handed over shard %d with no record of c%d's swap(%s, %s): g%d had acknowledged the commit for %s, but the shard was sent %s, and with that swap neither open nor finished. Then %s's get(%s) returned \"%s\"."
+                "g%d handed over shard %d with no record of c%d's swap of %s and %s: g%d had acknowledged the commit for %s, but the shard was sent %s, and with that swap neither open nor finished. Then %s's get(%s) returned \"%s\"."
                     .formatted(
                         ShardLaws.groupOf(one.moment()),
                         one.shard().number(),

@@ -37,6 +37,11 @@ final class TakeOverLaws {
           .orElse("");
     }
 
+    /** True if a server is in the group that the hand-over names, and that has acknowledged it. */
+    boolean isByGroupOf(Moment server) {
+      return isOf(give.to(), moment) && isOf(give.to(), server);
+    }
+
     /** True if the log of a server's group has chosen anything of this hand-over. */
     boolean isInLogOf(Moment server) {
       return Stream.of(Stream.of(give, shard), shard.entries().stream(), shard.finished().stream())
@@ -88,7 +93,7 @@ final class TakeOverLaws {
     List<Taken> all = taken.getOrDefault(Config.shardOf(operation.key()), List.of());
     if (answer.ok()
         || all.isEmpty()
-        || !isOf(all.get(0).give().to(), now)
+        || !all.get(0).isByGroupOf(now)
         || all.stream().anyMatch(its -> its.isInLogOf(now) || its.isInLogOf(its.moment()))) {
       return;
     }
@@ -96,7 +101,7 @@ final class TakeOverLaws {
     if (!took.node().equals(now.node())) {
       took.explains(
           now,
-          "%s acknowledged shard %d, but %s, in the same group, still rejects %s's %s."
+          "%s acknowledged shard %d, but %s, in the same group, later rejected %s's %s."
               .formatted(
                   took.node(),
                   all.get(0).shard().number(),
@@ -181,7 +186,7 @@ final class TakeOverLaws {
   private List<Taken> takenBy(Moment server, GetArgs get, StoreReply answer) {
     return taken.getOrDefault(Config.shardOf(get.key()), List.of()).stream()
         .filter(its -> answer.ok() && !uncertain.contains(get.key()))
-        .filter(its -> isOf(its.give().to(), server))
+        .filter(its -> its.isByGroupOf(server))
         .toList();
   }
 
@@ -195,7 +200,7 @@ final class TakeOverLaws {
       its.moment()
           .explains(
               now,
-              "g%d acknowledged shard %d, but returned a value that didn't come with it: %s sent it %s, and %s's get(%s) returned \"%s\"."
+              "g%d acknowledged shard %d, but returned a value other than the one in that hand-over: %s sent it %s, and %s's get(%s) returned \"%s\"."
                   .formatted(
                       its.give().to(),
                       its.shard().number(),
@@ -251,7 +256,7 @@ final class TakeOverLaws {
         last.moment()
             .explains(
                 now,
-                "g%d returned the value in a repeated hand-over of shard %d: %s wrote to %s, g%1$d got the shard again, and %s's get(%4$s) returned \"%s\"."
+                "g%d returned the value in a repeated hand-over of shard %d: %s wrote to %s, g%1$d acknowledged the shard again, and %s's get(%4$s) returned \"%s\"."
                     .formatted(
                         last.give().to(),
                         last.shard().number(),

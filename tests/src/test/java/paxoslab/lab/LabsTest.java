@@ -155,7 +155,7 @@ class LabsTest {
   @Test
   void operationThatAllServersRefusedTookNoEffectAgain() {
     assertThat(failure("shards", "held-keys-stay-behind", "W15", 1).text())
-        .startsWith("g1 handed over shard 0 with no record of c0's swap(a, b): ");
+        .startsWith("g1 handed over shard 0 with no record of c0's swap of a and b: ");
   }
 
   /** The server that refuses is innocent, so a law names another one. */
@@ -164,7 +164,7 @@ class LabsTest {
   void serverThatKeepsAShardToItselfIsNamed() {
     assertThat(failure("shards", "shard-outside-the-log", "W06", 1).text())
         .isEqualTo(
-            "g2c acknowledged shard 0, but g2a, in the same group, still rejects c1's get(a).");
+            "g2c acknowledged shard 0, but g2a, in the same group, later rejected c1's get(a).");
   }
 
   @Test

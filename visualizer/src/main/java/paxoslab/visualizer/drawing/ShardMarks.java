@@ -223,9 +223,7 @@ final class ShardMarks extends Marks {
       if (isContradicted(one, all)) {
         String should = (first ? object + " " : "") + "should be \"" + one.value() + '"';
         // Concurrent writes may allow a client other results as well.
-        boolean only =
-            difference.orElseThrow().client() < 0
-                || Findings.expectsOnly('"' + one.value() + '"', timeline.trace());
+        boolean only = Findings.expectsOnly('"' + one.value() + '"', timeline.trace());
         text = only && sketch.width(should, font) <= wide - sketch.px(8) ? should : text + "?";
       } else if (isInDoubt(object, one, all)) {
         text += "?";

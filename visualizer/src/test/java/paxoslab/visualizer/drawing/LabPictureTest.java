@@ -306,7 +306,7 @@ class LabPictureTest {
         .filteredOn(words -> words.ink() == THEME.text())
         .extracting(Mark.Words::text)
         .contains("c1 read a = \"1\"", "c1 read b = \"2\"")
-        .contains("c0 wrote a = \"2\"", "c1 wrote back a stale value");
+        .contains("c0 wrote a = \"2\"", "c1 overwrote that with \"2\"");
     assertThat(drawing.marks(Mark.Line.class))
         .as("c1 reads both keys")
         .filteredOn(line -> line.ink() == THEME.text() && line.from().x() == line.to().x())
@@ -363,7 +363,7 @@ class LabPictureTest {
   @Test
   void aHandOverWithoutTheLatestValueIsSeenAtItsGroup(@TempDir Path folder) throws IOException {
     assertThat(texts(draw(new Timeline(ShardRuns.emptyCopy(folder)))))
-        .contains("g1c hands over \"\", not \"1\"")
+        .contains("g1c hands over \"\", which lacks \"1\"")
         .doesNotContain("g2 isn't told that c0's append(a, \"1\") is done");
   }
 
@@ -371,7 +371,7 @@ class LabPictureTest {
   @Test
   void anOlderCopyLeavesWhereTheShardWas(@TempDir Path folder) throws IOException {
     Drawing drawing = draw(new Timeline(ShardRuns.olderCopy(folder)));
-    assertThat(texts(drawing)).contains("g1b hands over \"\", not \"1\"");
+    assertThat(texts(drawing)).contains("g1b hands over \"\", which lacks \"1\"");
     List<Mark.Line> sent =
         drawing.marks(Mark.Line.class).stream()
             .filter(line -> line.ink() == THEME.violation() && line.dash() > 0)

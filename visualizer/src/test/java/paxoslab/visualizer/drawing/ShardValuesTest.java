@@ -52,9 +52,7 @@ class ShardValuesTest {
   @Test
   void aRepetitionThatNoReplyShowsEndsTheImpliedValue(@TempDir Path folder) throws IOException {
     ShardRuns.withoutKeys(folder);
-    Path file = folder.resolve("run.jsonl");
-    String once = Files.readString(file).replace("\"linearizable\"", "\"once\"");
-    Timeline run = new Timeline(TraceFile.open(Files.writeString(file, once)).trace());
+    Timeline run = edited(folder, "\"linearizable\"", "\"once\"");
 
     assertThat(Difference.of(run, ShardHistory.of(run).orElseThrow())).isPresent();
   }
@@ -71,6 +69,32 @@ class ShardValuesTest {
     assertThat(LabPictureTest.texts(layout.drawing()))
         .filteredOn(text -> text.endsWith("?"))
         .isEqualTo(inDoubt ? List.of("\"1\"?") : List.of());
+  }
+
+  /** A write that nobody has answered yet may be in the shard already. */
+  @ParameterizedTest
+  @CsvSource({"12, false", "2, true"})
+  void aHandOverIsWrongOnlyIfItLacksAnAnsweredWrite(
+      String handed, boolean wrong, @TempDir Path folder) throws IOException {
+    ShardRuns.readAndHandedOver("1", handed, folder);
+    Timeline run = edited(folder, "\"at\":14", "\"at\":12");
+
+    assertThat(Difference.of(run, ShardHistory.of(run).orElseThrow()).isPresent()).isEqualTo(wrong);
+  }
+
+  @Test
+  void aShardThatIsSentToTheWrongGroupDoesNotReachTheNamedOne(@TempDir Path folder)
+      throws IOException {
+    ShardRuns.readAndHandedOver("1", "1", folder);
+    Timeline run = edited(folder, "(\"from\"|\"to\"):6", "$1:4");
+
+    assertThat(ShardHistory.of(run).orElseThrow().moves()).isEmpty();
+  }
+
+  private static Timeline edited(Path folder, String regex, String replacement) throws IOException {
+    Path file = folder.resolve("run.jsonl");
+    Files.writeString(file, Files.readString(file).replaceAll(regex, replacement));
+    return new Timeline(TraceFile.open(file).trace());
   }
 
   /** The test swaps three keys and appends "+" to the third, but a diagram has room for two. */

@@ -20,7 +20,7 @@ import paxoslab.wire.Value;
  * @param client the lane of the client that got a wrong answer; -1 for none
  * @param since the index of the event with which the group has the value
  * @param late the message that brought it a second time; empty if none did
- * @param words such as {@code g1b hands over "1", not "11"}; "" for an answer
+ * @param words such as {@code g1b hands over "1", which lacks "2"}; "" for an answer
  */
 public record Difference(
     int index,
@@ -79,15 +79,17 @@ public record Difference(
     int index = run.indexOf(send.id());
     String object = parts.object();
     String value = parts.value(object, index - 1);
+    // Writes that are not answered yet may be in the value, and a swap may have taken it away.
+    String written = parts.latest(object, index - 1).map(e -> e.operation().written()).orElse("");
     Stream<Move> all = Stream.concat(parts.copies().stream(), parts.moves().stream());
-    Predicate<Move> differs = its -> !its.values().getOrDefault(object, value).equals(value);
+    Predicate<Move> differs = its -> !its.values().getOrDefault(object, written).contains(written);
     Move move = all.filter(its -> its.leaves() == index).filter(differs).findFirst().orElse(null);
-    if (move == null) {
+    if (move == null || parts.objects().size() > 1) {
       return Optional.empty();
     }
     String old = move.values().getOrDefault(object, value);
     String who = run.laneName(send.from());
-    String words = "%s hands over \"%s\", not \"%s\"".formatted(who, old, value);
+    String words = "%s hands over \"%s\", which lacks \"%s\"".formatted(who, old, written);
     int since = parts.arrived(object, index - 1).map(Move::arrives).orElse(index);
     return Optional.of(
         parts.copies().contains(move)

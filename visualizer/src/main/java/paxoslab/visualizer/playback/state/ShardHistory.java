@@ -133,7 +133,7 @@ public final class ShardHistory {
     }
     effects.removeIf(effect -> !objects().contains(effect.object()));
     // Where the run ends, parts may have left their owner without having arrived.
-    Map.copyOf(offers).forEach((target, offer) -> move(target, offer, timeline.size()));
+    new LinkedHashMap<>(offers).forEach((target, offer) -> move(target, offer, timeline.size()));
     timeline.trace().findings().stream()
         .flatMapToInt(this::refusals)
         .forEach(index -> rejecting.set(groupOf(timeline.lane(index))));
@@ -174,7 +174,9 @@ public final class ShardHistory {
     Offer given = new Offer(timeline.matter().sentAt(index), request.body(), request);
     Offer answered = new Offer(index, Records.body(reply.msg()), request);
     Handover target = target(request).orElse(null);
-    if (target != null) {
+    // A request that went to another group than it names brings that one nothing.
+    if (target != null
+        && (groupOf(reply.from()) == target.to() || groupOf(reply.to()) == target.to())) {
       boolean takes = groupOf(reply.from()) == target.to();
       move(target, takes ? offers.getOrDefault(target, given) : answered, index);
     }

@@ -138,7 +138,7 @@ class EvidenceTest {
             "c1 read a = \"1\"",
             "c1 read b = \"2\"",
             "c0 wrote a = \"2\"",
-            "c1 wrote back a stale value");
+            "c1 overwrote that with \"2\"");
   }
 
   @Test
