@@ -85,7 +85,7 @@ public final class Reachability {
     long reached = reached(server);
     return partition == null || 2 * reached > peers
         ? ""
-        : ": since the partition at %s it reaches only %d of %d servers, itself included"
+        : ": after the partition at %s, it now reaches only %d of %d servers, itself included"
             .formatted(VirtualTime.of(partition.t()), reached, peers);
   }
 }

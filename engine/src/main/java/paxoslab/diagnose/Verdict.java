@@ -42,7 +42,7 @@ public final class Verdict {
           Map.entry("value-proposed", "{p} used a value that wasn't proposed for that instance"),
           Map.entry("one-choice", "Two values were chosen"),
           Map.entry("agreement", "Two values were reported as chosen"),
-          Map.entry("choose-earned", "{p} reported a decision without a majority of accepts"),
+          Map.entry("choose-earned", "{p} called a value chosen without knowing of a majority"),
           Map.entry("stable", "{p} changed a decision"),
           Map.entry("choose-believed", "{p} doesn't report a decision that it received"),
           Map.entry("no-telepathy", "{p} knows something that no message contained"),
@@ -55,8 +55,8 @@ public final class Verdict {
    */
   private static final Map<String, String> CAUSES =
       Map.ofEntries(
-          Map.entry(Cause.GAVE_UP.id(), "{p} has stopped proposing"),
-          Map.entry(Cause.NO_PREPARE.id(), "{p} has sent no prepare"),
+          Map.entry(Cause.GAVE_UP.id(), "{p}'s proposal has stalled"),
+          Map.entry(Cause.NO_PREPARE.id(), "{p} sends no prepare for an instance that it started"),
           Map.entry(
               Cause.MAJORITY_WAITS.id(), "{p} has a majority of promises, but sent no accept"),
           Map.entry(Cause.UNFINISHED_ROUND.id(), "{p} doesn't finish its round"),
@@ -66,7 +66,8 @@ public final class Verdict {
           Map.entry(Cause.CHOOSE_LOST.id(), "A peer still lacks the decision that {p} sent"),
           Map.entry(
               Cause.OPERATION_REPEATED.id(), "{p} proposed an already chosen operation again"),
-          Map.entry(Cause.UNANSWERED.id(), "{p} doesn't reply to an operation that was chosen"),
+          Map.entry(
+              Cause.UNANSWERED.id(), "{p} didn't reply to a request whose operation was chosen"),
           Map.entry(Cause.ANSWERED_RETRY.id(), "{p} says RETRY to an operation that was chosen"),
           Map.entry(Cause.WRITE_LOST.id(), "{p}'s reply lacks a write that had been chosen"),
           Map.entry(Cause.SERVER_IDLE.id(), "{p} doesn't propose a client's operation"),
@@ -77,8 +78,9 @@ public final class Verdict {
           Map.entry(Cause.PROPOSED_IN_MANY.id(), "{p} proposes one operation in many instances"),
           Map.entry(Cause.OPERATION_LOST.id(), "{p} doesn't propose a client's operation again"),
           Map.entry(
-              Cause.SERVER_STOPPED.id(), "{p} learned a decision, and started no other instance"),
-          Map.entry(Cause.SERVER_BEHIND.id(), "{p} hasn't learned a decision that others know"),
+              Cause.SERVER_STOPPED.id(), "{p} learned a decision, and started no later instance"),
+          Map.entry(
+              Cause.SERVER_BEHIND.id(), "{p} hasn't learned a decision that another server knows"),
           Map.entry(Cause.SERVER_UNDECIDED.id(), "{p} started an instance that is still undecided"),
           Map.entry(Cause.CLIENT_IDLE.id(), "{p} waits, and asks no server"),
           Map.entry(Cause.RENUMBERED.id(), "{p} retried an operation with a new id"),
@@ -113,13 +115,13 @@ public final class Verdict {
    */
   private static final Map<String, String> SHORT =
       Map.ofEntries(
-          Map.entry("quiet-when-done", "{p} keeps sending, though all is decided"),
-          Map.entry("decides-after-heal", "Connected peers still lack a decision"),
-          Map.entry("rpc-budget", "An instance took too many messages"),
+          Map.entry("quiet-when-done", "{p} causes messages that nobody needs"),
+          Map.entry("decides-after-heal", "A connected peer still lacks a decision"),
+          Map.entry("rpc-budget", "Peers sent too many messages"),
           Map.entry("sync-budget", "A decision waited for the disk too often"),
-          Map.entry("min-bound", "{p}'s min() was too high"),
+          Map.entry("min-bound", "{p}'s min() was out of bounds"),
           Map.entry("min-monotone", "{p}'s min() fell"),
-          Map.entry("min-progress", "min() didn't rise"),
+          Map.entry("min-progress", "min() stays too low"),
           Map.entry("max-law", "{p}'s max() was wrong"),
           Map.entry("forgotten-stays", "{p}'s treatment of an instance contradicts its min()"),
           Map.entry("sends-forgotten", "{p} sent a message about a forgotten instance"),
@@ -128,7 +130,7 @@ public final class Verdict {
           Map.entry("exception-escaped", "Uncaught exception at {p}"),
           Map.entry("start-returns", "{p}'s start waited"),
           Map.entry("status-local", "{p}'s status sent a message, or waited"),
-          Map.entry("handler-deadlock", "A handler of {p} never returns"),
+          Map.entry("handler-deadlock", "A handler of {p} doesn't return"),
           Map.entry("lock-held-while-waiting", "{p} held a lock while it waited"),
           Map.entry("wait-refused", "{p} waited where code may not wait"),
           Map.entry("stuck", "A task of {p} waits forever"),

@@ -84,7 +84,7 @@ class VerdictTest {
     Finding told = late.saying(late.text() + ": p0 learned the decision at 4 ms, but nobody has");
     Trace trace = TraceBuilder.peers(3).trace();
 
-    assertThat(Verdict.of(late, trace)).isEqualTo("Connected peers still lack a decision");
+    assertThat(Verdict.of(late, trace)).isEqualTo("A connected peer still lacks a decision");
     assertThat(Verdict.of(told.because(Cause.CHOOSE_UNSENT.id()), trace))
         .isEqualTo("p0 didn't send the decision to every peer");
   }
@@ -94,9 +94,9 @@ class VerdictTest {
       quoteCharacter = '|',
       value = {
         "majority-waits,   p2 has had a majority for accept 7 since 9 ms (p0), p2 has a majority",
-        "no-prepare,       p2 was asked to start instance 4 at 2 ms but,       p2 has sent no prep",
+        "no-prepare,       p2 was asked to start instance 4 at 2 ms but,       p2 sends no prepare",
         "choose-lost,      |p2 was sent choose once, by p0 at 2 ms, but|,      A peer still lacks the",
-        "unanswered,       p2 has known since 3 ms that instance 4 chose it,   p2 doesn't reply to an"
+        "unanswered,       p2 has known since 3 ms that instance 4 chose it,   p2 didn't reply to a"
       })
   void whatWentRightIsNoVerdict(String cause, String reason, String verdict) {
     Finding late =
@@ -109,6 +109,15 @@ class VerdictTest {
             List.of(),
             null);
     assertThat(Verdict.of(late.because(cause), TraceBuilder.peers(3).trace())).startsWith(verdict);
+  }
+
+  @Test
+  void aPeerThatOnlyRepliesIsNotSaidToSend() {
+    String text = "p1 replies to updateDoneSeqs with ok = false, so p0 keeps sending it done(3).";
+    Finding noise =
+        new Finding("quiet-when-done", Severity.BOUND, TraceEvent.NONE, 1, text, List.of(), null);
+
+    assertThat(Verdict.of(noise, TRACE)).startsWith("p1").doesNotContain("send");
   }
 
   @Test

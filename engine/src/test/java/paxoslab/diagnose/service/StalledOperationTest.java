@@ -56,7 +56,7 @@ class StalledOperationTest {
             why -> {
               assertThat(why.text())
                   .isEqualTo(
-                      "c0 asks only s0, which is cut off: since the partition at 100 ms it"
+                      "c0 asks only s0, which is cut off: after the partition at 100 ms, it now"
                           + " reaches only 1 of 3 servers, itself included");
               assertThat(why.peer()).isEqualTo(C0);
             });
