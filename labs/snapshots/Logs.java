@@ -45,21 +45,18 @@ final class Logs {
             .mapToInt(Snapshot::lastIncludedIndex)
             .max()
             .orElse(0);
+    String snapshot = last == 0 ? "no Snapshot" : "a snapshot up to entry " + last;
     raft.expect(
         committed - last <= Snapshot.MOST_ENTRIES,
         "%s's disk has %s, although the latest commit index is %d; a snapshot may lag by at most %d entries"
-            .formatted(
-                name,
-                last == 0 ? "no Snapshot" : "a snapshot up to entry " + last,
-                committed,
-                Snapshot.MOST_ENTRIES),
+            .formatted(name, snapshot, committed, Snapshot.MOST_ENTRIES),
         "When does a server create or install a snapshot, as a leader and as a follower, and where does it store it?");
     int entries = raft.onDisk(server, Entry.class).size();
     raft.expect(
         entries <= Snapshot.MOST_ENTRIES,
-        "%s's disk still has %d entries in addition to its snapshot up to entry %d; the limit is %d"
-            .formatted(name, entries, last, Snapshot.MOST_ENTRIES),
-        "What does a server delete from its disk once it has a snapshot?");
+        "%s's disk has %d entries and %s; the limit is %d entries"
+            .formatted(name, entries, snapshot, Snapshot.MOST_ENTRIES),
+        "When does a server create a snapshot, and what does it then delete from its disk?");
   }
 
   /** This one of three servers takes over: the leader is cut off, and the third lacks a word. */

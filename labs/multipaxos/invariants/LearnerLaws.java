@@ -113,7 +113,10 @@ final class LearnerLaws {
       if (first != null && !first.command().equals(entry.command())) {
         step.breaks(
             "{p} announced %s, but %s had announced %s in that slot."
-                .formatted(what, first.moment().node(), Votes.name(first.command())),
+                .formatted(
+                    what,
+                    first.moment().node(),
+                    Votes.nameBeside(first.command(), entry.command())),
             first.moment());
       }
     }

@@ -125,9 +125,11 @@ final class ProposerLaws {
   }
 
   private static String whyNotCovered(Promises.Promise promise, int slot) {
-    return slot < promise.args().fromSlot()
-        ? "was asked only about the slots from " + promise.args().fromSlot()
-        : "reported a snapshot up to slot " + promise.reply().snapshot().lastSlot();
+    if (slot < promise.args().fromSlot()) {
+      return "was asked only about the slots from " + promise.args().fromSlot();
+    }
+    int last = promise.reply().snapshot().lastSlot();
+    return last == 0 ? "has no slot below 1" : "reported a snapshot up to slot " + last;
   }
 
   private void checkUnique(Moment now, AcceptArgs args) {
@@ -140,7 +142,7 @@ final class ProposerLaws {
                     .formatted(
                         Votes.describe(proposal),
                         first.moment().node(),
-                        Votes.name(first.command())),
+                        Votes.nameBeside(first.command(), proposal.command())),
                 first.moment());
       }
     }

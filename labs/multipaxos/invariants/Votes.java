@@ -93,6 +93,11 @@ final class Votes {
     return command.text().isEmpty() ? "a read" : '"' + command.text() + '"';
   }
 
+  /** The same for a command that differs from another, perhaps only in its ids. */
+  static String nameBeside(Command command, Command other) {
+    return name(command).equals(name(other)) ? "another command" : name(command);
+  }
+
   void sent(Moment now, AcceptArgs args) {
     for (Proposal proposal : proposals(args)) {
       Tally tally = tally(proposal);

@@ -70,10 +70,10 @@ final class ConfirmedSnapshots {
                   && reply.term() == args.term()
                   && args.prevLogIndex() == its.own()
                   && isLongAfter(now, its.since())) {
-                now.step("{other} still rejects prevLogIndex %d", its.own())
-                    .label("is rejected again")
+                now.step("{other} rejects prevLogIndex %d", its.own())
+                    .label("is rejected")
                     .breaks(
-                        "%s still sends %s prevLogIndex %d, although %2$s acknowledged a snapshot only up to entry %d."
+                        "%s sends %s prevLogIndex %d, although %2$s had acknowledged a snapshot that ends with entry %d."
                             .formatted(now.node(), now.other(), its.own(), its.sent()),
                         its.since()
                             .cause(

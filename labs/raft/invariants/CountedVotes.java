@@ -84,7 +84,7 @@ final class CountedVotes {
     } else if (!stood.containsKey(election) && heard != null) {
       now.step("{p} leads term %d without an election", term)
           .breaks(
-              "%s sent as the leader of term %d without asking for votes in it: it had learned of that term from %s."
+              "%s sent as the leader of term %d without asking for votes in it: it had heard of that term from %s."
                   .formatted(now.node(), term, heard.other()),
               heard.step("{p} hears of term %d from {other}", term));
     } else {
@@ -113,7 +113,7 @@ final class CountedVotes {
         now.step(
                 "{p} leads term %d with at most %d of %d votes, but needs %d",
                 term, voters, now.servers(), now.majority())
-            .label("leads with %d of %d votes", voters, now.servers());
+            .label("has at most %d of %d votes", voters, now.servers());
     List<Answer> recent = where(now, its -> now.millisSince(its.since()) <= AT_ONCE);
     Answer last = recent.isEmpty() ? null : recent.get(recent.size() - 1);
     if (last != null && last.ok() && last.term() < term) {

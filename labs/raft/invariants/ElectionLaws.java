@@ -288,7 +288,7 @@ final class ElectionLaws {
                     .breaks(
                         "%s rejected AppendEntries from %s, the leader of term %d, although prevLogIndex was 0. %1$s had been a candidate in that term."
                             .formatted(now.node(), now.other(), args.term()),
-                        own.step("{p} starts an election in term %d", args.term()));
+                        own.step("{p} asks for votes in term %d", args.term()));
               }
             })
         .stalls(

@@ -79,6 +79,6 @@ final class ElectionTimeout {
                     .label("must reset its timer"));
       }
     }
-    calms(now, "started an election");
+    calms(now, "requested votes for term " + vote.term());
   }
 }

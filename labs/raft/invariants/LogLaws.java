@@ -207,21 +207,19 @@ final class LogLaws {
    * @param old true if its leader had sent that message before the entry
    */
   private static void cuts(Moment now, Held its, String entry, Moment cut, boolean old) {
-    String message = old ? "an old message" : "a message with fewer entries";
+    String message = old ? "an old message" : "a message";
+    String why =
+        old
+            ? cut.other() + " had sent that message before the entry"
+            : "that message ends before the entry";
     cut.cause("{p} got %s, without %s", message, entry)
         .label("arrives without %s", entry)
         .at(".clear()", ".remove()", ".subList()")
         .asks(
             "What does {p} do with the entries of its log that follow the last entry of an AppendEntries request?")
         .breaks(
-            "%s acts as if it lacked %s after %s arrived: %s had sent that message %s the entry. %1$s had %s, and then rejected a request that needs the entry."
-                .formatted(
-                    now.node(),
-                    entry,
-                    message,
-                    cut.other(),
-                    old ? "before" : "after",
-                    Commands.shown(its)),
+            "%s acts as if it lacked %s after %s arrived: %s. %1$s had %s, and then rejected a request that needs the entry."
+                .formatted(now.node(), entry, message, why, Commands.shown(its)),
             had(its, entry),
             now.step("{p} rejected a request that needs %s", entry)
                 .label("seems to lack %s", entry));

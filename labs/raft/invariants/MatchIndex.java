@@ -93,7 +93,7 @@ final class MatchIndex {
               .step(
                   "{p} asked for votes in term %d with a log of %s",
                   vote.term(), entries(vote.lastLogIndex()))
-              .label("has only %s", entries(vote.lastLogIndex()));
+              .label("reported only %s", entries(vote.lastLogIndex()));
       counted(answer).explains(now, late(answer) + ".", asked, leads);
     }
   }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
@@ -27,7 +26,7 @@ final class OverdueElection {
   /** Milliseconds after which one that draws a new timeout at each term has stood as well. */
   private static final int STALLED = 3_000;
 
-  private static final String DENIED = "Meanwhile it denied votes.";
+  private static final String REJECTED = "Meanwhile it rejected requests, most recently %s's %s.";
 
   private static final class Timer {
     private int term;
@@ -46,7 +45,7 @@ final class OverdueElection {
     /** The term that it led, if it hasn't stood since; else 0. */
     private int led;
 
-    /** Its latest request for votes, and its refusals since the timer was due. */
+    /** Its latest request for votes, and its refusals since that, or since the timer was due. */
     private @Nullable Moment asked;
 
     private int refused;
@@ -104,8 +103,7 @@ final class OverdueElection {
             EntriesArgs.class,
             (now, args, reply) -> {
               if (reply.term() > args.term()) {
-                String what = "Meanwhile it rejected requests of %s from the old term %d.";
-                all.ignores(now, () -> what.formatted(now.other(), args.term()));
+                all.ignores(now, "request from the old term " + args.term());
               } else if (args.term() < all.of(now).term) {
                 // It follows this leader, also if it has disregarded candidates of later terms.
                 all.resets(now, args.term(), Deed.FOLLOWED);
@@ -116,7 +114,7 @@ final class OverdueElection {
             (now, vote, reply) -> {
               if (!reply.ok()) {
                 all.of(now).refused++;
-                all.ignores(now, () -> DENIED);
+                all.ignores(now, "vote request");
               } else if (!now.other().equals(now.node())) {
                 all.resets(now, vote.term(), Deed.FOLLOWED);
               }
@@ -138,6 +136,7 @@ final class OverdueElection {
   private void stands(Moment now, int term) {
     Timer timer = of(now);
     timer.asked = now;
+    timer.refused = 0;
     if (term == timer.stood && timer.deed == Deed.STOOD) {
       learns(now, Math.max(timer.term, term));
       return;
@@ -169,14 +168,14 @@ final class OverdueElection {
     }
   }
 
-  private void ignores(Moment now, Supplier<String> meanwhile) {
+  private void ignores(Moment now, String request) {
     Timer timer = of(now);
     if (timer.reset == null || timer.since == null) {
       timer.since = now;
     } else if (timer.breach == null
         && now.time().minus(timer.reset.time()).compareTo(LONGEST) > 0) {
-      String text =
-          overdue(now.node(), now.millisSince(timer.reset), lost(timer).orElseGet(meanwhile));
+      String meanwhile = lost(timer).orElse(REJECTED.formatted(now.other(), request));
+      String text = overdue(now.node(), now.millisSince(timer.reset), meanwhile);
       List<Moment> proof =
           List.of(
               timer
@@ -226,15 +225,15 @@ final class OverdueElection {
                   .formatted(server, timer.stood, asked.millisSince(due)),
               due.step("{p} asks for votes in term %d", timer.stood));
     } else {
-      // Only refusals that follow each other within a timeout can keep a timer from running out.
-      boolean often = timer.refused * 600L > end.millisSince(due);
       // It may have repeated its requests for a while.
-      Moment last = asked != null && asked.millisSince(due) > 0 ? asked : due;
+      Moment last = asked != null && asked.follows(due) ? asked : due;
+      // Only refusals that follow each other within a timeout can keep a timer from running out.
+      boolean often = timer.refused * 600L > end.millisSince(last);
       String led = timer.led > 0 ? "It had led term %d.".formatted(timer.led) : "";
+      String context = often ? "Meanwhile it denied votes." : lost(timer).orElse(led);
       last.step("After this, {p} requests no vote for %d ms", end.millisSince(last))
           .label("then requests no vote")
-          .breaksByItself(
-              overdue(server, end.millisSince(last), often ? DENIED : lost(timer).orElse(led)));
+          .breaksByItself(overdue(server, end.millisSince(last), context));
     }
   }
 }

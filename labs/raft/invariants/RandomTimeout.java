@@ -122,14 +122,14 @@ final class RandomTimeout {
         proof.add(
             requireNonNull(rivals.get(now.node()))
                 .step("{p} and %s are both candidates in term %d", other, term - back)
-                .label("times out with %s", other));
+                .label("together with %s", other));
       }
     }
-    now.cause("They time out together again")
+    now.cause("They ask for votes together again")
         .label("with %s again", other)
         .at(".random()", "Millis()")
         .breaks(
-            "%s and %s keep timing out together: they started elections within %d ms of each other in %d terms in a row."
+            "%s and %s keep starting elections together: they asked for votes within %d ms of each other in %d terms in a row."
                 .formatted(now.node(), other, AT_ONCE, TERMS),
             proof);
   }
@@ -168,7 +168,7 @@ final class RandomTimeout {
                       its ->
                           its.until()
                               .step("{p} waits %d ms before term %d", its.millis(), its.term())
-                              .label("times out after %d ms", its.millis()))
+                              .label("asks after %d ms", its.millis()))
                   .toList());
     }
   }

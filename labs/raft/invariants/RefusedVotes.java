@@ -140,7 +140,7 @@ final class RefusedVotes {
               : old.since().step("{p} votes for %s in term %d", old.candidate(), old.term()));
       proof.add(
           requireNonNull(terms.get(first))
-              .cause("Term %d begins, so {p} may vote again, but it rejects {other}", first)
+              .cause("In term %d, {p} may vote again, but it rejects {other}", first)
               .label("denies its vote"));
       now.step("{p} still denies its vote in term %d", vote.term())
           .label("rejects again")

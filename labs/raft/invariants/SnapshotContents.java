@@ -280,9 +280,9 @@ final class SnapshotContents {
                               done.clientId() == write.clientId()
                                   && done.opId() == write.opId()
                                   && !reply.text().equals(done.text()))) {
-                now.step("{other} retried, and {p} returned a different result")
+                now.step("{p} answered {other} with a different result")
                     .breaks(
-                        "{p}'s reply to a retry contradicts its snapshot: %s %s. That snapshot records %s's %s as executed, but %1$s didn't return the recorded result."
+                        "{p}'s reply contradicts its snapshot: %s %s. That snapshot records %s's %s as executed, but %1$s didn't return the recorded result."
                             .formatted(now.node(), its.how(), now.other(), Commands.of(write)),
                         its.since()
                             .cause(

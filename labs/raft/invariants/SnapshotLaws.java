@@ -307,7 +307,7 @@ final class SnapshotLaws {
                     && now.onDisk(Entry.class).isEmpty()) {
                   write
                       .cause(
-                          "{p} saves a snapshot up to entry %d, and its disk then has no entry %d",
+                          "{p} has a snapshot up to entry %d, and its disk then has no entry %d",
                           last, end)
                       .label("its disk has no entry")
                       .at(".clear()")

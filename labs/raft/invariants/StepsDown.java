@@ -94,7 +94,7 @@ final class StepsDown {
           .asks(
               "What happens to a leader that hears of a later term, and does {p} check that before each message?")
           .breaks(
-              "%s sent as the leader of term %d without asking for votes in it: it had led term %d, and had learned of term %2$d from %s."
+              "%s sent as the leader of term %d without asking for votes in it: it had led term %d, and had heard of term %2$d from %s."
                   .formatted(now.node(), term, own.led, since.other()),
               since
                   .step("{p}, which led term %d, hears of term %d from {other}", own.led, term)

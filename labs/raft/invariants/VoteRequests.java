@@ -59,8 +59,13 @@ final class VoteRequests {
     if (before != null && now.time().minus(before.time()).compareTo(ONE_BY_ONE) > 0) {
       now.step("{p} doesn't ask {other} until %d ms later", now.millisSince(before))
           .breaks(
-              "%s didn't ask %s for its vote until %d ms after it had asked %s."
-                  .formatted(now.node(), now.other(), now.millisSince(before), before.other()),
+              "%s didn't ask %s for its vote in term %d until %d ms after it had asked %s."
+                  .formatted(
+                      now.node(),
+                      now.other(),
+                      vote.term(),
+                      now.millisSince(before),
+                      before.other()),
               before.cause("{p} asks {other} for its vote").label("asks {other}"));
     }
   }

@@ -1,0 +1,54 @@
+package paxoslab.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import paxoslab.junit.Nightly;
+import paxoslab.runner.SeedRun;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+
+/** The sentences of the consensus labs claim only what the run shows. */
+@Nightly
+class ConsensusClaimsTest {
+  @TempDir private Path folder;
+
+  @Test
+  void silenceBeginsAfterTheLastVoteRequest() throws IOException {
+    String asksOnceInVain =
+        "others().forEach(other -> env.call(other, new VoteArgs(-1, me, 0, 0))); env.sleep(Duration.ofHours(1));";
+    SeedRun run =
+        FaultyRun.mutated(
+            folder, "raft", "RaftServer.java", "startElection();", asksOnceInVain, "T10");
+    Finding failure = run.failure().orElseThrow();
+
+    assertThat(failure.rule()).isEqualTo("overdue-election");
+    assertThat(run.trace().events())
+        .filteredOn(event -> event instanceof TraceEvent.Send && event.peer() == failure.peer())
+        .isNotEmpty()
+        .allMatch(send -> send.id() <= failure.at());
+  }
+
+  @Test
+  void diskWithoutASnapshotIsNotSaidToHaveOne() throws IOException {
+    String told = "entries, commitIndex);";
+    SeedRun run =
+        FaultyRun.mutated(folder, "snapshots", "RaftServer.java", told, "entries, 0);", "U01");
+
+    assertThat(run.failure().orElseThrow().text()).contains("disk").doesNotContain("entry 0");
+  }
+
+  @Test
+  void promiseWithoutASnapshotIsNotSaidToReportOne() throws IOException {
+    SeedRun run =
+        FaultyRun.mutated(
+            folder, "multipaxos", "Replica.java", "return executed;", "return -1;", "H03");
+    Finding failure = run.failure().orElseThrow();
+
+    assertThat(failure.rule()).isEqualTo("highest-ballot");
+    assertThat(failure.text()).doesNotContain("snapshot");
+  }
+}
