@@ -122,7 +122,13 @@ public abstract class AnswerChecks {
             .map(one -> Objects.requireNonNull(byOperation.get(one)))
             .toList();
     Repeats repeats = repeats(misfit);
-    Optional<Finding> again = repeats.find();
+    // An operation that no server heard of is a fact; a repeat is only a guess. Part B has a
+    // rule of its own for that.
+    boolean unsent =
+        !header.lab().isEmpty()
+            && proof.stream()
+                .anyMatch(one -> one.isCompleteBy(misfit.result().id()) && one.sends().isEmpty());
+    Optional<Finding> again = unsent ? Optional.empty() : repeats.find();
     if (again.isPresent()) {
       return repeats.withContradicted(again.get(), proof);
     }

@@ -153,7 +153,7 @@ public final class ServiceChecks extends AnswerChecks {
     List<Reply> groups = groups(again);
     return groups.size() < 2
         ? afterTheNext(again, evidence)
-        : "; first %s replied, and then %s, in another group"
+        : "; %s acknowledged it, and so did %s, in another group"
             .formatted(name(groups.get(0).from()), name(groups.get(1).from()));
   }
 

@@ -13,6 +13,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
 /** In a run many events share a microsecond: their order tells which operation came first. */
@@ -104,6 +105,23 @@ class RecordedOrderTest {
     assertThat(findingsOfRegister().get(0).text())
         .containsSubsequence("no request", "hello")
         .doesNotContain("Then");
+  }
+
+  @Test
+  void operationThatWasNeverSentComesBeforeAPossibleRepeat() {
+    call(C0, "write", "old");
+    int sent = events.size();
+    LabRequest write = new LabRequest(new Value.Struct("Write", List.of()));
+    events.add(new TraceEvent.Send(sent, ONE_TIME, 0, C0, 0, write, TraceEvent.NONE, null));
+    events.add(new TraceEvent.Deliver(events.size(), ONE_TIME, 0, C0, 0, sent));
+    events.add(new TraceEvent.Deliver(events.size(), ONE_TIME, 0, C0, 0, sent));
+    done(C0, "write", null);
+    call(C1, "write", "new");
+    done(C1, "write", null);
+    call(C1, "read", null);
+    done(C1, "read", "old");
+
+    assertThat(findingsOfRegister().get(0).cause()).isEqualTo("made-up");
   }
 
   private List<String> ofRegister() {
