@@ -226,7 +226,9 @@ record Route(Arrow arrow, List<Point> points) {
   private static Optional<Cut> cut(Arrow arrow, Timeline timeline) {
     int at = arrow.isLost() ? Math.max(arrow.start(), arrow.end()) : arrow.start();
     Predicate<Cut> stands = cut -> cut.start() <= at && at < cut.end();
-    return timeline.cuts().stream().filter(stands.and(cut -> cut.groups().size() > 1)).findFirst();
+    return timeline.cuts().stream()
+        .filter(stands.and(cut -> cut.groups().size() > 1 && !cut.spares(arrow, timeline)))
+        .findFirst();
   }
 
   /** The lanes between a message's sender and its receiver, in the order of its way. */

@@ -110,9 +110,22 @@ public record Cut(int start, int end, String text) {
     boolean reached =
         timeline.hasClients()
             && timeline.arrows().crossing(start, end).stream()
-                .filter(arrow -> arrow.isHeard() && arrow.start() > start && arrow.end() < end)
-                .anyMatch(arrow -> off.contains(arrow.from()) != off.contains(arrow.to()));
-    return reached ? ", but not from clients" : "";
+                .filter(arrow -> arrow.isHeard() && spares(arrow, timeline))
+                .anyMatch(arrow -> off.contains(arrow.from()) || off.contains(arrow.to()));
+    boolean parted =
+        groups().stream()
+            .flatMap(List::stream)
+            .anyMatch(lane -> timeline.isClient(lane) && !off.contains(lane));
+    return !reached ? "" : parted ? ", but not from all clients" : ", but not from clients";
+  }
+
+  /** True for a message from or to a client that reaches all servers. */
+  public boolean spares(Arrow arrow, Timeline timeline) {
+    return reachesAll(arrow.from(), timeline) || reachesAll(arrow.to(), timeline);
+  }
+
+  private boolean reachesAll(int lane, Timeline timeline) {
+    return timeline.isClient(lane) && groups().stream().noneMatch(side -> side.contains(lane));
   }
 
   /** The lanes that {@link #words} calls cut off; for a one-way cut, its two ends. */
@@ -134,12 +147,10 @@ public record Cut(int start, int end, String text) {
     Map<Integer, List<Integer>> lanes =
         IntStream.range(0, sides.length).boxed().collect(Collectors.groupingBy(l -> sides[l]));
     Comparator<List<Integer>> size = Comparator.comparing(side -> servers(side, timeline));
-    Predicate<Integer> reachesAll =
-        lane -> timeline.isClient(lane) && groups().stream().noneMatch(side -> side.contains(lane));
     return lanes.size() != 2
         ? List.of()
         : lanes.values().stream()
-            .filter(side -> side.stream().noneMatch(reachesAll))
+            .filter(side -> side.stream().noneMatch(lane -> reachesAll(lane, timeline)))
             .min(size)
             .orElse(List.of());
   }

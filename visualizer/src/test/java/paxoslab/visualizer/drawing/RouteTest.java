@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import paxoslab.api.GetArgs;
+import paxoslab.api.PrepareArgs;
 import paxoslab.config.ProjectRoot;
+import paxoslab.trace.TraceEvent.Why;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -18,6 +21,7 @@ import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.sample.TraceBuilder;
 
 class RouteTest {
   static Drawing lastStop(String name, int width, int height) throws IOException {
@@ -30,6 +34,17 @@ class RouteTest {
             stops,
             stops.notes().lastKey(),
             false);
+  }
+
+  @Test
+  void aPartitionDoesNotStopTheLostRequestOfAClientThatReachesAll() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 3, 1);
+    b.partition("0 | 1 2");
+    b.drop(b.send(3, 0, new GetArgs("k", "c0", 1), -1), Why.LOSS);
+    b.drop(b.send(1, 0, new PrepareArgs(0, 1), -1), Why.PARTITION);
+    Timeline run = new Timeline(b.build());
+
+    assertThat(run.arrows().stream().map(a -> Route.isCut(a, run))).containsExactly(false, true);
   }
 
   @Test

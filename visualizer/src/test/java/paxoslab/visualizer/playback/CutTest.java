@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import paxoslab.api.GetArgs;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.sample.Samples;
@@ -51,6 +52,22 @@ class CutTest {
     Timeline run = new Timeline(b.build());
 
     assertThat(run.cuts().get(0).cutOff(run)).containsExactly(2, 3);
+  }
+
+  @Test
+  void aServerThatOnlySomeClientsReachIsCutOffFromTheOthers() {
+    assertThat(wordsWhileC1Reaches("0 | 1 2")).endsWith("not from clients");
+    assertThat(wordsWhileC1Reaches("0 | 1 2 3")).endsWith("not from all clients");
+  }
+
+  /** The request is in flight when the partition begins. */
+  private static String wordsWhileC1Reaches(String groups) {
+    TraceBuilder b = TraceBuilder.store("T", "test", 3, 2);
+    int sent = b.send(4, 0, new GetArgs("k", "c1", 1), -1);
+    b.partition(groups);
+    b.deliver(sent);
+    Timeline run = new Timeline(b.build());
+    return run.cuts().get(0).words(run, lane -> true);
   }
 
   @Test
