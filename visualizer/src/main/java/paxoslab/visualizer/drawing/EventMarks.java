@@ -94,6 +94,7 @@ final class EventMarks extends Marks {
         || (look.strip() != null && ServerTable.of(timeline).beginsElection(i))) {
       sketch.add(new Mark.Ring(at, sketch.px(6), sketch.px(2), text));
     } else if ((e instanceof TraceEvent.Reply reply && reply.from() != reply.to())
+        || (e instanceof TraceEvent.Disk && !plan.inShort(i).isEmpty())
         || beginsStep(i)
             && (e instanceof TraceEvent.Send
                 || (e instanceof TraceEvent.Deliver d && (d.from() != d.to() || !look.isByHand()))
@@ -225,7 +226,11 @@ final class EventMarks extends Marks {
           look.isByHand() && !named && timeline.where(EventMarks::chosen).nextSetBit(0) < i;
       return again ? "" : prefix + ValueLabel.of(r.value(), Wording.LABEL_VALUE, timeline);
     } else if (ServerTable.of(timeline).beginsElection(i)) {
-      return plan.isOfSteps() && evidence.size() > 1 ? "" : "election timeout";
+      // A server with a bug may begin an election before its timeout is over.
+      boolean due = look.isForClass() || timeline.trace().failure().isEmpty();
+      return plan.isOfSteps() && evidence.size() > 1
+          ? ""
+          : due ? "election timeout" : "timer fires";
     } else if (e instanceof TraceEvent.Kill) {
       return "crashed";
     } else if (e instanceof TraceEvent.Restart r) {

@@ -95,7 +95,7 @@ class LabPictureTest {
   @Test
   void waitsAndCutsThatProveNothingAreDrawnOnlyInTheWholeRun() throws IOException {
     Timeline run = run("raft", "forgotten-vote");
-    String[] others = {"election timeout", "disk sync", "s2 can't reach s0"};
+    String[] others = {"timer fires", "disk sync", "s2 can't reach s0"};
     assertThat(texts(draw(run))).doesNotContain(others);
     assertThat(texts(whole(run))).contains(others);
   }
