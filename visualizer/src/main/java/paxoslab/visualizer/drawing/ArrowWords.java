@@ -160,7 +160,8 @@ final class ArrowWords extends Marks {
     if (!late || !timeline.isPaxosAlone()) {
       return false;
     }
-    long[] times = drawn.stream().mapToLong(this::micros).sorted().toArray();
+    long[] times =
+        drawn.stream().mapToLong(this::micros).filter(time -> time > 0).sorted().toArray();
     return micros(arrow) >= Pause.LONG * times[times.length / 2];
   }
 

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,11 +51,7 @@ final class Headline extends Marks {
     double left = sketch.px(Sizes.INSET);
     Font small = sketch.font(14, false);
     // A reader must not conclude that what isn't drawn didn't happen.
-    BitSet shown = plan.shown();
-    boolean omits =
-        !look.isForClass()
-            && shown != null
-            && timeline.arrows().stream().anyMatch(a -> !shown.get(a.start()));
+    boolean omits = !look.isForClass() && plan.routes().size() < timeline.arrows().size();
     String place =
         Stream.of(omits ? "selected events only" : "", place())
             .filter(part -> !part.isEmpty())

@@ -1,0 +1,81 @@
+package paxoslab.visualizer.drawing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.BitSet;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import paxoslab.api.PrepareArgs;
+import paxoslab.api.PrepareReply;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Labels;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.sample.TraceBuilder;
+
+/** What a diagram leaves out must not seem not to have happened. */
+class OmissionsTest {
+  private static final DrawingOptions FRAME = new DrawingOptions(1280, 720, Theme.DARK, 1);
+
+  private final TraceBuilder b = new TraceBuilder("A01", "One proposer", 4);
+
+  @Test
+  void aLaneWithoutMessagesSaysSoIfItsServerSentSome() {
+    int first = b.send(0, 1, new PrepareArgs(0, 3), b.start(0, 0, "x"));
+    int omitted = b.after(500).send(2, 1, new PrepareArgs(0, 5), -1);
+    int last = b.after(500).deliver(first);
+    b.finding("promise-kept", last, 1, "p1 failed", List.of(last));
+
+    assertThat(labels(last, omitted))
+        .filteredOn(text -> text.contains("not shown"))
+        .singleElement()
+        .asString()
+        .contains("p2");
+  }
+
+  @Test
+  void aStepThatSendsToItselfAsTheRunEndsHasItsArrow() {
+    int sent = b.send(0, 0, new PrepareArgs(0, 3), b.start(0, 0, "x"));
+    b.finding("ballot-fresh", sent, 0, "p0 failed", List.of(sent), new Finding.Step(sent, "asks"));
+
+    assertThat(layOut(sent, -1).routes()).hasSize(1);
+  }
+
+  @Test
+  void theHeadlineAdmitsAReplyWhoseArrivalIsLeftOut() {
+    int own = b.deliver(b.send(0, 0, new PrepareArgs(0, 3), b.start(0, 0, "x")));
+    b.deliverReply(b.reply(own, new PrepareReply(true, 3, -1, null)));
+    int last = b.after(1_000).start(1, 0, "y");
+
+    assertThat(diagram(new Timeline(b.build())).draw(FRAME, last).marks(Mark.Words.class))
+        .anyMatch(words -> words.text().contains("selected events only"));
+  }
+
+  @Test
+  void messagesThatTakeNoTimeMakeNoOtherSlow() {
+    int start = b.start(0, 0, "x");
+    b.deliver(b.send(0, 0, new PrepareArgs(0, 3), start));
+    b.deliver(b.send(1, 1, new PrepareArgs(0, 4), b.start(1, 0, "y")));
+    int sent = b.send(0, 1, new PrepareArgs(0, 3), start);
+    int last = b.after(20_000).deliver(sent);
+
+    assertThat(labels(last, -1)).contains("prepare 3").noneMatch(text -> text.contains("slow"));
+  }
+
+  private List<String> labels(int present, int omitted) {
+    return layOut(present, omitted).labels().stream().map(Labels.Written::text).toList();
+  }
+
+  private DiagramLayout layOut(int present, int omitted) {
+    Timeline run = new Timeline(b.build());
+    BitSet kept = run.where(event -> event.id() != omitted);
+    return diagram(run).layOut(FRAME, present, ViewFilter.ALL.keeping(kept));
+  }
+
+  private static Diagram diagram(Timeline run) {
+    return new Diagram(run, (text, font) -> text.length() * font.size() * 0.55);
+  }
+}
