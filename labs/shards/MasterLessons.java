@@ -15,6 +15,7 @@ import paxoslab.junit.Topic;
 import shards.api.ChangeReply;
 import shards.api.Config;
 import shards.api.JoinArgs;
+import shards.api.MoveArgs;
 import shards.api.ShardedStore;
 
 /** These need no ShardServer: clients ask the master alone. */
@@ -116,10 +117,18 @@ class MasterLessons {
     if (before.groups().contains(group)) {
       owners.set(shard, group);
     }
+    boolean right = after.owners().equals(owners);
     store.expect(
-        after.owners().equals(owners),
-        "after move(%d, %d) the master's latest reply has wrong owners: they are %s, but they should be %s (the groups are %s)"
-            .formatted(shard, group, after.owners(), owners, before.groups()));
+        right
+            || store
+                .latest(MoveArgs.class, m -> m.shard() == shard && m.group() == group)
+                .isPresent(),
+        "move(%d, %d) returned, but c0 sent no MoveArgs with that shard and group"
+            .formatted(shard, group));
+    store.expect(
+        right,
+        "the owners after move(%d, %d) are not as expected: they should be %s, but the master's latest reply has %s (the groups are %s)"
+            .formatted(shard, group, owners, after.owners(), before.groups()));
     return after;
   }
 

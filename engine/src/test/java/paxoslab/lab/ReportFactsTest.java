@@ -276,6 +276,15 @@ class ReportFactsTest {
     assertThat(Verdict.inFull(failure, run.trace())).contains("lost");
   }
 
+  @Nightly
+  @Test
+  void masterIsNotBlamedForAMoveThatTheClientNeverSent() throws IOException {
+    String sends = "change(new MoveArgs(me, ++operations, shard, group));";
+    SeedRun run = mutated("shards", "ShardClient.java", sends, "{}", "W02");
+
+    assertThat(run.failure().orElseThrow().text()).contains("c0").doesNotContain("master");
+  }
+
   @Test
   void viewServiceThatNamesNoPrimaryFailsTheTestThatReplacesIt() throws IOException {
     String begin = "view = new View(view.number() + 1, primary, backup);";
