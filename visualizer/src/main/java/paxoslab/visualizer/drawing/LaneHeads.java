@@ -80,7 +80,7 @@ final class LaneHeads extends Marks {
   private final int instance;
   private final Holdings holdings;
   private final int columns;
-  private final LogBoxes entries;
+  final LogBoxes entries;
 
   /** The baseline of the next line below the name of a lane, and where there is no room for one. */
   private double next;

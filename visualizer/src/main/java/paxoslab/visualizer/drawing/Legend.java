@@ -48,7 +48,8 @@ final class Legend extends Marks {
       int faint = theme.faint(theme.muted(), 0.3);
       line("another " + ShardHistory.of(timeline).get().declared().word(), faint, 0);
       // A server may have dropped a part without a handover, or lost an operation.
-      note("moves as sent, values as moves and replies imply; a server may hold others");
+      note(
+          "moves as sent, values inferred from messages (?: one disagrees); a server may hold others");
       crashesInGroups();
       omitted();
       return;
@@ -68,7 +69,9 @@ final class Legend extends Marks {
         && Roles.of(timeline).time().isEmpty()) {
       boolean others =
           timeline.isPaxos() || decided || seen.stream().anyMatch(p -> p != Phase.STORE);
-      line(others ? "client message" : "message", theme.phase(Phase.STORE), 0);
+      boolean ofClients =
+          drawn.stream().allMatch(a -> a.phase() != Phase.STORE || a.isOfClient(timeline));
+      line(others && ofClients ? "client message" : "message", theme.phase(Phase.STORE), 0);
     }
     // Where somebody chooses what happens, the legend stays the same.
     boolean both = !exact && Holdings.areVotes(timeline);
@@ -89,7 +92,9 @@ final class Legend extends Marks {
     if (seen.contains(Phase.FORGET)) {
       line("done", theme.phase(Phase.FORGET), 0);
     }
-    if (drawn.stream().anyMatch(Arrow::rejected)) {
+    // Bars have neither the colour of a rejection nor crosses.
+    List<Arrow> lines = view.dense() && !alone ? List.of() : drawn;
+    if (lines.stream().anyMatch(Arrow::rejected)) {
       line("rejected", theme.reject(), 0);
     }
     if (look.isByHand() && !look.parts()) {
@@ -100,7 +105,7 @@ final class Legend extends Marks {
       return;
     }
     // A loss that somebody has chosen has its word.
-    dropped(drawn.stream().filter(a -> !plan.isChosen(a) && !plan.isHidden(a.end())).toList());
+    dropped(lines.stream().filter(a -> !plan.isChosen(a) && !plan.isHidden(a.end())).toList());
     if (view.axis().pauses().stream().anyMatch(p -> !exact || PauseMarks.isDrawn(p, plan))) {
       sign("time passes", at -> PauseMarks.sign(sketch, at));
     }
@@ -124,11 +129,12 @@ final class Legend extends Marks {
     boolean table = look.strip() == null && view.area().x() > LaneHeads.names(sketch, timeline);
     ServerLog log = ServerTable.of(timeline).log();
     if (!log.isEmpty()) {
-      String filled = log.hasSlots() ? "majority or decision seen" : "reported as committed";
+      String filled = alone || look.strip() != null ? LogBoxes.decided(log) : "";
       if (table) {
         note("log: " + LogBoxes.source(timeline));
+        filled = new LaneHeads(plan, view.area().x()).entries.filled();
       }
-      if (table || !exact) {
+      if (!filled.isEmpty()) {
         note("filled: " + filled);
       }
     }
@@ -161,14 +167,13 @@ final class Legend extends Marks {
   private void sources(boolean table, boolean alone) {
     Holdings holdings = Holdings.of(timeline, plan.lastInstance(), plan.present());
     boolean columns = table && !holdings.heads().isEmpty();
-    if (view.ribbon() > 0) {
+    List<Roles.Role> bands = new LaneMarks(plan).roles();
+    if (alone ? view.ribbon() > 0 : !bands.isEmpty()) {
       Roles roles = Roles.of(timeline);
       note((columns ? "bands, table: " : "bands: " + roles.time() + " ") + roles.source());
       // A leader that gives up without a write or a message leaves no event.
-      IntStream begins = roles.begins(timeline).filter(i -> !plan.isHidden(i) && view.shows(i));
-      if (begins.anyMatch(i -> !view.isFolded(timeline.lane(i)))
-          || view.lanes().stream().anyMatch(lane -> roles.at(view.first(), lane).leads())) {
-        note("frame: took charge, may have stepped down");
+      if (alone || bands.stream().anyMatch(Roles.Role::leads)) {
+        note("frame: seen in charge, may have stepped down");
       }
     } else if (columns) {
       if (alone || !new LaneHeads(plan, view.area().x()).hasOnlyWords()) {

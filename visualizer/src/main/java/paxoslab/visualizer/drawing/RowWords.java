@@ -26,7 +26,7 @@ record RowWords(String text, int ink) {
     Finding kept =
         plan.focus().filter(f -> f.rule().equals(Rules.VALUES_RELEASED.id())).orElse(null);
     if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() == lane) {
-      return Optional.of(new RowWords("still holds a value", theme.violation()));
+      return Optional.of(new RowWords("holds a value", theme.violation()));
     } else if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() < lane) {
       // The peers are searched in their order, and the first value that is found ends the run.
       return Optional.of(new RowWords("not checked", theme.muted()));

@@ -54,6 +54,20 @@ class LogBoxesTest {
   }
 
   @Test
+  void theLegendExplainsFilledBoxesOnlyIfOneIsDrawn() throws IOException {
+    Labs.use("raft", ProjectRoot.ofProcess());
+    Path file = ProjectRoot.ofProcess().resolve("labs/raft/gallery/02-one-word.jsonl");
+    Timeline run = new Timeline(TraceFile.open(file).trace());
+    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
+    DrawingOptions size = DrawingOptions.of(1920, 1080, THEME);
+
+    assertThat(diagram.draw(size, 0).marks(Mark.Words.class))
+        .noneMatch(words -> words.text().startsWith("filled"));
+    assertThat(diagram.draw(size, run.size() - 1).marks(Mark.Words.class))
+        .anyMatch(words -> words.text().startsWith("filled"));
+  }
+
+  @Test
   void anEmptyLogIsRedIfItsServerLostAnEntryThatOthersKept() throws IOException {
     assertThat(red(drawn("s3 lost \"old\".", 3, 100))).containsOnlyOnce("empty");
   }

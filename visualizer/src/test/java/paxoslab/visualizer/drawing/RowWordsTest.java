@@ -41,7 +41,7 @@ class RowWordsTest {
     assertThat(texts(run, last)).contains("forgotten").doesNotContain("not checked");
     assertThat(texts(kept(run, 1), last))
         .as("p0, p1 and p2")
-        .containsOnlyOnce("forgotten", "still holds a value", "not checked")
+        .containsOnlyOnce("forgotten", "holds a value", "not checked")
         .contains("done", "min");
     assertThat(texts(kept(run, 0), last))
         .as("each row keeps its done and min")

@@ -139,9 +139,6 @@ public final class Acceptors {
           answer.na() < before.na() || (before.na() >= 0 && isDishonest(reply, timeline));
       var own = timeline.trace().findings().stream().filter(f -> f.peer() == reply.from());
       boolean known = hides && own.noneMatch(f -> Cause.STATE_LOST.id().equals(f.cause()));
-      if (isLoss(reply, timeline)) {
-        return before.reports(-1, null).promised(prepare.n());
-      }
       return (known ? before : before.reports(answer.na(), answer.va())).promised(prepare.n());
     } else if (asked instanceof AcceptArgs accept && reply.msg() instanceof AcceptReply answer) {
       return (answer.ok() ? before.accepted(accept.n(), accept.v()) : before).names(answer.n());
@@ -159,6 +156,7 @@ public final class Acceptors {
   public static boolean isLoss(TraceEvent promise, Timeline timeline) {
     return timeline.trace().findings().stream()
         .filter(f -> Cause.STATE_LOST.id().equals(f.cause()) && f.at() != promise.id())
+        .filter(f -> f.rule().equals(Rules.PROMISE_HONEST.id()))
         .anyMatch(f -> f.marks().size() > 2 && f.marks().get(1) == promise.id());
   }
 }

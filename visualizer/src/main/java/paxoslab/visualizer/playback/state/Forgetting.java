@@ -43,6 +43,9 @@ public final class Forgetting {
   /** By a peer and another one, up to which instance the first knows the second to be done. */
   private final ChangingValues<List<Integer>, Integer> done = new ChangingValues<>(TraceEvent.NONE);
 
+  /** By lane, true once a peer has been told a negative done number. */
+  private final ChangingValues<Integer, Boolean> negative = new ChangingValues<>(false);
+
   public static Forgetting of(Timeline timeline) {
     return timeline.cached(Forgetting.class, () -> new Forgetting(timeline));
   }
@@ -57,6 +60,7 @@ public final class Forgetting {
       } else if (event instanceof TraceEvent.Deliver heard
           && timeline.carries(timeline.sent(i)) instanceof SeqArgs says) {
         tell(i, heard.to(), heard.from(), says.seq());
+        negative.set(i, heard.to(), says.seq() < 0 || negative.at(i, heard.to()));
       } else if (event instanceof TraceEvent.Result result && result.op().equals("min")) {
         min.set(i, result.peer(), result.number());
       }
@@ -108,7 +112,7 @@ public final class Forgetting {
             .map(timeline::laneName)
             .toList();
     // Above 0, all have said that they are done with lower ones.
-    String missing = keeps > 0 ? "done > " + (keeps - 1) : "done";
+    String missing = keeps > 0 || negative.at(present, lane) ? "done > " + (keeps - 1) : "done";
     boolean knowsAny =
         done(present, lane) >= keeps || silent.size() < timeline.peerLanes().size() - 1;
     boolean some = !silent.isEmpty() && knowsAny;

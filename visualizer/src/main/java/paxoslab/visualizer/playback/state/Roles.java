@@ -31,6 +31,9 @@ public final class Roles {
   /** By the index of the event that begins a step, the numbers that the step sends or writes. */
   private final Map<Integer, Set<Integer>> stated = new HashMap<>();
 
+  /** By a server's name and a role, the index of its last message in that role. */
+  private final Map<List<Object>, Integer> lastLed = new HashMap<>();
+
   /** The servers that the test acts as, among the events followed so far. */
   private final Set<String> scripted = new HashSet<>();
 
@@ -77,8 +80,14 @@ public final class Roles {
     String counted = "";
     // Backwards, because without a declaration only a leader's message shows what is counted.
     for (int i = timeline.size() - 1; i >= 0 && !timeline.isPaxos(); i--) {
-      Role role = charge.after(Role.NONE, "", "", timeline.carries(i));
-      if (role.number() >= 0 && !timeline.isClient(timeline.lane(i))) {
+      Record message = timeline.carries(i);
+      if (message == null || timeline.isClient(timeline.lane(i))) {
+        continue;
+      }
+      String name = timeline.laneName(timeline.lane(i));
+      Role role = charge.after(Role.NONE, name, name, message);
+      if (role.number() >= 0) {
+        lastLed.putIfAbsent(List.of(name, role), i);
         sent.put(i, new Value.Scalar(role.number()));
         state(Origins.trigger(timeline, i), role.number());
         counted = role.time();
@@ -138,10 +147,17 @@ public final class Roles {
     Role next = charge.after(known, name, sender, message);
     if (sent == own) {
       Role said = charge.after(Role.NONE, name, sender, message);
-      roles.set(index, lane, falls(timeline, index, said.number()) ? said : next);
-    } else if (adopts(timeline, index, next.number())) {
-      roles.set(index, lane, next);
-    } else if (scripted.contains(name) && known.leads() && next.number() > known.number()) {
+      roles.set(index, lane, falls(timeline, index, said) ? said : next);
+      return;
+    }
+    // Ending a lead that goes on would draw a second election.
+    boolean goesOn = known.leads() && lastLed.getOrDefault(List.of(name, known), -1) > index;
+    if (adopts(timeline, index, next.number())) {
+      roles.set(index, lane, goesOn && next.number() == known.number() ? known : next);
+    } else if (scripted.contains(name)
+        && known.leads()
+        && !goesOn
+        && next.number() > known.number()) {
       // A script has no disk and need not answer, so nothing else would end its lead.
       roles.set(index, lane, Role.follower(known.time(), known.number()));
     }
@@ -177,11 +193,14 @@ public final class Roles {
 
   /**
    * True if a server states a lower number than it had when it began that step. Only a reply or a
-   * violation shows this, because a correct server may retransmit an old request.
+   * violation shows this, because a correct server may retransmit an old request. A deposed leader
+   * that does so has not taken charge again.
    */
-  private boolean falls(Timeline timeline, int index, int number) {
+  private boolean falls(Timeline timeline, int index, Role said) {
     int lane = timeline.lane(index);
+    int number = said.number();
     return number >= 0
+        && !said.leads()
         && number < at(index, lane).number()
         && number < at(Origins.trigger(timeline, index), lane).number()
         && (timeline.event(index) instanceof TraceEvent.Reply

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.StoreText;
@@ -250,7 +251,8 @@ public final class ServerTable {
 
   /**
    * The votes that a server had received when it took charge, such as {@code votes from s0, s1}; ""
-   * if it never asked for this term. No event shows its own vote, unless it asks itself.
+   * if it never asked for this term, or has led since it asked. No event shows its own vote, unless
+   * it asks itself.
    */
   public String votes(int index, int lane) {
     return timeline.cached(List.of(ServerTable.class, index, lane), () -> voters(index, lane));
@@ -261,7 +263,9 @@ public final class ServerTable {
     Predicate<TraceEvent> asks =
         event -> event instanceof TraceEvent.Send && asksForVote(timeline.indexOf(event.id()));
     if (timeline.last(index, lane, asks).orElse(null) instanceof TraceEvent.Send asked
-        && Roles.of(timeline).numberOf(timeline.indexOf(asked.id()), timeline) == term) {
+        && Roles.of(timeline).numberOf(timeline.indexOf(asked.id()), timeline) == term
+        && IntStream.range(timeline.indexOf(asked.id()), index)
+            .noneMatch(i -> Roles.of(timeline).at(i, lane).leads())) {
       List<String> names =
           Round.yes(asked, index, timeline, List.of()).stream()
               .map(vote -> timeline.laneName(vote.from()))
@@ -281,6 +285,7 @@ public final class ServerTable {
   public boolean beginsElection(int index) {
     return timeline.event(index) instanceof TraceEvent.Timer
         && hasVotes()
+        && !Roles.of(timeline).at(index, timeline.lane(index)).leads()
         && Roles.of(timeline).rises(index, timeline.lane(index));
   }
 

@@ -92,17 +92,23 @@ final class SlotColumns {
     } else if (event instanceof TraceEvent.Send send) {
       sent(index, send, log);
     } else if (event instanceof TraceEvent.Disk disk && disk.name() != null) {
-      log.remove(index, lane, Disks.of(timeline).removed(index, disk)::contains);
+      Set<Value> removed = Disks.of(timeline).removed(index, disk);
+      log.remove(index, lane, (slot, entry) -> removed.contains(entry.value()));
       if (disk.op() == TraceEvent.DiskOp.WRITE) {
         // A leader's proposal is drawn and labelled where it is sent, if it ever is.
         saved(disk.value())
             .filter(slot -> lastSent().getOrDefault(List.of(lane, slot), -1) < index)
             .forEach(slot -> keep(index, slot, "saves", log));
       }
-    } else if (event instanceof TraceEvent.Kill && Disks.of(timeline).forgets(index)) {
-      Disks.of(timeline).at(index, lane).stream()
-          .flatMap(entry -> saved(entry.safe()))
-          .forEach(slot -> keep(index, slot, "keeps", log));
+    } else if (event instanceof TraceEvent.Kill kill && Disks.of(timeline).forgets(index)) {
+      List<Slot> kept =
+          Disks.of(timeline).at(index, lane).stream().flatMap(its -> saved(its.safe())).toList();
+      // The disk may hold a lost proposal's value in another slot, or from an earlier ballot.
+      if (!kept.isEmpty() && timeline.run().comesBack(kill)) {
+        log.remove(
+            index, lane, (n, its) -> !kept.contains(new Slot(n, its.value(), its.number(), false)));
+      }
+      kept.forEach(slot -> keep(index, slot, "keeps", log));
     } else if (event instanceof TraceEvent.Reply reply) {
       // A promise may report a stale proposal for a slot that its server knows to be chosen.
       slots(reply.msg()).stream()
@@ -196,9 +202,13 @@ final class SlotColumns {
    */
   private boolean votesLocally(int index, int lane, Slot slot) {
     Disks disks = Disks.of(timeline);
-    return !sentToSelf.contains(slot)
-        && (!disks.areUsed()
-            || disks.at(index, lane).stream().anyMatch(e -> e.holds(slot.value())));
+    if (sentToSelf.contains(slot)) {
+      return false;
+    }
+    List<Disks.Entry> files =
+        disks.at(index, lane).stream().filter(file -> file.holds(slot.value())).toList();
+    List<Slot> proposals = files.stream().flatMap(file -> saved(file.latest())).toList();
+    return proposals.isEmpty() ? !disks.areUsed() || !files.isEmpty() : proposals.contains(slot);
   }
 
   private void learn(int index, @Nullable Record message, SlotLog log) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import paxoslab.wire.Value;
 
@@ -133,11 +133,16 @@ final class SlotLog extends ServerLog {
     set(index, lane, log);
   }
 
-  /** A server no longer has the proposals that it has removed from its disk. */
-  void remove(int index, int lane, Predicate<Value> removed) {
+  /**
+   * A server no longer has some proposals, given by slot and entry, because its disk lacks them.
+   */
+  void remove(int index, int lane, BiPredicate<Integer, Entry> removed) {
     List<Entry> log = new ArrayList<>(at(index, lane));
-    log.subList(inSnapshot(index, lane), log.size())
-        .replaceAll(entry -> !entry.chosen() && removed.test(entry.value()) ? Entry.HOLE : entry);
+    for (int place = inSnapshot(index, lane); place < log.size(); place++) {
+      if (!log.get(place).chosen() && removed.test(place + 1, log.get(place))) {
+        log.set(place, Entry.HOLE);
+      }
+    }
     set(index, lane, log);
   }
 

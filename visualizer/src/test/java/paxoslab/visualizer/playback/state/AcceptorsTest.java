@@ -137,7 +137,7 @@ class AcceptorsTest {
   }
 
   @Test
-  void aValueIsGoneFromTheStepOnInWhichThePeerLostIt() {
+  void aLostValueIsShownAsLongAsRepliesClaimIt() {
     int accepted = answer(new AcceptArgs(0, 3, X), new AcceptReply(true, 3));
     int loses = answer(new PrepareArgs(0, 6), new PrepareReply(true, 6, 3, X));
     int promise = answer(new PrepareArgs(0, 8), new PrepareReply(true, 8, -1, null));
@@ -153,7 +153,26 @@ class AcceptorsTest {
             new Timeline(new Trace(run.header(), run.choices(), run.events(), List.of(lost))));
 
     assertThat(acceptors.at(accepted, 0, 1).va()).isEqualTo(X);
-    assertThat(acceptors.at(loses, 0, 1).va()).isNull();
+    assertThat(acceptors.at(loses, 0, 1).va()).isEqualTo(X);
+    assertThat(acceptors.at(promise, 0, 1).va()).isNull();
+  }
+
+  @Test
+  void aPeerThatLosesAPromiseIsNotSaidToLoseItsValue() {
+    int accepted = answer(new AcceptArgs(0, 3, X), new AcceptReply(true, 3));
+    int loses = answer(new PrepareArgs(0, 6), new PrepareReply(true, 6, 3, X));
+    int breaks = answer(new AcceptArgs(0, 4, X), new AcceptReply(true, 4));
+    builder.finding("promise-kept", breaks, 1, "p1 broke its promise.", List.of());
+    Trace run = builder.build();
+    Finding lost =
+        run.findings()
+            .get(0)
+            .because(Cause.STATE_LOST.id())
+            .marking(List.of(accepted, loses, breaks));
+    Timeline timeline =
+        new Timeline(new Trace(run.header(), List.of(), run.events(), List.of(lost)));
+
+    assertThat(Acceptors.isLoss(run.events().get(loses), timeline)).isFalse();
   }
 
   @Test

@@ -19,4 +19,14 @@ class AwaitedDoneTest {
 
     assertThat(Forgetting.of(run).at(run.indexOf(last), 0)).isEqualTo("no done > 1 from p1");
   }
+
+  @Test
+  void aNegativeDoneNumberIsNotCalledMissing() {
+    TraceBuilder trace = new TraceBuilder("F01", "done", 2);
+    trace.deliver(trace.send(1, 0, new SeqArgs(1, -1), trace.done(1, 0)));
+    int last = trace.done(0, 0);
+    Timeline run = new Timeline(trace.build());
+
+    assertThat(Forgetting.of(run).at(run.indexOf(last), 0)).isEqualTo("no done > -1 from p1");
+  }
 }

@@ -26,6 +26,7 @@ import paxoslab.wire.Value;
 class SlotLogTest {
   private static final String AT = "log {values} at {slot} in {ballot}";
   private static final String FROM = "log {values} from {slot} in {ballot}";
+  private static final String LISTED = "log {all.value} at {all.slot} in {all.ballot}";
   private static final String UP_TO = "chosen up to {chosen} in {ballot}";
 
   private final List<TraceEvent> events = new ArrayList<>();
@@ -71,20 +72,46 @@ class SlotLogTest {
     return log;
   }
 
-  @Test
-  void aProposalThatIsWrittenButNeverSentIsInTheLog() {
+  /** s0 writes a proposal to its disk. */
+  private void write(int slot, int ballot, String value) {
     List<Value.Field> fields =
         List.of(
-            new Value.Field("slot", new Value.Scalar(2)),
-            new Value.Field("ballot", new Value.Scalar(7)),
-            new Value.Field("value", new Value.Text("x")));
+            new Value.Field("slot", new Value.Scalar(slot)),
+            new Value.Field("ballot", new Value.Scalar(ballot)),
+            new Value.Field("value", new Value.Text(value)));
     Value proposal = new Value.Struct("Proposal", fields);
+    int id = events.size();
     events.add(
-        new TraceEvent.Disk(
-            0, 0, 0, TraceEvent.DiskOp.WRITE, "any", proposal, TraceEvent.NONE, null));
+        new TraceEvent.Disk(id, id, 0, DiskOp.WRITE, "any", proposal, TraceEvent.NONE, null));
+  }
 
-    assertThat(slots(log("log {all.value} at {all.slot} in {all.ballot}"), 0))
-        .containsExactly("_", "x");
+  @Test
+  void aProposalThatIsWrittenButNeverSentIsInTheLog() {
+    write(2, 7, "x");
+
+    assertThat(slots(log(LISTED), 0)).containsExactly("_", "x");
+  }
+
+  @Test
+  void anEarlierVoteForTheSameValueIsNotTheLeadersOwn() {
+    write(1, 3, "x");
+    roundTrip(send(1, 6, 1, 0, "x"), true);
+    assertThat(slots(log(AT, LISTED), 0)).containsExactly("x");
+
+    write(1, 6, "x");
+    roundTrip(send(1, 6, 1, 0, "x"), true);
+    assertThat(slots(log(AT, LISTED), 0)).containsExactly("x!");
+  }
+
+  @Test
+  void aRestartedServerHasTheBallotThatItSaved() {
+    write(1, 3, "x");
+    send(1, 6, 1, 0, "x");
+    int id = events.size();
+    events.add(new TraceEvent.Kill(id, id, 0));
+    events.add(new TraceEvent.Restart(id + 1, id + 1, 0, false));
+
+    assertThat(log(AT, LISTED).in(id + 1, 0, 1).number()).isEqualTo(3);
   }
 
   /** A hole is "_", and a chosen value ends with "!". */
