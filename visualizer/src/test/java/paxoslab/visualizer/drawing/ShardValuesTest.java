@@ -71,6 +71,16 @@ class ShardValuesTest {
         .isEqualTo(inDoubt ? List.of("\"1\"?") : List.of());
   }
 
+  @ParameterizedTest
+  @CsvSource({"\"ok\":true, \"ok\":false", "'true,\"value\":\"\"', 'true,\"value\":\"1\"'"})
+  void aResultThatNoGroupGaveIsNotDrawnAsAGroupsValue(
+      String reply, String other, @TempDir Path folder) throws IOException {
+    ShardRuns.withoutKeys(folder);
+    Timeline run = edited(folder, reply, other);
+
+    assertThat(Difference.of(run, ShardHistory.of(run).orElseThrow())).isEmpty();
+  }
+
   /** A write that nobody has answered yet may be in the shard already. */
   @ParameterizedTest
   @CsvSource({"12, false", "2, true"})

@@ -8,8 +8,10 @@ import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ShardHistory.Move;
+import paxoslab.wire.LabReply;
 import paxoslab.wire.Value;
 
 /**
@@ -46,7 +48,12 @@ public record Difference(
       return run.run()
           .event(result.cause())
           .flatMap(run.run()::reply)
-          .filter(reply -> parts.groupOf(reply.from()) >= 0)
+          .filter(reply -> parts.groupOf(reply.from()) >= 0 && Replies.isOk(reply.msg()))
+          // A client may return something else than it was told.
+          .filter(
+              reply ->
+                  reply.msg() instanceof LabReply said
+                      && Records.texts(said.body()).contains(answer.text()))
           .map(reply -> answered(reply, result.peer(), answer.text(), run, parts));
     }
     return event instanceof TraceEvent.Send send ? handsOver(send, run, parts) : Optional.empty();
