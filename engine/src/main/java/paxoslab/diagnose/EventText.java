@@ -94,6 +94,8 @@ public final class EventText {
       return "when %s's reply to %s arrived".formatted(name(d.from()), requestOf(event));
     } else if (event instanceof TraceEvent.Timeout) {
       return "when no reply came to " + route(event);
+    } else if (event instanceof TraceEvent.Restart) {
+      return "when it restarted";
     }
     return event instanceof TraceEvent.Call c
         ? "when %s was called".formatted(call(c))
@@ -203,8 +205,10 @@ public final class EventText {
       return a.ok() ? "accepted" : refused(a.n());
     } else if (reply.msg() instanceof ChooseReply c) {
       return c.ok() ? "learned" : "rejected";
+    } else if (reply.msg() instanceof SeqReply done) {
+      return done.ok() ? "noted" : "rejected";
     }
-    return reply.msg() instanceof SeqReply ? "noted" : StoreText.outcome(reply.msg());
+    return StoreText.outcome(reply.msg());
   }
 
   private static String refused(int n) {
@@ -220,7 +224,8 @@ public final class EventText {
     } else if (StoreText.isReply(r.msg())) {
       return " answers %s: %s".formatted(request, label(r));
     }
-    return " acknowledges " + request;
+    boolean rejects = r.msg().equals(new ChooseReply(false)) || r.msg().equals(new SeqReply(false));
+    return (rejects ? " rejects " : " acknowledges ") + request;
   }
 
   private String accepted(Reply r) {

@@ -223,7 +223,7 @@ public final class Explanation {
     long omitted = KeyEvents.omittedCrashes(finding, evidence, trace);
     return omitted == 0
         ? "Key events"
-        : "Key events (without %d more crash%s of these nodes)"
+        : "Key events (without at least %d more crash%s)"
             .formatted(omitted, omitted == 1 ? "" : "es");
   }
 

@@ -18,7 +18,6 @@ import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Drop;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timeout;
-import paxoslab.trace.TraceEvent.Why;
 
 /**
  * A whole run as one would tell it at the blackboard: a line for each request that was handled,
@@ -41,6 +40,9 @@ final class Story {
 
   /** The last line at each peer. */
   private final Map<Integer, Integer> lastAt = new HashMap<>();
+
+  /** The deaf nodes, and NONE for a partition. */
+  private final Set<Integer> faults = new HashSet<>();
 
   private Story(Finding finding, EventText words, int last, List<Integer> evidence) {
     this.finding = finding;
@@ -158,6 +160,7 @@ final class Story {
 
   private void tell(TraceEvent event) {
     boolean proves = evidence.contains(event.id());
+    boolean changes = changesTheWorld(event);
     if (event instanceof TraceEvent.Reply reply) {
       add(told(reply), event);
       lineOf.put(reply.id(), steps.size() - 1);
@@ -171,7 +174,7 @@ final class Story {
         || (event instanceof TraceEvent.Call call && !isIdle(call))
         || (event instanceof TraceEvent.Result r && (r.value() != null || r.isStores()))
         || (event instanceof Timeout && event.peer() >= words.index.header.peers())
-        || isOfTheWorld(event)) {
+        || changes) {
       add(withLoss(event), event);
     }
   }
@@ -213,7 +216,13 @@ final class Story {
     }
     String fate =
         became(reply, Drop.class)
-            .map(drop -> drop.why() == Why.LATE ? "call had ended" : "reply lost")
+            .map(
+                drop ->
+                    switch (drop.why()) {
+                      case LATE -> "call had ended";
+                      case DEAD -> "caller crashed";
+                      case LOSS, PARTITION -> "reply lost";
+                    })
             .orElse("reply in flight");
     return step.saying("%s (%s)".formatted(step.outcome(), fate));
   }
@@ -265,11 +274,16 @@ final class Story {
     return !call.isStores() && call.seq() < 0;
   }
 
-  private static boolean isOfTheWorld(TraceEvent event) {
-    return event instanceof TraceEvent.Partition
-        || event instanceof TraceEvent.Heal
-        || event instanceof TraceEvent.Deaf
-        || event instanceof TraceEvent.Kill
-        || event instanceof TraceEvent.Restart;
+  /** Tracks the network's faults, because a shortened run may end one that never began. */
+  private boolean changesTheWorld(TraceEvent event) {
+    if (event instanceof TraceEvent.Partition) {
+      faults.add(TraceEvent.NONE);
+      return true;
+    } else if (event instanceof TraceEvent.Heal) {
+      return faults.removeIf(any -> true);
+    } else if (event instanceof TraceEvent.Deaf deaf) {
+      return deaf.deaf() ? faults.add(deaf.peer()) : faults.remove(deaf.peer());
+    }
+    return event instanceof TraceEvent.Kill || event instanceof TraceEvent.Restart;
   }
 }

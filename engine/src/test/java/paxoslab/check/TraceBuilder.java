@@ -220,6 +220,11 @@ public final class TraceBuilder {
     return add(new TraceEvent.Drop(next(), now(), replies.get(rpc), TraceEvent.Why.LATE));
   }
 
+  /** The caller is down when the reply arrives. */
+  public TraceBuilder unheard(int rpc) {
+    return add(new TraceEvent.Drop(next(), now(), replies.get(rpc), TraceEvent.Why.DEAD));
+  }
+
   /** The request is lost. */
   public TraceBuilder lose(int rpc) {
     return add(new TraceEvent.Drop(next(), now(), sends.get(rpc).id(), TraceEvent.Why.LOSS));

@@ -99,6 +99,15 @@ class EventTextTest {
   }
 
   @Test
+  void replyThatIsNotOkAcknowledgesNothing() {
+    int choose = run.sendChoose(0, 1, "x");
+    run.deliver(choose).reply(choose, new ChooseReply(false));
+    int done = run.send(0, 1, new SeqArgs(0, 7));
+    run.deliver(done).reply(done, new SeqReply(false)).receive(done);
+    assertThat(sentences()).noneMatch(it -> it.contains("acknowledge") || it.contains("noted"));
+  }
+
+  @Test
   void networkIsTold() {
     int send = run.sendPrepare(0, 1, 3);
     Trace trace = run.trace();

@@ -52,6 +52,27 @@ class ReportRowsTest {
   }
 
   @Test
+  void replyToANodeThatIsDownIsNotBlamedOnTheNetwork() {
+    int prepare = run.sendPrepare(0, 1, 3);
+    run.deliver(prepare).promise(prepare, -1, null).kill(0).unheard(prepare).tick(1);
+
+    assertThat(
+            explained(Rules.LESSON, "Broken.", List.of()).withWholeStory().story().get(0).outcome())
+        .contains("crash");
+  }
+
+  @Test
+  void endOfAFaultThatNeverBeganHasNoRow() {
+    int cut = run.heal().partition("0 | 1 2").last();
+    int healed = run.heal().last();
+    run.heal();
+
+    assertThat(explained(Rules.LESSON, "Broken.", List.of()).withWholeStory().story())
+        .extracting(Step::id)
+        .containsExactly(cut, healed);
+  }
+
+  @Test
   void replyThatItsReceiverActsWithoutNamesItsArrival() {
     int prepare = run.sendPrepare(0, 1, 3);
     int reply = run.deliver(prepare).promise(prepare, -1, null).last();
