@@ -269,14 +269,14 @@ public final class LessonRunner {
   }
 
   /**
-   * The same without explaining a failure.
+   * The same without explaining a failure, and only as far as the trace goes.
    *
    * @param listener gets each stimulus of each node, with the id of the next event at that moment
    */
   public Trace replay(
       LessonMethod lesson, Trace recorded, ObjIntConsumer<RecordedStimulus> listener) {
     long seed = recorded.header().seed();
-    return runs.recorded(lesson, seed, recorded.choiceValues(), Integer.MAX_VALUE)
+    return runs.recorded(lesson, seed, recorded.choiceValues(), recorded.length() + 1)
         .play(listener)
         .trace();
   }

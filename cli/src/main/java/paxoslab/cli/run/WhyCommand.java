@@ -23,6 +23,7 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -40,7 +41,7 @@ import picocli.CommandLine.Parameters;
       "Exit status: 0 success, 2 there is no such problem, or no report yet."
     })
 public final class WhyCommand extends LabCommand {
-  /** To show the failing step, the whole run is replayed twice: for more events that takes long. */
+  /** To show the failing step, the run is replayed twice: for more events that takes long. */
   private static final int LONGEST_REPLAYED = 30_000;
 
   @Parameters(
@@ -75,7 +76,7 @@ public final class WhyCommand extends LabCommand {
   /** The trace names the code, so a submission runs in the sandbox, as it may have in the test. */
   private String failingStep(Path file) {
     try {
-      Trace trace = TraceReader.read(file).trace();
+      Trace trace = upToTheViolation(TraceReader.read(file).trace());
       if (trace.length() > LONGEST_REPLAYED) {
         return "\nThe failing step is not shown, because the run takes long to replay.\n";
       }
@@ -86,6 +87,20 @@ public final class WhyCommand extends LabCommand {
     } catch (IOException e) {
       return "\n" + StepText.wrap("The failing step is not shown: ", "", FileTrouble.inWords(e));
     }
+  }
+
+  /** The beginning of a long run, if it has all of the violation; else the whole run. */
+  static Trace upToTheViolation(Trace run) {
+    boolean early =
+        run.failure()
+            .filter(failure -> failure.at() != TraceEvent.NONE)
+            .map(failure -> failure.evidence().stream().reduce(failure.at(), Math::max))
+            .filter(last -> last < LONGEST_REPLAYED)
+            .isPresent();
+    return early && run.length() > LONGEST_REPLAYED
+        ? new Trace(
+            run.header(), run.choices(), run.events().subList(0, LONGEST_REPLAYED), run.findings())
+        : run;
   }
 
   /** True also if the trace or the code is gone, because nothing confirms the line then. */
