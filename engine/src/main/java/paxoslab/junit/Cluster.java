@@ -186,7 +186,7 @@ public final class Cluster extends LessonNetwork {
       world().watch(seq);
     }
     supervisor.check();
-    FirstUndecided first = new FirstUndecided(world(), from, to, peers);
+    FirstUndecided first = new FirstUndecided(world(), supervisor.events(), from, to, peers);
     player.await(first, bound, Rules.DECIDES_AFTER_HEAL.id());
   }
 
@@ -287,7 +287,7 @@ public final class Cluster extends LessonNetwork {
     expect(
         more < names.size(),
         HostRules.TASK_LEAK.id(),
-        more + " tasks are still alive, long after everything that they could wait for has ended");
+        more + " more tasks are alive than before the clients' operations");
   }
 
   /** From now on follows the values given to peers, for {@link #expectValuesReleased}. */

@@ -50,7 +50,7 @@ public final class PeerDisks {
       String most = RunIndex.mostCommonLine(made);
       String text =
           "peers waited %,d times for their disks; the limit is %,d".formatted(made.size(), atMost);
-      String where = most == null ? "" : "; most wait at " + most;
+      String where = most == null ? "" : "; the most frequent line is " + most;
       fail(Rules.SYNC_BUDGET, text + where, made.get(made.size() - 1), most);
     }
   }

@@ -5,8 +5,10 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.StoreRules;
 import paxoslab.scenario.Supervisor;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
 
@@ -16,6 +18,7 @@ final class UnearnedAnswer {
 
   /** The broken rule, with the server that answered the client's latest operation and its line. */
   static Finding finding(Supervisor run, int client) {
+    RunIndex index = new RunIndex(run.events());
     Result last = null;
     Reply answer = null;
     Reply latest = null;
@@ -23,8 +26,8 @@ final class UnearnedAnswer {
       if (event instanceof Call call && call.isStores() && call.peer() == client) {
         // An answer to an earlier operation is no answer to this one.
         latest = null;
-      } else if (event instanceof Reply reply && reply.to() == client) {
-        latest = reply;
+      } else if (event instanceof DeliverReply arrival && arrival.to() == client) {
+        latest = index.reply(arrival).orElseThrow();
       } else if (event instanceof Result result && result.isStores() && result.peer() == client) {
         last = result;
         answer = latest;
@@ -33,7 +36,7 @@ final class UnearnedAnswer {
     String rule = StoreRules.KV_LINEARIZABLE.id();
     if (answer == null || last == null) {
       return run.finding(
-          rule, "a client's operation completed although no server had replied to it.", client);
+          rule, "a client's operation completed although it had received no reply.", client);
     }
     String text =
         "%s acknowledged %s's %s, but %1$s could not reach a majority of the servers."

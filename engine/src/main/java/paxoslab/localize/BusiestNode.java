@@ -72,7 +72,7 @@ final class BusiestNode {
 
   /** The fault, in one sentence. */
   String text(String name, int events, long micros) {
-    String what = sends() ? "%s sent %2$,d requests" : "%s woke up from a sleep %3$,d times";
+    String what = sends() ? "%s sent %2$,d requests" : "%s's timers fired %3$,d times";
     return String.format(
         Locale.ROOT,
         what + ", and the simulator ended the run at its limit, after %4$,d events in %5$s",

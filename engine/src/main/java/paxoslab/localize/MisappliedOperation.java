@@ -121,7 +121,7 @@ record MisappliedOperation(
     String text =
         wrong.isRepeated()
             ? " %s applied %s again in instance %d."
-            : " %s didn't apply %s, which instance %d had chosen.";
+            : " In a replay, %s's value lacks %s after it has read that decision in instance %d.";
     return told(
         finding,
         reading(turn, wrong.seq()),

@@ -191,7 +191,7 @@ final class StoreMistake {
         .map(
             at ->
                 told(
-                    "%s replied DONE to %s, although no instance has chosen it. Then %s"
+                    "%s replied DONE to %s, although no reported decision contains it. Then %s"
                         .formatted(server, operation, finding.symptom()),
                     done,
                     Cause.WRITE_LEFT_OUT,

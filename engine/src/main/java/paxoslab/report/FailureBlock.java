@@ -43,6 +43,9 @@ record FailureBlock(RunAgain again, Hints hints) {
     }
     if (trace.isPresent()) {
       List<String> debug = again.debug(trace.get(), lesson.id(), seed);
+      if (again.hasPeers() && mistake.finding().rule().equals(HostRules.DETERMINISTIC.id())) {
+        debug = debug.subList(0, 1); // The remark promises the same run every time.
+      }
       told =
           told.withWatch(again.watch(trace.get(), mistake.finding().at()))
               .withDebug(debug.toArray(String[]::new));
@@ -57,10 +60,12 @@ record FailureBlock(RunAgain again, Hints hints) {
   private static String length(Mistake mistake) {
     LessonResult result = mistake.first();
     int events = mistake.run().events();
+    int tried = result.runs().size();
     String seeds =
-        result.runs().size() == 1
+        tried == 1
             ? ""
-            : PricedMistake.seeds(result.failedRuns(), result.runs().size());
+            : PricedMistake.seeds(result.failedRuns(), tried)
+                + (tried < result.lesson().seeds() ? ", the others were not run" : "");
     if (events == 0) {
       return mistake.finding().rule().equals(HostRules.EXCEPTION_ESCAPED.id())
           ? "The exception came before the first event, so there is no trace to view or replay."

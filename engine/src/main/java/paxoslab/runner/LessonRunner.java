@@ -56,15 +56,14 @@ public final class LessonRunner {
 
   static final Finding UNPLAYED =
       Finding.of(
-              HostRules.RUN_LIMITS,
-              "not run: the peers filled the memory in each of the tests before")
+              HostRules.RUN_LIMITS, "not run: the peers filled the memory in several earlier tests")
           .because(Cause.MEMORY_FILLED.id());
 
   /** Of a lesson that only forbids something, and passes because nothing happens. */
   private static final Finding IDLE =
       Finding.of(
           HostRules.NOT_IMPLEMENTED,
-          "not implemented yet: this passes, but the servers have done nothing in any test");
+          "not implemented yet: this passes, but no test has shown that the servers work");
 
   private final Solution solution;
   private final LessonRuns runs;

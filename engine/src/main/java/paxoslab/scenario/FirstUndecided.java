@@ -1,6 +1,10 @@
 package paxoslab.scenario;
 
+import java.util.List;
+import paxoslab.api.Fate;
 import paxoslab.sim.World;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
 
 /**
  * The first instance of a range that is decided at too few peers; holds once there is none. Never
@@ -8,12 +12,14 @@ import paxoslab.sim.World;
  */
 public final class FirstUndecided implements WaitCondition {
   private final World world;
+  private final List<TraceEvent> events;
   private final int end;
   private final int peers;
   private int at;
 
-  public FirstUndecided(World world, int from, int end, int peers) {
+  public FirstUndecided(World world, List<TraceEvent> events, int from, int end, int peers) {
     this.world = world;
+    this.events = events;
     this.at = from;
     this.end = end;
     this.peers = peers;
@@ -33,7 +39,11 @@ public final class FirstUndecided implements WaitCondition {
     if (decided >= peers) {
       return "instance %d is decided, but a peer still proposes in it".formatted(at);
     }
-    return decided == 0
+    // A peer that has crashed, or has forgotten the instance, no longer counts.
+    boolean known =
+        RunIndex.all(events, TraceEvent.Result.class)
+            .anyMatch(status -> status.seq() == at && status.fate() == Fate.CHOSEN);
+    return !known
         ? "instance %d is still undecided".formatted(at)
         : "instance %d is decided at only %d of the %d peers needed".formatted(at, decided, peers);
   }

@@ -300,7 +300,7 @@ class EndlessPeersTest extends MisbehavingPeers {
         task(
             "loopThatLogsAndWaitsHasALimit",
             "run-limits",
-            "p0 woke up from a sleep * the simulator ended the run at its limit",
+            "p0's timers fired * the simulator ended the run at its limit",
             "while (true) {",
             "  env.log(\"still nothing\");",
             "  env.sleep(Duration.ofNanos(1_000)); // here",
@@ -308,7 +308,7 @@ class EndlessPeersTest extends MisbehavingPeers {
         task(
             "loopThatOnlyWaitsHasALimit",
             "run-limits",
-            "p0 woke up from a sleep * the simulator ended the run at its limit",
+            "p0's timers fired * the simulator ended the run at its limit",
             "while (true) env.sleep(Duration.ofNanos(1_000)); // here"));
   }
 }

@@ -95,6 +95,15 @@ class ReportTest {
   }
 
   @Test
+  void promisesNoExactReplayOfARunThatDiffersEachTime() {
+    LessonMethod lesson = lesson("A01", "One proposer", 1);
+
+    assertThat(report.failure(failed(lesson, finding("deterministic", "It differs.", "P.java:8"))))
+        .contains("--debug")
+        .doesNotContain("exactly this run");
+  }
+
+  @Test
   void saysHowMuchOfARunIsStoredIfThatReachedALimit() {
     LessonResult failed =
         failed(lesson("A01", "One proposer", 1), finding("run-limits", "Too long.", "P.java:8"));

@@ -275,9 +275,13 @@ record StepText(Map<String, List<String>> sources, boolean all) {
 
   /** The waiting tasks; those that wait at the same lines share an entry. */
   String waits(List<Wait> waits) {
-    Map<List<Place>, List<Wait>> alike =
+    Map<List<?>, List<Wait>> alike =
         waits.stream()
-            .collect(Collectors.groupingBy(Wait::stack, LinkedHashMap::new, Collectors.toList()));
+            .collect(
+                Collectors.groupingBy(
+                    one -> List.of(one.kind(), one.stack()),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
     List<String> entries = new ArrayList<>();
     for (List<Wait> group : alike.values()) {
       Wait first = group.get(0);
