@@ -149,8 +149,8 @@ public final class Verdict {
           Map.entry("once", "An operation took effect more than once"),
           Map.entry("kv-linearizable", "A client got a result that isn't linearizable"),
           Map.entry("linearizable", "A client got a result that isn't linearizable"),
-          Map.entry("kv-progress", "A client's operation doesn't complete"),
-          Map.entry("progress", "A client's operation doesn't complete"));
+          Map.entry("kv-progress", "A client's operation didn't complete in time"),
+          Map.entry("progress", "A client's operation didn't complete in time"));
 
   /** Causes that a sentence begins with, and that say more than the answer does. */
   private static final Set<String> MISTAKEN =
