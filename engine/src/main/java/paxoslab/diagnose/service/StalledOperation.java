@@ -274,7 +274,8 @@ public final class StalledOperation {
     String which = wentOn ? "in which it proposed the operation" : "the last one that it started";
     String last = "instance %d, %s,".formatted(start.seq(), which);
     if (gone != null && wentOn) {
-      return Optional.of(waits(who, start, gone));
+      Result since = decisions.minAbove(server, start.seq());
+      return Optional.of(waits(who, start, since == null ? gone : since));
     } else if (gone != null) {
       String text = "%s has reported %s as FORGOTTEN since %s";
       text = text.formatted(who, last, VirtualTime.of(gone.t()));

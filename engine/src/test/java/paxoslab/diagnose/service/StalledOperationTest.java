@@ -384,6 +384,21 @@ class StalledOperationTest {
   }
 
   @Test
+  void instanceIsForgottenSinceMinPassedItAndNotSinceItWasAskedFor() {
+    add(TraceEvent.Result.number(id(), now, 0, "min", 1, NONE));
+    after(300);
+    calls();
+    asks(0);
+    start(0, 0, "append k a c0 1");
+    status(0, 0, Fate.FORGOTTEN);
+    start(0, 1);
+    after(3_000);
+    asks(1);
+
+    assertThat(diagnosis().orElseThrow().text()).endsWith("since 0 s");
+  }
+
+  @Test
   void serverThatAnnouncedADecisionHadLearnedIt() {
     calls();
     asks(0);
