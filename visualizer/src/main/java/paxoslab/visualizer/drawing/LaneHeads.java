@@ -170,7 +170,8 @@ final class LaneHeads extends Marks {
 
   /** True if words such as "forgotten" replace the ballots in every row. */
   boolean hasOnlyWords() {
-    return holdings.hasBallots() && view.lanes().stream().allMatch(l -> rowWords(l).isPresent());
+    return holdings.hasBallots()
+        && view.lanes().stream().allMatch(l -> timeline.isClient(l) || rowWords(l).isPresent());
   }
 
   private void titles(double wanted) {

@@ -56,10 +56,12 @@ final class Legend extends Marks {
     }
     boolean exact = !alone && look.strip() == null && !view.dense();
     List<Arrow> drawn = exact ? plan.routes().stream().map(Route::arrow).toList() : candidates();
-    List<Phase> seen = drawn.stream().map(Arrow::phase).toList();
+    List<Phase> seen = drawn.stream().filter(a -> !a.rejected()).map(Arrow::phase).toList();
     // Where Paxos is folded, its decisions have signs.
     IntStream inSight =
-        IntStream.range(view.first(), view.end()).filter(i -> plan.isKept(i) && !plan.isHidden(i));
+        IntStream.range(view.first(), view.end())
+            .filter(i -> plan.isKept(i) && !plan.isHidden(i))
+            .filter(i -> view.lanes().contains(timeline.lane(i)));
     boolean signs =
         timeline.foldsPaxos()
             && (!exact || inSight.mapToObj(timeline::event).anyMatch(EventMarks::chosen));

@@ -208,6 +208,8 @@ public sealed class ServerLog permits SlotLog {
     } else if (disk.stream()
         .anyMatch(its -> its instanceof Value.Struct other && other.type().equals(record.type()))) {
       return disk.contains(record);
+    } else if (entry.text().isEmpty() && disk.contains(new Value.Sequence(List.of()))) {
+      return false; // Every string contains the empty one, and the empty list may be the log.
     }
     return disk.stream()
         .anyMatch(its -> its instanceof Value.Text text && text.text().contains(entry.text()));

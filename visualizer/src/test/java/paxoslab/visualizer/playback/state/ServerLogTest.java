@@ -77,6 +77,16 @@ class ServerLogTest {
   }
 
   @Test
+  void aSavedVoteIsNoSignOfAnEntryWithoutText() {
+    log.put(1, 0, 0, 0, List.of(Encoder.encode(new Entry(1, ""))));
+    var vote = new Disks.Entry("vote", new Value.Text("s0"), null, 1);
+
+    log.crash(2, 0, List.of(vote, new Disks.Entry("log", new Value.Sequence(List.of()), null, 1)));
+
+    assertThat(texts(2, 0)).isEmpty();
+  }
+
+  @Test
   void theSameEntriesAgainEndNothing() {
     log.put(1, 0, 0, 0, entries("a", "b"));
     log.put(2, 0, 1, 0, entries("a"));
