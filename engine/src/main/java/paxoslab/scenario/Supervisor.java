@@ -333,12 +333,14 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private Finding late(
       String rule, Duration bound, WaitCondition awaited, int began, boolean busy) {
     long micros = MICROSECONDS.convert(bound);
+    long since = awaited.since(); // A client may have completed other operations during the wait.
+    long count = events.stream().skip(began).filter(event -> event.t() >= since).count();
     String text =
         "%s after %s of virtual time%s%s"
             .formatted(
                 awaited.missing(),
                 VirtualTime.of(micros),
-                busy ? String.format(Locale.ROOT, " and %,d events", events.size() - began) : "",
+                busy ? String.format(Locale.ROOT, " and %,d events", count) : "",
                 // After a long partition, the times of events would seem to contradict the bound.
                 world().now() > 2 * micros ? ", at " + VirtualTime.of(world().now()) : "");
     Finding late = finding(rule, text);
