@@ -162,7 +162,7 @@ final class ArrowWords extends Marks {
     }
     long[] times =
         drawn.stream().mapToLong(this::micros).filter(time -> time > 0).sorted().toArray();
-    return micros(arrow) >= Pause.LONG * times[times.length / 2];
+    return micros(arrow) >= Pause.LONG * times[(times.length - 1) / 2];
   }
 
   /** True if a lecture stops where another peer gets a message: then it has a word of its own. */

@@ -220,7 +220,9 @@ final class EventMarks extends Marks {
     } else if (e instanceof TraceEvent.Result r && chosen(e)) {
       // The call of start beside it has the number, too.
       boolean named = timeline.hasClients() || plan.manyInstances();
-      String prefix = named ? "#" + r.seq() + " learned " : "learns ";
+      boolean news = timeline.matter().isJustLearned(i);
+      String prefix =
+          named ? "#" + r.seq() + (news ? " learned " : " known: ") : news ? "learns " : "knows ";
       // By hand, the signs of the later ones say enough.
       boolean again =
           look.isByHand() && !named && timeline.where(EventMarks::chosen).nextSetBit(0) < i;

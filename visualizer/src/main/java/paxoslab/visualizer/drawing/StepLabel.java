@@ -77,7 +77,8 @@ record StepLabel(Kind kind, String text) {
     } else if (refused && (own != null || !timeline.isPaxos())) {
       return of("rejects");
     } else if (event instanceof TraceEvent.Result learned && learned.isChosen()) {
-      return of("learns " + ValueLabel.of(learned.value(), Wording.LABEL_VALUE, timeline));
+      String verb = timeline.matter().isJustLearned(index) ? "learns " : "knows ";
+      return of(verb + ValueLabel.of(learned.value(), Wording.LABEL_VALUE, timeline));
     } else if (event instanceof TraceEvent.Call
         || (plan.focus().isEmpty() && event instanceof TraceEvent.Result)) {
       return of(""); // These have words of their own.

@@ -24,6 +24,15 @@ public record EventMessages(Timeline timeline) {
     return event instanceof TraceEvent.Result result && result.fate() != null ? result.seq() : -1;
   }
 
+  /**
+   * True if a message of its instance has just brought the decision that a peer reports. Otherwise
+   * the peer may have known it long before the simulator first asked.
+   */
+  public boolean isJustLearned(int result) {
+    int cause = Origins.trigger(timeline, result);
+    return cause >= 0 && timeline.phase(cause) != null && instance(cause) == instance(result);
+  }
+
   /** The ballot that is asked for; or -1. */
   public int ballot(int index) {
     return request(index).map(Send::msg).map(Messages::ballot).orElse(-1);

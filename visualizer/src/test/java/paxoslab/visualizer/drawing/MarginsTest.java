@@ -68,8 +68,8 @@ class MarginsTest {
 
   @Test
   void onlyATraceThatIsCutSaysSo() {
-    assertThat(cardsAfterLogging(200_001)).anyMatch(card -> card.contains("Only the first 2 "));
-    assertThat(cardsAfterLogging(10)).noneMatch(card -> card.contains("Only the first"));
+    assertThat(cardsAfterLogging(200_001)).anyMatch(card -> card.contains("full after 2 "));
+    assertThat(cardsAfterLogging(10)).noneMatch(card -> card.contains("full after"));
   }
 
   private static List<String> cardsAfterLogging(int letters) {

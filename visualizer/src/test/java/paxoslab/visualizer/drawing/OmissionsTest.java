@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import paxoslab.api.ChooseArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.trace.Finding;
@@ -15,6 +16,7 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.TraceBuilder;
+import paxoslab.wire.Value;
 
 /** What a diagram leaves out must not seem not to have happened. */
 class OmissionsTest {
@@ -63,6 +65,16 @@ class OmissionsTest {
     int last = b.after(20_000).deliver(sent);
 
     assertThat(labels(last, -1)).contains("prepare 3").noneMatch(text -> text.contains("slow"));
+  }
+
+  @Test
+  void aDecisionThatIsFirstReportedAfterAStartIsNotLearnedThere() {
+    b.chosen(1, 0, "x", b.deliver(b.send(0, 1, new ChooseArgs(0, new Value.Text("x")), -1)));
+    int last = b.chosen(2, 0, "x", b.after(1_000).start(2, 0, "y"));
+
+    assertThat(labels(last, -1))
+        .filteredOn(text -> text.matches("(learns|knows) .*"))
+        .containsExactlyInAnyOrder("learns \"x\"", "knows \"x\"");
   }
 
   private List<String> labels(int present, int omitted) {

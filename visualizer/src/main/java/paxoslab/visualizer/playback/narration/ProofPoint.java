@@ -44,7 +44,7 @@ public record ProofPoint(int number, int index, String words) {
     }
     // Without this, a student takes the end of the diagram for the end of the run.
     if (timeline.cached(TruncatedTrace.class, () -> TruncatedTrace.isTruncated(timeline.trace()))) {
-      String stored = "Only the first %,d events of the run are stored, so the diagram ends there";
+      String stored = "The trace is full after %,d events, so the diagram ends there";
       String words = String.format(Locale.ROOT, stored, timeline.size());
       points.add(new ProofPoint(0, timeline.indexOf(finding), words));
     }
