@@ -13,8 +13,8 @@ public enum Cause {
   // Why a proposer or a learner is wrong about a value; rules of the proposer and of the learner.
   COUNTED_TWICE("How does {p} know which acceptors have replied ok, if one of them replies twice?"),
   HALF_COUNTED(
-      "How many ok replies does {p} require among {all} peers, and what does it do if it"
-          + " gets fewer?"),
+      "How many ok replies does {p} require among {all} peers? Which replies does it count,"
+          + " and what does it do if they are too few?"),
   TAKEN_FOR_CHOSEN(
       "{p} has just accepted a value itself. How many acceptors must accept it before it is"
           + " chosen?"),
