@@ -135,7 +135,7 @@ final class PrimaryLaws {
                                             now.other(),
                                             copy.view(),
                                             primary(its.view())),
-                                    its.told())))
+                                    its.told().label("not the primary"))))
         .answers(
             DepositArgs.class,
             (now, deposit, answer) -> {
@@ -154,7 +154,7 @@ final class PrimaryLaws {
                                             now.other(),
                                             kind(deposit),
                                             primary(its.view())),
-                                    its.told()));
+                                    its.told().label("not the primary")));
               }
             });
   }
