@@ -194,7 +194,7 @@ final class Story {
         words
             .index
             .about(request, Drop.class)
-            .filter(drop -> drop.send() == request.id() && isTold(drop))
+            .filter(drop -> drop.send() == request.id() && isKnown(drop))
             .toList();
     return drops.size() > words.index.about(request, TraceEvent.Duplicate.class).count()
         && drops.stream().noneMatch(drop -> evidence.contains(drop.id()));
@@ -230,8 +230,13 @@ final class Story {
   private <E extends TraceEvent> Optional<E> became(TraceEvent.Reply reply, Class<E> end) {
     return words.index.request(reply).stream()
         .flatMap(send -> words.index.about(send, end))
-        .filter(event -> event.send() == reply.id() && isTold(event))
+        .filter(event -> event.send() == reply.id() && isKnown(event))
         .findFirst();
+  }
+
+  /** A message that is dropped as it leaves was never in flight, even in the last row. */
+  private boolean isKnown(TraceEvent fate) {
+    return isTold(fate) || (fate instanceof Drop && fate.id() == fate.send() + 1);
   }
 
   /** True until the finding is proved: what comes later had no part in it. */

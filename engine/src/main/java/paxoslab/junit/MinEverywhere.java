@@ -28,7 +28,7 @@ record MinEverywhere(World world, int min, List<String> names) implements WaitCo
             .toList();
     boolean all = names.size() > 2 && atLowest.size() == names.size();
     String peers = all ? "every peer" : String.join(", ", atLowest);
-    return "min() is still %d, not %d, at %s".formatted(lowest, min, peers);
+    return "min() is %d, not %d, at %s".formatted(lowest, min, peers);
   }
 
   /** The last one that all are to be done with. */

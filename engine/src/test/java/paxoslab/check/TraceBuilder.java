@@ -220,9 +220,9 @@ public final class TraceBuilder {
     return add(new TraceEvent.Drop(next(), now(), replies.get(rpc), TraceEvent.Why.LATE));
   }
 
-  /** The caller is down when the reply arrives. */
-  public TraceBuilder unheard(int rpc) {
-    return add(new TraceEvent.Drop(next(), now(), replies.get(rpc), TraceEvent.Why.DEAD));
+  /** The reply doesn't reach the caller. */
+  public TraceBuilder unheard(int rpc, TraceEvent.Why why) {
+    return add(new TraceEvent.Drop(next(), now(), replies.get(rpc), why));
   }
 
   /** The request is lost. */

@@ -17,6 +17,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent.Why;
 
 /** A report's rows and labels claim no more than the trace shows. */
 class ReportRowsTest {
@@ -54,11 +55,24 @@ class ReportRowsTest {
   @Test
   void replyToANodeThatIsDownIsNotBlamedOnTheNetwork() {
     int prepare = run.sendPrepare(0, 1, 3);
-    run.deliver(prepare).promise(prepare, -1, null).kill(0).unheard(prepare).tick(1);
+    run.deliver(prepare).promise(prepare, -1, null).kill(0).unheard(prepare, Why.DEAD).tick(1);
 
     assertThat(
             explained(Rules.LESSON, "Broken.", List.of()).withWholeStory().story().get(0).outcome())
         .contains("crash");
+  }
+
+  @Test
+  void lastRowThatIsLostAsItLeavesIsNotInFlight() {
+    int prepare = run.sendPrepare(0, 1, 3);
+    int arrival = run.deliver(prepare).last();
+    int reply = run.promise(prepare, -1, null).last();
+    Finding finding =
+        Finding.of(Rules.LESSON, "Broken.").at(arrival, 1).shownBy(List.of(reply), null);
+    run.unheard(prepare, Why.LOSS);
+
+    assertThat(Explanation.of(finding, run.trace(), HEADING).story().get(0).outcome())
+        .contains("lost");
   }
 
   @Test

@@ -237,7 +237,7 @@ class ClusterTest {
     assertThat(failure.rule()).isEqualTo("min-progress");
     assertThat(failure.text())
         .matches(
-            "min\\(\\) is still 0, not 2, at every peer after 10 s of virtual time: p1 never"
+            "min\\(\\) is 0, not 2, at every peer after 10 s of virtual time: p1 never"
                 + " reported its done\\(1\\) to p0");
     assertThat(failure.peer()).isEqualTo(1);
     assertThat(failure.evidence()).containsExactly(failure.at());

@@ -95,6 +95,30 @@ class ReportTest {
   }
 
   @Test
+  void saysThatATestStoppedBeforeItsLastSeed() {
+    LessonMethod two = lesson("A01", "One proposer", 1);
+    LessonMethod five =
+        new LessonMethod(
+            two.id(),
+            two.title(),
+            two.topic(),
+            1,
+            5,
+            5,
+            false,
+            List.of(3),
+            0,
+            two.bounds(),
+            two.noted(),
+            two.method(),
+            null);
+    Finding broken = finding("agreement", "They differ.", "P.java:8");
+
+    assertThat(report.failure(failed(five, broken)).replaceAll("\\s+", " ")).contains("not run");
+    assertThat(report.failure(failed(two, broken))).doesNotContain("others");
+  }
+
+  @Test
   void promisesNoExactReplayOfARunThatDiffersEachTime() {
     LessonMethod lesson = lesson("A01", "One proposer", 1);
 
