@@ -208,7 +208,9 @@ class BackupLessons {
     bank.run(millis(900));
     bank.await();
     // The student's view service has made the first view, and a scripted one continues from it.
-    HonestViews views = new HonestViews(view(bank).number(), "b0");
+    // A shortened run may get here before there is a view.
+    View first = view(bank);
+    HonestViews views = new HonestViews(first.primary().isEmpty() ? 1 : first.number(), "b0");
     Storm storm = bank.storm(List.of(1, 2, 3), (same, server) -> views);
     firstViewComesLate(bank);
     oldBackupAnswersLate(bank, views);
