@@ -120,10 +120,12 @@ final class MaxLaw extends Monitor {
     Peer its = peers.get(peer);
     Result answer = its.answer;
     if (answer != null && answer.number() < its.owed.seq && its.owed.seq >= book.min(peer)) {
+      String still = answer.id() < its.owed.at ? " still" : "";
       String text =
-          "%s still returns max() = %d, although it has known of instance %d since event %d."
-              .formatted(name(peer), answer.number(), its.owed.seq, its.owed.at);
-      report(peer, its.owed.at, peer, answer.at(), text, List.of(answer.id()), null);
+          "%s%s returns max() = %d, although it has known of instance %d since event %d."
+              .formatted(name(peer), still, answer.number(), its.owed.seq, its.owed.at);
+      int shows = Math.max(answer.id(), its.owed.at);
+      report(peer, shows, peer, answer.at(), text, List.of(answer.id(), its.owed.at), null);
     }
   }
 }

@@ -102,6 +102,13 @@ class ForgettingChecksTest {
   }
 
   @Test
+  void maxThatIsFirstAskedAfterTheStartShowsAtItsAnswer() {
+    run.instance(3).start(0, "a").max(0, -1).tick(0);
+    assertThat(only("max-law").at()).isEqualTo(1);
+    assertThat(only("max-law").text()).doesNotContain("still");
+  }
+
+  @Test
   void maxThatIgnoresAStartShowsAtTheNextStimulus() {
     run.max(0, -1).instance(3).start(0, "a");
     assertThat(run.findings()).as("the run may have ended before it was asked").isEmpty();
