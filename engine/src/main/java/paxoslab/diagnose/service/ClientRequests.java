@@ -11,6 +11,7 @@ import paxoslab.check.store.OperationMatcher;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.StoreText;
 import paxoslab.rules.Cause;
+import paxoslab.trace.Finding.Step;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deliver;
@@ -76,6 +77,7 @@ final class ClientRequests {
         Stream<TraceEvent> proof = Stream.of(operation.call, request, done.get());
         return Optional.of(
                 Diagnosis.of(Cause.DONE_IGNORED, text, operation.client, request.at(), proof)
+                    .with(new Step(done.get().id(), who + " gets DONE from " + server).blamed(true))
                     .headed(who + " got DONE, but its operation doesn't return"))
             .filter(any -> operation.isOld(done.get()));
       }

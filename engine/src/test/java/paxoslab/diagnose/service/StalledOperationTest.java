@@ -291,7 +291,9 @@ class StalledOperationTest {
     after(4_000);
     asks(0);
 
-    assertThat(diagnosis().orElseThrow().cause()).isEqualTo(Cause.DONE_IGNORED);
+    Diagnosis why = diagnosis().orElseThrow();
+    assertThat(why.cause()).isEqualTo(Cause.DONE_IGNORED);
+    assertThat(events.get(why.steps().get(0).event())).isInstanceOf(TraceEvent.DeliverReply.class);
   }
 
   @Test
