@@ -133,7 +133,8 @@ final class Legend extends Marks {
     if (!log.isEmpty()) {
       String filled = alone || look.strip() != null ? LogBoxes.decided(log) : "";
       if (table) {
-        note("log: " + LogBoxes.source(timeline));
+        // A leader's own acceptor may have rejected what it proposes.
+        note("log: " + (log.hasSlots() ? "seen proposed or accepted" : LogBoxes.source(timeline)));
         filled = new LaneHeads(plan, view.area().x()).entries.filled();
       }
       if (!filled.isEmpty()) {
