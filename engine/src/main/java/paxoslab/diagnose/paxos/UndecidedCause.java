@@ -92,7 +92,10 @@ public record UndecidedCause(InstanceLog log) {
   private Diagnosis silent(BallotAttempt last) {
     String text = "%s sent %s and has sent no prepare or accept for instance %d since";
     text = text.formatted(log.name(last.proposer), text(last), log.seq);
-    return last.diagnosis(Cause.GAVE_UP, text, last.latest().last());
+    Phase phase = last.latest();
+    return log.isMajority(phase) && phase.won(log.majority()).id() > phase.last().id()
+        ? last.unusedMajority(Cause.GAVE_UP, text, log.majority())
+        : last.diagnosis(Cause.GAVE_UP, text, phase.last());
   }
 
   /** The last attempt is under way: those before it have failed. */

@@ -46,6 +46,16 @@ class InstanceLogTest {
   }
 
   @Test
+  void silenceAfterAMajorityShowsAtTheReplyThatCompletedIt() {
+    start(0);
+    promise(0, 0, 3);
+    promise(0, 1, 3);
+    after(5_000);
+
+    assertThat(diagnosis().orElseThrow().evidence()).endsWith(id() - 1);
+  }
+
+  @Test
   void proposerThatIsStillAtItIsNotCalledSilent() {
     start(0);
     promise(0, 0, 3);
