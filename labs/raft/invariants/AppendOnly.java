@@ -18,7 +18,7 @@ final class AppendOnly {
     return Law.of("append-only", "A leader never changes or deletes an entry in its log.")
         .from("Raft, figure 3, Leader Append-Only")
         .asks(
-            "Does an entry's term change when {p} becomes the leader, and where does prevLogTerm come from?")
+            "Does an entry's term change when {p} becomes the leader, and how does {p} find the prevLogTerm of a prevLogIndex?")
         .sends(
             VoteArgs.class,
             (now, vote) ->

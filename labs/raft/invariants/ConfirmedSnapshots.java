@@ -18,7 +18,7 @@ final class ConfirmedSnapshots {
    */
   private record Overtaken(int sent, int own, Moment since) {}
 
-  private record Confirmed(int index, Moment since) {}
+  private record Confirmed(int index, Moment since, int resent) {}
 
   /**
    * By follower and term: the first answer to a snapshot, until the leader goes on after it, or a
@@ -93,7 +93,7 @@ final class ConfirmedSnapshots {
     int sent = args.snapshot().lastIncludedIndex();
     confirmed.merge(
         List.of(now.other(), args.term()),
-        new Confirmed(sent, now),
+        new Confirmed(sent, now, 0),
         (old, its) -> its.index() > old.index() ? its : old);
     int own = SnapshotLaws.onDisk(now).lastIncludedIndex();
     if (own > sent) {
@@ -104,11 +104,16 @@ final class ConfirmedSnapshots {
   private void sends(Moment now, SnapshotArgs args) {
     overtaken.remove(List.of(now.other(), args.term()));
     Confirmed its = confirmed.get(List.of(now.other(), args.term()));
-    if (its != null
-        && its.index() == args.snapshot().lastIncludedIndex()
-        && isLongAfter(now, its.since())) {
-      Moment since = its.since();
-      now.step("%d ms later, {p} sends the same snapshot again", now.millisSince(since))
+    if (its == null || its.index() != args.snapshot().lastIncludedIndex()) {
+      return;
+    }
+    Moment since = its.since();
+    confirmed.put(
+        List.of(now.other(), args.term()), new Confirmed(its.index(), since, its.resent() + 1));
+    if (isLongAfter(now, since)) {
+      String often =
+          its.resent() < 2 ? "" : ", as it did %d times in between".formatted(its.resent());
+      now.step("%d ms later, {p} sends the same snapshot again%s", now.millisSince(since), often)
           .label("sends it again")
           .breaks(
               "%s sent %s the snapshot up to entry %d again, although it had received %2$s's acknowledgement %d ms earlier."

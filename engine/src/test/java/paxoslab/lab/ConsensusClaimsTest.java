@@ -9,7 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.junit.Nightly;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
-import paxoslab.trace.TraceEvent;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent.Send;
 
 /** The sentences of the consensus labs claim only what the run shows. */
 @Nightly
@@ -27,7 +28,7 @@ class ConsensusClaimsTest {
 
     assertThat(failure.rule()).isEqualTo("overdue-election");
     assertThat(run.trace().events())
-        .filteredOn(event -> event instanceof TraceEvent.Send && event.peer() == failure.peer())
+        .filteredOn(event -> event instanceof Send && event.peer() == failure.peer())
         .isNotEmpty()
         .allMatch(send -> send.id() <= failure.at());
   }
@@ -39,6 +40,22 @@ class ConsensusClaimsTest {
         FaultyRun.mutated(folder, "snapshots", "RaftServer.java", told, "entries, 0);", "U01");
 
     assertThat(run.failure().orElseThrow().text()).contains("disk").doesNotContain("entry 0");
+  }
+
+  @Test
+  void lateResendIsNotShownAsTheOnlyOne() {
+    SeedRun run = FaultyRun.of("snapshots", "leader-repeats-its-snapshot", "U02", 1);
+    Finding failure = run.failure().orElseThrow();
+    RunIndex index = new RunIndex(run.trace().events());
+    Send last = (Send) index.event(failure.at()).orElseThrow();
+    long between =
+        index
+            .before(last.id(), Send.class)
+            .filter(send -> send.id() > failure.evidence().get(0) && send.to() == last.to())
+            .filter(send -> send.msg().equals(last.msg()))
+            .count();
+
+    assertThat(failure.steps()).anyMatch(step -> step.text().contains(" " + between + " times"));
   }
 
   @Test
