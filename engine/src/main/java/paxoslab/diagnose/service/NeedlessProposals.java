@@ -53,7 +53,8 @@ public final class NeedlessProposals {
     NeedlessProposals run = new NeedlessProposals(header.peers());
     events.forEach(run::see);
     if (run.idle.size() > 1) {
-      String text = "%s began %d instance%s after the last client operation had completed";
+      String text =
+          "%s was the first to start %d instance%s after the last client operation had completed";
       return Optional.of(diagnosis(run.idle, header, text));
     } else if (run.doubled.size() > 1 && 2 * run.doubled.size() >= run.starts) {
       String text =

@@ -21,11 +21,14 @@ class NeedlessProposalsTest {
 
     start(1, 1);
     assertThat(text())
-        .isEqualTo("s1 began 1 instance after the last client operation had completed");
+        .isEqualTo(
+            "s1 was the first to start 1 instance after the last client operation had completed");
 
     start(1, 2);
+    start(1, 0);
     assertThat(text())
-        .isEqualTo("s1 began 2 instances after the last client operation had completed");
+        .isEqualTo(
+            "s1 was the first to start 2 instances after the last client operation had completed");
   }
 
   private void start(int server, int seq) {
