@@ -113,7 +113,7 @@ final class CountedVotes {
         now.step(
                 "{p} leads term %d with at most %d of %d votes, but needs %d",
                 term, voters, now.servers(), now.majority())
-            .label("has at most %d of %d votes", voters, now.servers());
+            .label("got at most %d of %d votes", voters, now.servers());
     List<Answer> recent = where(now, its -> now.millisSince(its.since()) <= AT_ONCE);
     Answer last = recent.isEmpty() ? null : recent.get(recent.size() - 1);
     if (last != null && last.ok() && last.term() < term) {

@@ -213,7 +213,7 @@ class RaftProofsTest {
   void aProofAboutAMajorityKeepsAllServers() {
     play("half-is-a-majority", "T04", 1);
 
-    assertThat(drawn()).contains("s0", "s1", "s2", "s3", "has at most 2 of 4 votes");
+    assertThat(drawn()).contains("s0", "s1", "s2", "s3", "got at most 2 of 4 votes");
   }
 
   @Test
