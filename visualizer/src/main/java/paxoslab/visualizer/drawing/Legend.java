@@ -48,8 +48,7 @@ final class Legend extends Marks {
       int faint = theme.faint(theme.muted(), 0.3);
       line("another " + ShardHistory.of(timeline).get().declared().word(), faint, 0);
       // A server may have dropped a part without a handover, or lost an operation.
-      note(
-          "moves as sent, values inferred from messages (?: one disagrees); a server may hold others");
+      note("moves as sent, values inferred from messages (?: in doubt); a server may hold others");
       crashesInGroups();
       omitted();
       return;

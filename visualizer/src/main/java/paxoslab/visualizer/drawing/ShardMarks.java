@@ -220,14 +220,17 @@ final class ShardMarks extends Marks {
       }
       boolean first = one.left() <= view.area().x();
       String text = (first ? object + " = " : "") + '"' + one.value() + '"';
+      boolean doubt;
       if (isContradicted(one, all)) {
         String should = (first ? object + " " : "") + "should be \"" + one.value() + '"';
         // Concurrent writes may allow a client other results as well.
         boolean only = Findings.expectsOnly('"' + one.value() + '"', timeline.trace());
-        text = only && sketch.width(should, font) <= wide - sketch.px(8) ? should : text + "?";
-      } else if (isInDoubt(object, one, all)) {
-        text += "?";
+        doubt = !only || sketch.width(should, font) > wide - sketch.px(8);
+        text = doubt ? text : should;
+      } else {
+        doubt = isInDoubt(object, one, all);
       }
+      text += doubt ? "?" : "";
       boolean tight = sketch.width(text, font) > wide - sketch.px(28);
       double room = wide - sketch.px(tight ? 8 : 28);
       double x = one.left() + sketch.px(tight ? 5 : first ? 10 : 20);
@@ -237,7 +240,7 @@ final class ShardMarks extends Marks {
       String told = first ? text : sketch.fitEnd(text, font, room);
       told = sketch.fit(told.isEmpty() ? text : told, font, room);
       // A value in doubt is never drawn without its question mark.
-      boolean cut = text.endsWith("?") && (!told.endsWith("\"?") || told.equals("\"…\"?"));
+      boolean cut = doubt && (!told.endsWith("\"?") || told.equals("\"…\"?"));
       sketch.fitted(x, y + font.size() * 0.36, room, cut ? "?" : told, font, ink);
     }
   }
@@ -253,12 +256,15 @@ final class ShardMarks extends Marks {
             .isPresent();
   }
 
-  /** True if the group has reported another value, though no finding may be about that. */
+  /**
+   * True for a guess, or if the group has reported another value, whatever the finding is about.
+   */
   private boolean isInDoubt(String object, Held one, List<Held> all) {
     int next = all.indexOf(one) + 1;
     int until = next < all.size() ? all.get(next).from() : timeline.size();
-    return new ReportedValues(timeline, parts, plan.present())
-        .contradict(one.group(), object, one.value(), one.from(), until);
+    ReportedValues reported = new ReportedValues(timeline, parts, plan.present());
+    return reported.isGuessed(object, one.value(), one.from())
+        || reported.contradict(one.group(), object, one.value(), one.from(), until);
   }
 
   // ---- operations ----

@@ -81,6 +81,18 @@ class ShardValuesTest {
     assertThat(Difference.of(run, ShardHistory.of(run).orElseThrow())).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, '\"12\"'", "true, '\"12\"?'"})
+  void aValueIsInDoubtIfItDependsOnTheOrderOfOverlappingWrites(
+      boolean overlap, String drawn, @TempDir Path folder) throws IOException {
+    Timeline run = new Timeline(ShardRuns.twoAppends(overlap, folder));
+    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
+    DrawingOptions frame = DrawingOptions.of(1600, 900, Theme.DARK);
+    DiagramLayout layout = diagram.layOut(frame, run.size() - 1, ViewFilter.ALL);
+
+    assertThat(LabPictureTest.texts(layout.drawing())).contains("\"1\"", drawn);
+  }
+
   /** A write that nobody has answered yet may be in the shard already. */
   @ParameterizedTest
   @CsvSource({"12, false", "2, true"})

@@ -175,6 +175,30 @@ public final class ShardRuns {
         folder);
   }
 
+  /** A group answers append(a, "1"), and then another client's append(a, "2"). */
+  public static Trace twoAppends(boolean overlap, Path folder) throws IOException {
+    String call = "\"call\",\"peer\":%d,\"op\":\"append\",\"seq\":0,\"key\":\"a\",\"value\":\"%d\"";
+    String result = "\"result\",\"peer\":9,\"op\":\"append\",\"seq\":0,\"cause\":0";
+    String asks =
+        "\"msg\":{\"type\":\"AppendArgs\",\"fields\":{\"clientId\":{\"type\":\"int\",\"value\":%d},"
+            + "\"opId\":{\"type\":\"int\",\"value\":1},\"key\":\"a\",\"value\":\"%d\"}}";
+    String says = "\"msg\":{\"type\":\"StoreReply\",\"fields\":{\"ok\":true,\"value\":\"\"}}";
+    return read(
+        numbered(
+            law("hard", "Something else is wrong.", "[3,8]"),
+            call.formatted(9, 1),
+            "\"send\",\"rpc\":1,\"from\":9,\"to\":3,\"cause\":0," + asks.formatted(0, 1),
+            "\"deliver\",\"rpc\":1,\"from\":9,\"to\":3,\"send\":1",
+            "\"reply\",\"rpc\":1,\"from\":3,\"to\":9,\"cause\":2," + says,
+            overlap ? "\"heal\"" : result,
+            call.formatted(10, 2),
+            "\"send\",\"rpc\":2,\"from\":10,\"to\":3,\"cause\":5," + asks.formatted(1, 2),
+            "\"deliver\",\"rpc\":2,\"from\":10,\"to\":3,\"send\":6",
+            "\"reply\",\"rpc\":2,\"from\":3,\"to\":10,\"cause\":7," + says,
+            "\"heal\""),
+        folder);
+  }
+
   /** The breach of a law that shows at the last of some events. */
   private static String law(String severity, String text, String marks) {
     return ("{\"kind\":\"finding\",\"rule\":\"own\",\"severity\":\"%s\",\"at\":%s,\"peer\":3,"

@@ -6,6 +6,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.LabReply;
+import paxoslab.wire.LabRequest;
 
 /**
  * What groups say that their objects hold: in answers to reads, and in the parts they hand over.
@@ -28,6 +29,30 @@ public record ReportedValues(Timeline run, ShardHistory parts, int present) {
             .filter(answer -> answer.read().call() > from && answer.index() < until)
             .filter(answer -> answer.index() <= present)
             .anyMatch(answer -> !answer.value().equals(value));
+  }
+
+  /**
+   * True if the value that an object gets at an event depends on the order of overlapping writes.
+   * Values follow the order of the replies, but the writes may have run in another one.
+   */
+  public boolean isGuessed(String object, String value, int index) {
+    boolean computed =
+        parts.effects().stream().anyMatch(effect -> effect.index() == index)
+            && run.matter().asked(index) instanceof LabRequest request
+            && !Records.texts(request.body()).contains(value);
+    // Swaps may bring the value of any other object here.
+    List<ClientOperation> writes =
+        Operations.of(run).all().stream()
+            .filter(one -> !one.isRead() && one.call() < index)
+            .filter(one -> one.objects().contains(object) || one.objects().size() > 1)
+            .toList();
+    return computed
+        && writes.stream()
+            .anyMatch(one -> writes.stream().anyMatch(other -> beginsDuring(other, one)));
+  }
+
+  private static boolean beginsDuring(ClientOperation one, ClientOperation other) {
+    return other.call() < one.call() && (other.isPending() || one.call() < other.result());
   }
 
   private record Answer(ClientOperation read, int group, int index, String value) {}

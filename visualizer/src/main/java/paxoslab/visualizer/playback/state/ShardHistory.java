@@ -195,9 +195,8 @@ public final class ShardHistory {
     if (moved.isEmpty()) {
       // The next owner has or had them already: a message came twice.
       int to = target.to();
-      Optional<Move> first = moves.stream().filter(m -> m.words().equals(words)).findFirst();
-      int origin = first.map(Move::from).orElse(to);
       int sent = offer.index();
+      int origin = groupOf(timeline.lane(sent));
       copies.add(new Move(target.parts(), origin, to, sent, arrives, words, finished, carried));
       return;
     }
