@@ -7,12 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import javafx.animation.PauseTransition;
 import javafx.application.Application;
+import javafx.application.Platform;
+import javafx.beans.value.ChangeListener;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCombination;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
+import javafx.util.Duration;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.UserError;
 import paxoslab.cli.run.Debuggers;
@@ -47,6 +51,32 @@ public final class LabWindow extends Application {
     if (Boolean.getBoolean("lab.splash") && !GraphicsEnvironment.isHeadless()) {
       Optional.ofNullable(SplashScreen.getSplashScreen()).ifPresent(SplashScreen::close);
     }
+  }
+
+  /**
+   * Under Openbox a window can fall to 200 by 200 just after it is shown, so it asks for its size
+   * again. No event tells when opening is over; after a second, the user may be resizing it.
+   */
+  static void keepSizeWhileOpening(Stage stage) {
+    double width = stage.getWidth();
+    double height = stage.getHeight();
+    Runnable restore =
+        () -> {
+          if (stage.getWidth() < LEAST_WIDTH && !stage.isMaximized()) {
+            stage.setWidth(width);
+            stage.setHeight(height);
+          }
+        };
+    ChangeListener<Number> resized = (o, was, is) -> Platform.runLater(restore);
+    stage.widthProperty().addListener(resized);
+    PauseTransition opening = new PauseTransition(Duration.seconds(1));
+    opening.setOnFinished(
+        e -> {
+          stage.widthProperty().removeListener(resized);
+          stage.setMinWidth(LEAST_WIDTH);
+          stage.setMinHeight(LEAST_HEIGHT);
+        });
+    opening.play();
   }
 
   /** The name of the assignment, as {@code course.json} beside the project's pom gives it. */
@@ -115,9 +145,7 @@ public final class LabWindow extends Application {
     stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
     stage.setOnShown(e -> closeSplash());
     stage.show();
-    // Openbox opens a window at its minimum size if that is set before it is shown.
-    stage.setMinWidth(LEAST_WIDTH);
-    stage.setMinHeight(LEAST_HEIGHT);
+    keepSizeWhileOpening(stage);
     pane.news.poll();
     pane.focus();
     if (!problem.isEmpty()) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
+import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.CourseException;
@@ -23,5 +25,25 @@ class LabWindowTest {
     assertThatThrownBy(() -> LabWindow.course(directory))
         .isInstanceOf(CourseException.class)
         .hasMessageContaining("assignments");
+  }
+
+  @Test
+  void aWindowThatShrinksAsItOpensGetsItsSizeBack() throws Exception {
+    AtomicReference<Stage> window = new AtomicReference<>();
+    Toolkit.onScreen(
+        () -> {
+          Stage stage = new Stage();
+          window.set(stage);
+          stage.setWidth(1280);
+          stage.setHeight(720);
+          LabWindow.keepSizeWhileOpening(stage);
+          stage.setWidth(200);
+          stage.setHeight(200);
+        });
+    Toolkit.onScreen(
+        () ->
+            assertThat(window.get())
+                .extracting(Stage::getWidth, Stage::getHeight)
+                .containsExactly(1280.0, 720.0));
   }
 }
