@@ -44,7 +44,7 @@ public final class BackupLab implements Lab {
     return Map.of(
         View.class, "view {number}",
         PingArgs.class, "ping, ready for view {ready} | ping",
-        DepositArgs.class, "deposit({account}, {amount}) | read({account})",
+        DepositArgs.class, "deposit({account}, {amount})",
         CopyArgs.class, "balance {accounts.balance}, done: {done.opId}");
   }
 
@@ -53,8 +53,6 @@ public final class BackupLab implements Lab {
     return Map.of(
         CopyArgs.class,
         "state (balance {accounts.balance}, applied opId {done.opId}) | state (no accounts)",
-        DepositArgs.class,
-        "deposit({account}, {amount})",
         CopyReply.class,
         "acknowledged",
         PingReply.class,

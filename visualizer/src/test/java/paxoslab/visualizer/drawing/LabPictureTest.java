@@ -458,7 +458,8 @@ class LabPictureTest {
     assertThat(run.laneNames()).containsExactly("v0", "b0", "b1", "c0", "c1");
     assertThat(LaneOrder.of(run).ranks()).containsExactly(0, 3, 1, 4, 2);
     assertThat(texts(draw(run)))
-        .contains("b0 and c0 are cut off", "primary of view 2", "deposit(ada, 1)", "read(ada)");
+        .contains(
+            "b0 and c0 are cut off", "primary of view 2", "deposit(ada, 1)", "deposit(ada, 0)");
   }
 
   @Test
