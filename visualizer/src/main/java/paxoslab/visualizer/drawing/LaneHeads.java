@@ -2,10 +2,8 @@ package paxoslab.visualizer.drawing;
 
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.Fate;
 import paxoslab.trace.Header.Group;
@@ -22,12 +20,9 @@ import paxoslab.visualizer.playback.state.Disks;
 import paxoslab.visualizer.playback.state.Forgetting;
 import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ValueLabel;
-import paxoslab.wire.Brief;
-import paxoslab.wire.Value;
 
 /** Left of the lanes: whose they are, and what each peer has promised and accepted by now. */
 final class LaneHeads extends Marks {
@@ -63,7 +58,6 @@ final class LaneHeads extends Marks {
   private static final double ABOVE_OBJECT = 64;
 
   static final int VALUE = 14;
-  private static final int HELD = 36;
 
   /** So far such a line may reach over the lanes, which begin with free room. */
   private static final double BESIDE = 16;
@@ -264,6 +258,8 @@ final class LaneHeads extends Marks {
     String name = group == null ? timeline.laneName(lane) : group.name();
     sketch.fitted(left, baseline, room, name, new Font(size, true), theme.text());
     boolean stopped = timeline.size() > 0 && timeline.killedAt(lane) <= plan.present();
+    RowWords words = cells && instance >= 0 ? rowWords(lane).orElse(null) : null;
+    boolean crashed = stopped && (words == null || !words.saysCrashed());
     boolean second = view.laneHeight() >= sketch.px(SECOND_LINE);
     // On a slide, the last lane has room for two lines as well.
     next = baseline + sketch.px(look.isForClass() ? 20 : 22);
@@ -277,14 +273,13 @@ final class LaneHeads extends Marks {
     if (group != null) {
       String servers = group.nodes().size() + " servers";
       sketch.fitted(left, next, width - left, servers, sketch.font(14, false), theme.second());
-    } else if (second && !crowded && (stopped || timeline.isClient(lane))) {
-      String role = stopped ? "crashed" : "client";
+    } else if (second && !crowded && (crashed || timeline.isClient(lane))) {
+      String role = crashed ? "crashed" : "client";
       sketch.fitted(left, next, room, role, sketch.font(14, false), theme.second());
     }
     if (!cells) {
       return;
     }
-    RowWords words = instance < 0 ? null : rowWords(lane).orElse(null);
     if (words == null || (holdings.forgetting() && second)) {
       row(lane, baseline);
       if (words != null) {
@@ -322,7 +317,7 @@ final class LaneHeads extends Marks {
             || (timeline.hasCrashes()
                 && timeline.last(plan.present(), lane, restart).isPresent()))) {
       // What the disk holds has a word below the name, too.
-      next += stopped && next == below ? sketch.px(LINE) : 0;
+      next += crashed && next == below ? sketch.px(LINE) : 0;
       held(lane);
     } else if (second && !stopped && !look.isForClass() && look.strip() == null) {
       line("wrote", Disks.of(timeline).unreported(shown(), lane), false, theme.text());
@@ -333,48 +328,13 @@ final class LaneHeads extends Marks {
     return RowWords.of(plan, shown(), instance, lane);
   }
 
-  /** What a peer's store and disk hold. */
+  /** What a peer's store and disk hold, as far as there is room. */
   private void held(int lane) {
-    Map<String, String> store = ServerStores.of(timeline).at(plan.present(), lane);
-    store.keySet().removeAll(ServerTable.of(timeline).heads());
-    store.replaceAll((key, value) -> ServerStores.of(timeline).quoted(value, VALUE));
-    // The trace shows what a server has learned, and not whether it has applied that.
-    store.forEach((key, value) -> line("log", key + " = " + value, false, theme.text()));
-    List<Disks.Entry> files = Disks.of(timeline).at(shown(), lane);
-    for (int i = 0; i < files.size(); i++) {
-      boolean isLastLine = next + sketch.px(LINE) >= bottom;
-      if (isLastLine && i > 0 && i + 1 < files.size() && !timeline.isPaxos()) {
-        // A list that just ends would read as the whole disk.
-        line("", "and " + (files.size() - i) + " more", false, theme.muted());
-        return;
-      }
-      Disks.Entry entry = files.get(i);
-      boolean changed = entry.changed() >= plan.present();
-      if (entry.safe() != null && !timeline.isPaxos()) {
-        String kind = "disk";
-        String name = entry.safe() instanceof Value.Scalar ? entry.name() + " " : "";
-        for (String part : (name + Brief.parts(entry.safe())).split(logs < width ? "\n" : ", ")) {
-          line(kind, part, false, theme.text());
-          kind = "";
-        }
-      } else if (entry.safe() != null && isTold(entry.safe())) {
-        String safe = holdings.saved(entry.name(), entry.safe(), HELD);
-        line("disk", safe, changed && entry.open() == null, theme.text());
-      }
-      TraceEvent.Disk open = entry.open();
-      if (open != null && isTold(open.value())) {
-        String value =
-            open.value() != null && timeline.isPaxos()
-                ? holdings.saved(entry.name(), open.value(), HELD)
-                : Disks.difference(entry, entry.safe());
-        line("writing", value, changed, theme.muted());
-      }
+    int room = (int) Math.ceil((bottom - next) / sketch.px(LINE));
+    for (HeldLine one :
+        HeldLine.fit(HeldLine.all(plan, holdings, shown(), lane, logs < width), room)) {
+      line(one.kind(), one.text(), one.strong(), one.muted() ? theme.muted() : theme.text());
     }
-  }
-
-  /** A class reads of a disk only what is in the columns as well. */
-  private boolean isTold(@Nullable Value value) {
-    return !look.isForClass() || !timeline.isPaxos() || value instanceof Value.Struct;
   }
 
   /**

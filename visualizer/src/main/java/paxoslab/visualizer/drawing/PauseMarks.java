@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
+import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
@@ -63,7 +64,7 @@ final class PauseMarks extends Marks {
     List<Point> places = new ArrayList<>();
     String words = pause.words(timeline);
     boolean passes = !last && !pause.isWait(timeline);
-    int waits = last ? -1 : timeline.lane(pause.after());
+    int waits = last ? plan.focus().map(Finding::peer).orElse(-1) : timeline.lane(pause.after());
     for (int lane : view.lanes()) {
       double y = view.y(lane);
       sketch.box(cut(middle, lane), 0, theme.ground());

@@ -16,8 +16,14 @@ import paxoslab.visualizer.playback.state.Forgetting;
 /**
  * The words beside a peer's name that replace the dashes of an empty acceptor. Dashes would say
  * that the peer holds nothing, where that is wrong or not known.
+ *
+ * @param saysCrashed true if they say that the peer is down, so that its name needn't
  */
-record RowWords(String text, int ink) {
+record RowWords(String text, int ink, boolean saysCrashed) {
+
+  private RowWords(String text, int ink) {
+    this(text, ink, false);
+  }
 
   static Optional<RowWords> of(Plan plan, int index, int instance, int lane) {
     Timeline timeline = plan.timeline();
@@ -41,19 +47,20 @@ record RowWords(String text, int ink) {
     }
     var disk = Disks.of(timeline).at(index, lane);
     boolean holds = disk.stream().anyMatch(entry -> entry.safe() != null);
+    String left = holds ? ", disk only" : ", empty disk";
     return crash(timeline, index, lane)
-        .map(its -> new RowWords(its + (holds ? ", disk only" : ", empty disk"), theme.muted()));
+        .map(TraceEvent.Kill.class::isInstance)
+        .map(down -> new RowWords((down ? "crashed" : "restarted") + left, theme.muted(), down));
   }
 
-  /** The fate of a peer that has lost its memory, in a few words; empty for all others. */
-  private static Optional<String> crash(Timeline timeline, int index, int lane) {
+  /** The latest crash or restart of a peer that has lost its memory; empty for all others. */
+  private static Optional<TraceEvent> crash(Timeline timeline, int index, int lane) {
     return timeline
         .last(index, lane, Origins::isCrash)
         .filter(
             event ->
                 event instanceof TraceEvent.Restart back
                     ? !back.memory()
-                    : Disks.of(timeline).forgets(timeline.indexOf(event.id())))
-        .map(event -> event instanceof TraceEvent.Kill ? "crashed" : "restarted");
+                    : Disks.of(timeline).forgets(timeline.indexOf(event.id())));
   }
 }

@@ -19,6 +19,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.sample.Samples;
+import paxoslab.visualizer.sample.TraceBuilder;
 
 /** A peer's row doesn't say that it holds nothing where that is wrong, or not known. */
 class RowWordsTest {
@@ -82,6 +83,34 @@ class RowWordsTest {
     assertThat(texts(run, 114))
         .doesNotContain("crashed, disk only")
         .contains("restarted, disk only");
+  }
+
+  @Test
+  void aRowSaysOnceThatItsPeerHasCrashed() {
+    TraceBuilder run = new TraceBuilder("T", "test", 3);
+    run.start(1, 0, "a");
+    run.write(1, "round/0", 1);
+    int crash = run.kill(1);
+
+    assertThat(texts(run.build(), crash))
+        .as("the row, and the cross on the lane")
+        .filteredOn(text -> text.startsWith("crashed"))
+        .containsExactlyInAnyOrder("crashed, disk only", "crashed");
+  }
+
+  @Test
+  void aDiskThatDoesNotFitSaysHowMuchIsLeftOut() {
+    TraceBuilder run = new TraceBuilder("T", "test", 3);
+    int last = 0;
+    for (int seq = 0; seq < 12; seq++) {
+      run.start(1, seq, "a");
+      last = run.write(1, "round/" + seq, 7);
+    }
+
+    List<String> texts = texts(run.build(), last);
+
+    long shown = texts.stream().filter(text -> text.equals("writing")).count();
+    assertThat(texts).contains("round/11: 7", "and " + (12 - shown) + " more");
   }
 
   @Test

@@ -156,6 +156,14 @@ public final class TraceBuilder {
     return add(new TraceEvent.Kill(next(), t, peer));
   }
 
+  /** Writes a number to a peer's disk, without a sync. */
+  public int write(int peer, String name, int number) {
+    Value value = new Value.Scalar(number);
+    return add(
+        new TraceEvent.Disk(
+            next(), t, peer, TraceEvent.DiskOp.WRITE, name, value, TraceEvent.NONE, null));
+  }
+
   public int note(String text) {
     return add(new TraceEvent.Note(next(), t, text));
   }

@@ -67,8 +67,12 @@ public record Holdings(Timeline timeline, int instance, boolean forgetting) {
   /** A value on a peer's disk. With several instances, it needs the numbered end of its name. */
   public String saved(String name, Value value, int limit) {
     boolean numbered = Acceptors.of(timeline).manyInstances() && name.matches(".*\\d");
-    return (numbered ? name.replaceFirst(".*/", "/") + ": " : "")
-        + Wording.kept(name, value, limit);
+    if (!numbered) {
+      return Wording.kept(name, value, limit);
+    }
+    return value instanceof Value.Struct
+        ? name.replaceFirst(".*/", "…/") + ": " + Wording.kept(name, value, limit)
+        : name + ": " + Wording.value(value, limit);
   }
 
   /** What stands in a column right after an event. */
