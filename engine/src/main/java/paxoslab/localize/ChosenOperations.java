@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -55,6 +57,11 @@ final class ChosenOperations {
   /** The writes that a get should show. */
   private final List<Write> writes = new ArrayList<>();
 
+  /** The operations that fit some decision. */
+  private final Set<ClientOperation> mentioned = new HashSet<>();
+
+  private final boolean knowsValue;
+
   /**
    * Reads a run.
    *
@@ -66,37 +73,59 @@ final class ChosenOperations {
     RunIndex.all(events, Result.class)
         .filter(result -> result.fate() == Fate.CHOSEN && result.value() != null)
         .forEach(result -> reports.putIfAbsent(result.seq(), result));
-    reports.forEach(
-        (seq, report) -> {
-          Value value = Objects.requireNonNull(report.value());
-          decisions.put(seq, value);
-          for (ClientOperation chosen : operations(value, all)) {
-            boolean isRepeated = first.putIfAbsent(chosen, seq) != null;
-            if (!first.containsKey(get)
-                && !StoreChecks.isRead(chosen)
-                && StoreChecks.key(chosen).equals(StoreChecks.key(get))) {
-              writes.add(new Write(report, chosen, isRepeated));
-            }
+    boolean isAmbiguous = false;
+    for (Result report : reports.values()) {
+      int seq = report.seq();
+      Value value = Objects.requireNonNull(report.value());
+      decisions.put(seq, value);
+      for (List<ClientOperation> fitting : operations(value, all)) {
+        ClientOperation chosen = fitting.get(0);
+        boolean isRepeated = first.containsKey(chosen);
+        if (!first.containsKey(get) && StoreChecks.key(chosen).equals(StoreChecks.key(get))) {
+          isAmbiguous |= fitting.size() > 1;
+          if (!StoreChecks.isRead(chosen)) {
+            writes.add(new Write(report, chosen, isRepeated));
           }
-        });
+        }
+        first.putIfAbsent(chosen, seq);
+        mentioned.addAll(fitting);
+      }
+    }
+    knowsValue = first.containsKey(get) && !isAmbiguous;
   }
 
-  /** The operations of a decision in their order: a server may propose several as a batch. */
-  private static Collection<ClientOperation> operations(Value chosen, List<ClientOperation> all) {
+  /**
+   * For each entry of a decision, in order, the operations that fit it. A server may propose a
+   * batch, and clients may give several operations the same ids.
+   */
+  private static Collection<List<ClientOperation>> operations(
+      Value chosen, List<ClientOperation> all) {
     OperationMatcher matcher = new OperationMatcher(chosen);
-    NavigableMap<Integer, ClientOperation> byPlace = new TreeMap<>();
+    NavigableMap<Integer, List<ClientOperation>> byPlace = new TreeMap<>();
     for (ClientOperation one : all) {
       one.sends().stream()
           .map(send -> OperationMatcher.parts(send.msg()))
           .distinct()
-          .forEach(parts -> byPlace.putIfAbsent(matcher.place(parts), one));
+          .map(matcher::place)
+          .distinct()
+          .forEach(place -> byPlace.computeIfAbsent(place, any -> new ArrayList<>()).add(one));
     }
     return byPlace.tailMap(0).values();
   }
 
-  /** True if an instance has chosen it. */
+  /** True if a decision fits it, and no earlier operation. */
   boolean contains(ClientOperation one) {
     return first.containsKey(one);
+  }
+
+  /** True if no decision fits it, not even one that fits an earlier operation as well. */
+  boolean lacks(ClientOperation one) {
+    return !mentioned.contains(one);
+  }
+
+  /** True if the get was chosen, and each decision on its key before that fits one operation. */
+  boolean knowsValue() {
+    return knowsValue;
   }
 
   /** True if the values that servers agree on show the operations of this client. */

@@ -53,7 +53,7 @@ record MisappliedOperation(
     Finding finding = run.finding;
     PeerReplay server = run.play(get.answer().from());
     ChosenOperations chosen = get.chosen();
-    if (!chosen.contains(get.get()) || get.returned().equals(chosen.value())) {
+    if (!chosen.knowsValue() || get.returned().equals(chosen.value())) {
       return Optional.empty();
     }
     List<List<PeerCalled>> reads = server.reads(server.turnBefore(get.answer().id()));

@@ -116,7 +116,7 @@ final class StoreMistake {
     PeerReplay server = run.play(get.answer().from());
     int turn = server.turnBefore(get.answer().id());
     String right = get.chosen().value();
-    if (!get.chosen().contains(get.get())
+    if (!get.chosen().knowsValue()
         || get.returned().equals(right)
         || turn < 0
         || !right.equals(server.valueOf(get.key(), server.upTo(turn), Map.of()))) {
@@ -187,7 +187,9 @@ final class StoreMistake {
       return Optional.of(
           told(text, request, Cause.NUMBER_REUSED, RunIndex.mostCommonLine(alike), alike.get(0)));
     }
-    return lineOf(done)
+    return Optional.of(done)
+        .filter(any -> get.chosen().lacks(one))
+        .flatMap(this::lineOf)
         .map(
             at ->
                 told(

@@ -23,14 +23,35 @@ class ChosenOperationsTest {
     call(1, "append", "(a)", new AppendArgs("k", "(a)", "c0", 1));
     call(2, "append", "(b)", new AppendArgs("k", "(b)", "c1", 1));
     call(3, "get", "", new GetArgs("k", "c2", 1));
-    Value batch = batch("c1", "c0", "c2");
-    events.add(TraceEvent.Result.status(events.size(), 0, 0, 0, Fate.CHOSEN, batch, NONE));
+    choose(0, "c1", "c0", "c2");
     List<ClientOperation> all = ClientLog.of(events);
 
     ChosenOperations chosen = new ChosenOperations(all.get(2), all, events);
 
     assertThat(all).allMatch(chosen::contains);
+    assertThat(chosen.knowsValue()).isTrue();
     assertThat(chosen.value()).isEqualTo("(b)(a)");
+  }
+
+  @Test
+  void decisionsThatFitTwoOperationsTellNoValue() {
+    call(1, "append", "(a)", new AppendArgs("k", "(a)", "same", 1));
+    call(2, "append", "(b)", new AppendArgs("k", "(b)", "same", 1));
+    call(3, "get", "", new GetArgs("k", "c2", 1));
+    choose(0, "same");
+    choose(1, "same");
+    choose(2, "c2");
+    List<ClientOperation> all = ClientLog.of(events);
+
+    ChosenOperations chosen = new ChosenOperations(all.get(2), all, events);
+
+    assertThat(chosen.knowsValue()).isFalse();
+    assertThat(all).noneMatch(chosen::lacks);
+  }
+
+  private void choose(int seq, String... clients) {
+    events.add(
+        TraceEvent.Result.status(events.size(), 0, 0, seq, Fate.CHOSEN, batch(clients), NONE));
   }
 
   private void call(int client, String op, String text, Request<?> request) {
