@@ -36,6 +36,7 @@ public final class NeedlessProposals {
   private final List<Call> idle = new ArrayList<>();
   private final List<Call> doubled = new ArrayList<>();
   private int starts;
+  private boolean wasCalled;
 
   private NeedlessProposals(int servers) {
     this.servers = servers;
@@ -54,7 +55,10 @@ public final class NeedlessProposals {
     events.forEach(run::see);
     if (run.idle.size() > 1) {
       String text =
-          "%s was the first to start %d instance%s after the last client operation had completed";
+          "%s was the first to start %d instance%s "
+              + (run.wasCalled
+                  ? "after the last client operation had completed"
+                  : "although no client had called an operation");
       return Optional.of(diagnosis(run.idle, header, text));
     } else if (run.doubled.size() > 1 && 2 * run.doubled.size() >= run.starts) {
       String text =
@@ -68,6 +72,7 @@ public final class NeedlessProposals {
   private void see(TraceEvent event) {
     if (event instanceof Call call && call.isStores()) {
       busy.add(call.peer());
+      wasCalled = true;
       idle.clear(); // What came before may have been for clients that then waited.
     } else if (event instanceof Result result && result.isStores()) {
       busy.remove(result.peer());

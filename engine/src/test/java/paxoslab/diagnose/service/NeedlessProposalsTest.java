@@ -1,6 +1,7 @@
 package paxoslab.diagnose.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static paxoslab.trace.TraceEvent.NONE;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,8 @@ class NeedlessProposalsTest {
 
   @Test
   void instancesThatNobodyWaitsForAreCountedByServer() {
+    events.add(new TraceEvent.Call(0, 0, 2, "get", 0, null, "k", NONE));
+    events.add(TraceEvent.Result.ofStore(1, 0, 2, "get", 0, null, NONE));
     start(0, 0);
     assertThat(NeedlessProposals.in(events, HEADER)).as("one may be an accident").isEmpty();
 
@@ -29,6 +32,13 @@ class NeedlessProposalsTest {
     assertThat(text())
         .isEqualTo(
             "s1 was the first to start 2 instances after the last client operation had completed");
+  }
+
+  @Test
+  void aRunWithoutOperationsHasNoLastOne() {
+    start(0, 0);
+    start(0, 1);
+    assertThat(text()).contains("2 instances").doesNotContain("completed");
   }
 
   private void start(int server, int seq) {
