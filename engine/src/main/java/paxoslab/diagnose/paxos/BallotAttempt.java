@@ -61,9 +61,15 @@ final class BallotAttempt {
     }
   }
 
-  /** The phase of its last request. */
+  /** The furthest phase that it reached. */
   Phase latest() {
     return accept.asked.isEmpty() ? prepare : accept;
+  }
+
+  /** Its last request: a prepare to one more acceptor may follow its accepts. */
+  Send last() {
+    Send last = latest().last();
+    return prepare.asked.isEmpty() || prepare.last().id() < last.id() ? last : prepare.last();
   }
 
   Send first() {

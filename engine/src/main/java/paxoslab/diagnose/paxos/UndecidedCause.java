@@ -10,6 +10,7 @@ import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.paxos.BallotAttempt.Phase;
 import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 
 /**
@@ -34,15 +35,14 @@ public record UndecidedCause(InstanceLog log) {
         log.starts.values().stream()
             .filter(start -> log.isAble(start.peer()) && log.peers > 1)
             .filter(start -> able.stream().noneMatch(a -> a.proposer == start.peer()))
-            .filter(start -> last == null || last.latest().last().id() < start.id())
+            .filter(start -> last == null || last.last().id() < start.id())
             .max(Comparator.comparingInt(Call::id));
     if (idle.isPresent() || last == null) {
       return idle.map(this::idle);
     } else if (log.isMajority(last.accept)) {
       return Optional.of(unreported(last));
     }
-    boolean old = log.isOld(last.latest().last());
-    return Optional.of(old ? silent(last) : retrying(last));
+    return Optional.of(log.isOld(last.last()) ? silent(last) : retrying(last));
   }
 
   /**
@@ -64,12 +64,12 @@ public record UndecidedCause(InstanceLog log) {
     if (own.isEmpty()) {
       return Optional.of(start).filter(log::isOld).map(this::idle);
     }
-    return latest(own).filter(one -> log.isOld(one.latest().last())).map(this::silent);
+    return latest(own).filter(one -> log.isOld(one.last())).map(this::silent);
   }
 
   /** The attempt with the latest request: rounds may overlap. */
   private static Optional<BallotAttempt> latest(List<BallotAttempt> attempts) {
-    return attempts.stream().max(Comparator.comparingInt(one -> one.latest().last().id()));
+    return attempts.stream().max(Comparator.comparingInt(one -> one.last().id()));
   }
 
   private Diagnosis idle(Call start) {
@@ -93,9 +93,9 @@ public record UndecidedCause(InstanceLog log) {
     String text = "%s sent %s and has sent no prepare or accept for instance %d since";
     text = text.formatted(log.name(last.proposer), text(last), log.seq);
     Phase phase = last.latest();
-    return log.isMajority(phase) && phase.won(log.majority()).id() > phase.last().id()
+    return log.isMajority(phase) && phase.won(log.majority()).id() > last.last().id()
         ? last.unusedMajority(Cause.GAVE_UP, text, log.majority())
-        : last.diagnosis(Cause.GAVE_UP, text, phase.last());
+        : last.diagnosis(Cause.GAVE_UP, text, last.last());
   }
 
   /** The last attempt is under way: those before it have failed. */
@@ -145,8 +145,18 @@ public record UndecidedCause(InstanceLog log) {
   private String text(BallotAttempt attempt) {
     Phase phase = attempt.latest();
     String majority = log.isMajority(phase) ? "a majority: " : "";
-    return "%s %d at %s (%s%s)"
-        .formatted(
-            phase, attempt.ballot, VirtualTime.of(phase.last().t()), majority, phase.outcome(log));
+    String text =
+        "%s %d at %s (%s%s)"
+            .formatted(
+                phase,
+                attempt.ballot,
+                VirtualTime.of(phase.last().t()),
+                majority,
+                phase.outcome(log));
+    Send last = attempt.last();
+    return last.equals(phase.last())
+        ? text
+        : "%s, then prepare %d to %s at %s"
+            .formatted(text, attempt.ballot, log.name(last.to()), VirtualTime.of(last.t()));
   }
 }

@@ -56,6 +56,19 @@ class InstanceLogTest {
   }
 
   @Test
+  void prepareThatFollowsTheAcceptOfItsBallotEndsTheSilence() {
+    start(0);
+    promise(0, 0, 3);
+    accept(0, 0, 3);
+    after(2_000);
+    ask(0, 2, new PrepareArgs(0, 3));
+    assertThat(diagnoses()).noneMatch(why -> why.cause() == Cause.GAVE_UP);
+    after(5_000);
+
+    expectGaveUp("p0 sent accept 3 at 0 s (p0 accepted), then prepare 3 to p2 at 2 s");
+  }
+
+  @Test
   void proposerThatIsStillAtItIsNotCalledSilent() {
     start(0);
     promise(0, 0, 3);
