@@ -12,7 +12,7 @@ import paxoslab.rules.RuleEntry;
  */
 public final class StuckTaskException extends RuntimeException {
   private static final String RUNS_ON =
-      "code runs endlessly, or blocks its thread, and never waits in virtual time";
+      "code runs too long, or blocks its thread, without waiting in virtual time";
   private static final String HOLDS_LOCK =
       "a task waits inside a method of the JDK that holds a lock, such as computeIfAbsent, and"
           + " blocks another task's thread; wait before or after that call";

@@ -17,7 +17,7 @@ class EndlessPeersTest extends MisbehavingPeers {
   }
 
   private static List<Case> loops() {
-    String says = "a loop runs endlessly";
+    String says = "a loop or recursion runs too long";
     String spin = "int i = 0; while (true) i++; // here";
     String[] caught = {
       "while (true) {",

@@ -217,7 +217,7 @@ final class HostRuntime implements GuardRuntime {
     if (full != null) {
       throw node.effects.fault(Effect.Fault.ofMemory(full, at, List.of()));
     }
-    String text = "a loop runs endlessly without waiting; " + remedy();
+    String text = "a loop or recursion runs too long without waiting; " + remedy();
     throw node.effects.fault(HostRules.BUSY_LOOP, text, at);
   }
 
