@@ -54,7 +54,8 @@ final class Shortcuts {
     SeedRun standFor(SeedRun run) {
       Header header = run.trace().header();
       String text =
-          "stopped early: it failed like %s; \"--only %s --seed %d\" runs it to its end"
+          ("stopped early: it failed like %s, from which any line or question here is taken;"
+                  + " \"--only %s --seed %d\" runs it to its end")
               .formatted(lesson, header.scenario(), header.seed());
       Finding same =
           failure
