@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing.canvas;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 
@@ -227,10 +228,15 @@ public final class Labels {
     }
     List<String> rows = placed.rows();
     written.add(new Written(String.join(" ", rows), box, placed.meant()));
+    Font font = labels.get(placed.label()).font();
+    double[] widths = rows.stream().mapToDouble(row -> page.measure().width(row, font)).toArray();
+    double widest = Arrays.stream(widths).max().orElse(0);
+    // A short row in the middle of the box could be nearer to another message than to its own.
+    int side = placed.meant().x() > box.right() ? 1 : placed.meant().x() < box.x() ? -1 : 0;
     for (int i = 0; i < rows.size(); i++) {
+      double x = box.x() + (box.width() + side * (widest - widths[i])) / 2;
       double y = box.y() + (i + 0.5) * box.height() / rows.size();
-      Font font = labels.get(placed.label()).font();
-      page.centred(new Point(box.x() + box.width() / 2, y), rows.get(i), font, ink.letters());
+      page.centred(new Point(x, y), rows.get(i), font, ink.letters());
     }
   }
 }

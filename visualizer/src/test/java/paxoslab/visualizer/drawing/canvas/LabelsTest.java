@@ -44,6 +44,17 @@ class LabelsTest {
   }
 
   @Test
+  void bothRowsOfALabelBesideItsMessageAreNextToIt() {
+    Line message = line(130, 70, 150, 130);
+    labels.on(List.of(message), "rejected, promised 594", FONT, 0, 0);
+    labels.reserve(new Box(0, 0, 30, SIDE));
+
+    List<Mark.Words> rows = written();
+    assertThat(rows).hasSize(2);
+    assertThat(box(rows.get(0)).right()).isEqualTo(box(rows.get(1)).right()).isLessThan(150);
+  }
+
+  @Test
   void noWordHidesWhereItsMessageArrives() {
     Line message = line(20, 100, 180, 100);
     labels.reserve(new Box(0, 95, 125, 10));
