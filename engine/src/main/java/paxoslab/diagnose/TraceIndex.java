@@ -1,5 +1,6 @@
 package paxoslab.diagnose;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -51,6 +52,27 @@ public final class TraceIndex extends RunIndex {
         .filter(group -> !group.isEmpty())
         .map(group -> NUMBER.matcher(group).replaceAll(n -> nameOf(n.group())))
         .collect(Collectors.joining(" | "));
+  }
+
+  /** A partition in words, with the nodes that it doesn't name: the network has rules for them. */
+  String partition(String numbers) {
+    if (numbers.contains(">")) {
+      return groups(numbers).replace(" > ", " can no longer reach ");
+    }
+    List<String> named = List.of(numbers.split("[\\s|]+"));
+    StringBuilder sides = new StringBuilder(numbers);
+    List<String> free = new ArrayList<>();
+    for (int node = 0; node < header.nodes().size(); node++) {
+      if (named.contains(String.valueOf(node))) {
+        continue;
+      } else if (header.nodes().get(node).isPeer()) {
+        sides.append('|').append(node);
+      } else {
+        free.add(name(node));
+      }
+    }
+    String except = free.isEmpty() ? "" : ", except for " + Names.listed(free);
+    return "the network is partitioned: " + groups(sides.toString()) + except;
   }
 
   private String nameOf(String number) {
