@@ -232,7 +232,8 @@ public final class Labels {
     double[] widths = rows.stream().mapToDouble(row -> page.measure().width(row, font)).toArray();
     double widest = Arrays.stream(widths).max().orElse(0);
     // A short row in the middle of the box could be nearer to another message than to its own.
-    int side = placed.meant().x() > box.right() ? 1 : placed.meant().x() < box.x() ? -1 : 0;
+    double off = placed.meant().x() - box.x() - box.width() / 2;
+    double side = Math.abs(off) > box.width() / 4 ? Math.signum(off) : 0;
     for (int i = 0; i < rows.size(); i++) {
       double x = box.x() + (box.width() + side * (widest - widths[i])) / 2;
       double y = box.y() + (i + 0.5) * box.height() / rows.size();

@@ -45,13 +45,13 @@ class LabelsTest {
 
   @Test
   void bothRowsOfALabelBesideItsMessageAreNextToIt() {
-    Line message = line(130, 70, 150, 130);
+    Line message = line(115, 75, 155, 125);
     labels.on(List.of(message), "rejected, promised 594", FONT, 0, 0);
     labels.reserve(new Box(0, 0, 30, SIDE));
 
     List<Mark.Words> rows = written();
     assertThat(rows).hasSize(2);
-    assertThat(box(rows.get(0)).right()).isEqualTo(box(rows.get(1)).right()).isLessThan(150);
+    assertThat(box(rows.get(0)).x()).isEqualTo(box(rows.get(1)).x()).isGreaterThan(115);
   }
 
   @Test
