@@ -111,7 +111,10 @@ final class Heartbeats {
       String text =
           "%s sent %s no heartbeat for %d ms%s. Then %2$s asked for votes, although %1$s led term %d."
               .formatted(last.node(), now.node(), now.millisSince(last), waits, its.term);
-      if (latest != null && latest.text().equals(text) && now.millisSince(latest.stood()) == 0) {
+      if (latest != null
+          && latest.stood().node().equals(now.node())
+          && latest.last().node().equals(last.node())
+          && now.millisSince(latest.stood()) == 0) {
         return; // It asks its next voter.
       }
       latest =
