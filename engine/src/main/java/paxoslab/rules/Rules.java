@@ -53,8 +53,8 @@ public final class Rules {
                   + " accepted.")
           .from(PAPER + "phase 1(b)")
           .asks(
-              "What had {p} replied before, and where does it keep that? Is every promise and"
-                  + " acceptance recorded there?");
+              "Where does {p} record every promise and acceptance, and how does it compare a new"
+                  + " ballot with that?");
   public static final RuleEntry PROMISE_HONEST =
       rule(HARD, ACCEPTOR, "promise-honest", "A promise reports what was accepted")
           .says(
