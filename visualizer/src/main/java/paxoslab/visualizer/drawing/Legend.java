@@ -132,8 +132,7 @@ final class Legend extends Marks {
     if (!log.isEmpty()) {
       String filled = alone || look.strip() != null ? LogBoxes.decided(log) : "";
       if (table) {
-        // A leader's own acceptor may have rejected what it proposes.
-        note("log: " + (log.hasSlots() ? "seen proposed or accepted" : LogBoxes.source(timeline)));
+        note("log: " + LogBoxes.source(timeline));
         filled = new LaneHeads(plan, view.area().x()).entries.filled();
       }
       if (!filled.isEmpty()) {

@@ -10,12 +10,14 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.wire.Value;
 
 /** In the logs beside the lanes, red is what the accused server has, or lacks. */
 class LogBoxesTest {
@@ -65,6 +67,32 @@ class LogBoxesTest {
         .noneMatch(words -> words.text().startsWith("filled"));
     assertThat(diagram.draw(size, run.size() - 1).marks(Mark.Words.class))
         .anyMatch(words -> words.text().startsWith("filled"));
+  }
+
+  @Test
+  void aDiskThatNeverHoldsAnEntryIsNotNamedAsTheirSource() throws IOException {
+    Labs.use("raft", ProjectRoot.ofProcess());
+    Path file = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8.jsonl");
+    Trace run = TraceFile.open(file).trace();
+    List<TraceEvent> events = run.events().stream().map(LogBoxesTest::withEmptyFiles).toList();
+
+    assertThat(LogBoxes.source(new Timeline(run))).contains("disk");
+    assertThat(LogBoxes.source(new Timeline(new Trace(run.header(), List.of(), events, List.of()))))
+        .doesNotContain("disk");
+  }
+
+  private static TraceEvent withEmptyFiles(TraceEvent event) {
+    return event instanceof TraceEvent.Disk d && d.value() != null
+        ? new TraceEvent.Disk(
+            d.id(),
+            d.t(),
+            d.peer(),
+            d.op(),
+            d.name(),
+            new Value.Sequence(List.of()),
+            d.cause(),
+            d.at())
+        : event;
   }
 
   @Test
