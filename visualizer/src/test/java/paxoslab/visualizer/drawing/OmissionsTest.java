@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import paxoslab.api.AcceptArgs;
+import paxoslab.api.AcceptReply;
 import paxoslab.api.ChooseArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
@@ -75,6 +77,23 @@ class OmissionsTest {
     assertThat(labels(last, -1))
         .filteredOn(text -> text.matches("(learns|knows) .*"))
         .containsExactlyInAnyOrder("learns \"x\"", "knows \"x\"");
+  }
+
+  @Test
+  void theRequestWhoseReplyFailsATestHasItsLabelInACrowd() {
+    int last = -1;
+    for (int ballot = 1; ballot <= 4; ballot++) {
+      var accept = new AcceptArgs(0, ballot, new Value.Text("a long value"));
+      int got = b.after(1_000).deliver(b.send(1, 0, accept, -1));
+      int reply = b.reply(got, new AcceptReply(ballot < 4, ballot));
+      last = b.after(1_000).deliverReply(reply);
+    }
+    b.finding("lesson", last, 0, "p0 rejected it", List.of());
+    var wide =
+        new Diagram(new Timeline(b.build()), (text, font) -> text.length() * font.size() * 0.75);
+
+    assertThat(wide.layOut(FRAME, last, ViewFilter.ALL).labels())
+        .anyMatch(label -> label.text().startsWith("accept 4"));
   }
 
   private List<String> labels(int present, int omitted) {
