@@ -89,7 +89,10 @@ final class LogColumns {
       Span sent = span((Record) send.msg());
       if (sent != null && !timeline.isClient(send.from())) {
         claim(index, send.from(), send.from(), sent);
-        sent.committed().ifPresent(count -> log.commit(index, send.from(), count, true));
+        // A script sends stale requests on purpose.
+        boolean script = scripted.contains(timeline.laneName(send.from()));
+        int least = script ? log.committed(index, send.from()) : Integer.MIN_VALUE;
+        sent.committed().ifPresent(n -> log.commit(index, send.from(), Math.max(least, n), true));
       } else if (scripted.contains(timeline.laneName(send.from()))) {
         // A receiver's snapshot takes its entries from a server that had it first.
         inSnapshot(Records.body((Record) send.msg()))

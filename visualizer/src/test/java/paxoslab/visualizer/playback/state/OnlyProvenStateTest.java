@@ -164,6 +164,26 @@ class OnlyProvenStateTest {
   }
 
   @Test
+  void aScriptsStaleRequestTakesNoCommitBack() throws IOException {
+    Timeline real = recorded(ONE_WORD);
+    TraceEvent.Send stale =
+        (TraceEvent.Send) real.event(Roles.of(real).begins(real).findFirst().orElseThrow());
+    int last = real.size() - 1;
+    int id = real.event(last).id() + 1;
+    List<TraceEvent> events = new ArrayList<>(real.trace().events());
+    events.set(
+        0, new TraceEvent.Note(real.event(0).id(), 0, Trace.PLAYS + real.laneName(stale.from())));
+    events.add(
+        new TraceEvent.Send(
+            id, real.time(last), id, stale.from(), stale.to(), stale.msg(), -1, null));
+    ServerLog log =
+        ServerTable.of(new Timeline(new Trace(real.trace().header(), List.of(), events, List.of())))
+            .log();
+
+    assertThat(log.committed(last + 1, stale.from())).isPositive();
+  }
+
+  @Test
   void entriesThatAServerNeitherAcknowledgesNorWritesAreNotInItsLog() throws IOException {
     Timeline run = recorded(ONE_WORD);
     ServerLog log = ServerTable.of(run).log();
