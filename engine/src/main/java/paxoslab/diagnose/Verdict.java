@@ -121,7 +121,7 @@ public final class Verdict {
           Map.entry("sync-budget", "A decision waited for the disk too often"),
           Map.entry("min-bound", "{p}'s min() was out of bounds"),
           Map.entry("min-monotone", "{p}'s min() fell"),
-          Map.entry("min-progress", "min() stays too low"),
+          Map.entry("min-progress", "min() is too low at the deadline"),
           Map.entry("max-law", "{p}'s max() was wrong"),
           Map.entry("forgotten-stays", "{p}'s treatment of an instance contradicts its min()"),
           Map.entry("sends-forgotten", "{p} sent a message about a forgotten instance"),
