@@ -58,6 +58,7 @@ final class GroupRows {
         parts.operations().stream().map(one -> one.client()).distinct().sorted().toList();
     parts.groups().forEach(group -> held.add(new TreeSet<>()));
     IntStream.range(0, parts.declared().count()).forEach(held.get(parts.first())::add);
+    parts.moves().forEach(move -> held.get(move.from()).addAll(move.parts()));
     parts.moves().forEach(move -> held.get(move.to()).addAll(move.parts()));
     for (TreeSet<Integer> its : held) {
       objects.add(parts.objects().stream().filter(one -> its.contains(parts.part(one))).toList());

@@ -48,7 +48,9 @@ final class Legend extends Marks {
       int faint = theme.faint(theme.muted(), 0.3);
       line("another " + ShardHistory.of(timeline).get().declared().word(), faint, 0);
       // A server may have dropped a part without a handover, or lost an operation.
-      note("moves as sent, values inferred from messages (?: in doubt); a server may hold others");
+      note("value without ?: in a reply or hand-over from the group during that span");
+      note("with ?: a guess");
+      note("moves as sent; a server may hold others");
       crashesInGroups();
       omitted();
       return;

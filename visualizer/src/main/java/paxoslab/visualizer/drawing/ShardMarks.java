@@ -52,9 +52,10 @@ final class ShardMarks extends Marks {
       if (!parts.isTopic(part)) {
         int its = part;
         int ink = theme.faint(theme.muted(), 0.3);
-        List<Point> line = line(part, group -> rows.y(its, group));
-        sketch.add(new Mark.Path(line, rows.thick(), 0, ink));
-        labels.line(line);
+        for (List<Point> line : lines(part, group -> rows.y(its, group))) {
+          sketch.add(new Mark.Path(line, rows.thick(), 0, ink));
+          labels.line(line);
+        }
       }
     }
     // They pass behind the strands of other objects.
@@ -94,11 +95,22 @@ final class ShardMarks extends Marks {
     return bends;
   }
 
-  /** The middle of a part's strand from the left to the right, by its height in each group. */
-  private List<Point> line(int part, IntToDoubleFunction height) {
+  /**
+   * The middle of a part's strand from the left to the right, by its height in each group. It is
+   * interrupted where a group sends the part that wasn't the last one to get it.
+   */
+  private List<List<Point>> lines(int part, IntToDoubleFunction height) {
+    List<List<Point>> lines = new ArrayList<>();
     List<Point> line = new ArrayList<>();
-    line.add(new Point(view.area().x(), height.applyAsDouble(parts.first())));
+    int owner = parts.first();
+    line.add(new Point(view.area().x(), height.applyAsDouble(owner)));
     for (Bend bend : bends(part)) {
+      if (bend.move().from() != owner) {
+        line.add(new Point(bend.left(), line.get(line.size() - 1).y()));
+        lines.add(line);
+        line = new ArrayList<>();
+      }
+      owner = bend.move().to();
       double from = height.applyAsDouble(bend.move().from());
       double to =
           hasArrived(bend.move())
@@ -112,7 +124,8 @@ final class ShardMarks extends Marks {
       }
     }
     line.add(new Point(view.area().right(), line.get(line.size() - 1).y()));
-    return line;
+    lines.add(line);
+    return lines;
   }
 
   /** A part that its next owner never accepts stops short of that group. */
@@ -126,7 +139,11 @@ final class ShardMarks extends Marks {
   }
 
   private void topic(String object) {
-    List<Point> middle = line(parts.part(object), group -> rows.y(object, group));
+    lines(parts.part(object), group -> rows.y(object, group)).forEach(this::band);
+    values(object);
+  }
+
+  private void band(List<Point> middle) {
     double half = rows.wide() / 2;
     List<Point> top = middle.stream().map(at -> at.plus(0, -half)).toList();
     List<Point> bottom = middle.stream().map(at -> at.plus(0, half)).toList();
@@ -137,14 +154,13 @@ final class ShardMarks extends Marks {
     sketch.add(new Mark.Path(top, sketch.px(1.5), 0, theme.muted()));
     sketch.add(new Mark.Path(bottom, sketch.px(1.5), 0, theme.muted()));
     labels.line(middle);
-    values(object);
   }
 
   // ---- what the object held ----
 
-  /** A value of the object while one group had it. */
+  /** A value that the object may have had at a group, from one event to just before another. */
   private record Held(
-      String value, int from, int group, double left, double right, boolean wrong) {}
+      String value, int from, int until, int group, double left, double right, boolean wrong) {}
 
   private List<Held> held(String object) {
     List<Held> held = new ArrayList<>();
@@ -164,14 +180,14 @@ final class ShardMarks extends Marks {
         if (its && changes && at > from && at < leaves && !plan.isHidden(at)) {
           // A write counts even if its place is out of sight, or under a bend.
           double x = Math.max(left, Math.min(view.x(at), end));
-          held.add(new Held(value, from, group, left, x, wrong));
+          held.add(new Held(value, from, at, group, left, x, wrong));
           left = x;
           value = effect.value();
           from = at;
           wrong = effect.again() && from <= plan.present();
         }
       }
-      held.add(new Held(value, from, group, left, end, wrong));
+      held.add(new Held(value, from, leaves + 1, group, left, end, wrong));
       if (i < bends.size()) {
         Move move = bends.get(i).move();
         group = move.to();
@@ -189,11 +205,13 @@ final class ShardMarks extends Marks {
     for (int i = held.size() - 1; i >= 0; i--) {
       Held should = held.get(i);
       if (should.group() == its.group() && should.from() <= its.index()) {
-        double left = Math.max(should.left(), view.x(its.since()));
+        double x = Math.max(should.left(), Math.min(view.x(its.since()), should.right()));
+        int at = Math.max(should.from(), Math.min(its.since(), should.until()));
         if (its.client() >= 0 || !should.value().equals(its.value())) {
           int group = its.group();
-          held.set(i, new Held(should.value(), should.from(), group, should.left(), left, false));
-          held.add(i + 1, new Held(its.value(), its.index(), group, left, should.right(), true));
+          held.set(i, new Held(should.value(), should.from(), at, group, should.left(), x, false));
+          held.add(
+              i + 1, new Held(its.value(), at, should.until(), group, x, should.right(), true));
         }
         return;
       }
@@ -220,28 +238,31 @@ final class ShardMarks extends Marks {
       }
       boolean first = one.left() <= view.area().x();
       String text = (first ? object + " = " : "") + '"' + one.value() + '"';
-      boolean doubt;
-      if (isContradicted(one, all)) {
-        String should = (first ? object + " " : "") + "should be \"" + one.value() + '"';
-        // Concurrent writes may allow a client other results as well.
-        boolean only = Findings.expectsOnly('"' + one.value() + '"', timeline.trace());
-        doubt = !only || sketch.width(should, font) > wide - sketch.px(8);
-        text = doubt ? text : should;
-      } else {
-        doubt = isInDoubt(object, one, all);
+      boolean doubt = !isReported(object, one);
+      String should = (first ? object + " " : "") + "should be \"" + one.value() + '"';
+      // Concurrent writes may allow a client other results as well.
+      if (isContradicted(one, all)
+          && Findings.expectsOnly('"' + one.value() + '"', timeline.trace())
+          && sketch.width(should, font) <= wide - sketch.px(8)) {
+        text = should;
+        doubt = false;
+      } else if (doubt && one.from() < 0 && !one.wrong()) {
+        // Before the first write there is nothing to guess.
+        text = object;
+        doubt = false;
       }
-      text += doubt ? "?" : "";
-      boolean tight = sketch.width(text, font) > wide - sketch.px(28);
-      double room = wide - sketch.px(tight ? 8 : 28);
+      String mark = doubt ? "?" : "";
+      boolean tight = sketch.width(text + mark, font) > wide - sketch.px(28);
+      double room = wide - sketch.px(tight ? 8 : 28) - sketch.width(mark, font);
       double x = one.left() + sketch.px(tight ? 5 : first ? 10 : 20);
       int calm = one.value().isEmpty() ? theme.muted() : theme.text();
       int ink = past(one.from(), one.wrong() ? theme.violation() : calm);
-      // Appended values differ at their ends, and a question mark stands there too.
+      // Appended values differ at their ends.
       String told = first ? text : sketch.fitEnd(text, font, room);
-      told = sketch.fit(told.isEmpty() ? text : told, font, room);
-      // A value in doubt is never drawn without its question mark.
-      boolean cut = doubt && (!told.endsWith("\"?") || told.equals("\"…\"?"));
-      sketch.fitted(x, y + font.size() * 0.36, room, cut ? "?" : told, font, ink);
+      told = sketch.fit(told.isEmpty() && !doubt ? text : told, font, room);
+      if (room >= 0) {
+        sketch.words(x, y + font.size() * 0.36, told + mark, font, ink);
+      }
     }
   }
 
@@ -251,20 +272,15 @@ final class ShardMarks extends Marks {
     return next < all.size()
         && all.get(next).wrong()
         && difference
-            .filter(its -> its.index() == all.get(next).from() && its.late().isEmpty())
+            .filter(its -> its.since() <= one.until() && its.late().isEmpty())
             .filter(its -> its.group() == one.group() && !its.value().equals(one.value()))
             .isPresent();
   }
 
-  /**
-   * True for a guess, or if the group has reported another value, whatever the finding is about.
-   */
-  private boolean isInDoubt(String object, Held one, List<Held> all) {
-    int next = all.indexOf(one) + 1;
-    int until = next < all.size() ? all.get(next).from() : timeline.size();
-    ReportedValues reported = new ReportedValues(timeline, parts, plan.present());
-    return reported.isGuessed(object, one.value(), one.from())
-        || reported.contradict(one.group(), object, one.value(), one.from(), until);
+  private boolean isReported(String object, Held one) {
+    int until = plan.isHidden(one.until()) ? plan.present() + 1 : one.until();
+    return ReportedValues.of(timeline, parts)
+        .confirm(object, one.value(), its -> parts.groupOf(its) == one.group(), one.from(), until);
   }
 
   // ---- operations ----

@@ -294,7 +294,7 @@ class LabPictureTest {
   @Test
   void bothKeysOfASwapHaveARow() throws IOException {
     assertThat(texts(draw(run("shards", "half-a-swap"))))
-        .contains("a = \"\"", "b = \"\"", "shard 0", "shard 1", "swap(a, b)");
+        .contains("a", "b", "shard 0", "shard 1", "swap(a, b)");
   }
 
   /** The wrong answer is a later finding, and a note has its words. */
@@ -337,7 +337,7 @@ class LabPictureTest {
   @Test
   void whatASentenceTellsOneByOneStandsAtItsSigns(@TempDir Path folder) throws IOException {
     assertThat(texts(draw(new Timeline(ShardRuns.halfASwap(folder)))))
-        .contains("\"1\"", "g1 changed b", "g1 gave a away")
+        .contains("\"1\"?", "g1 changed b", "g1 gave a away")
         .doesNotContain("g2 isn't told that c0's swap(a, b) is done");
   }
 

@@ -12,11 +12,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.faults.FaultFile;
+import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.narration.ShardCaptions;
 import paxoslab.visualizer.playback.state.Difference;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.sample.ShardRuns;
@@ -46,7 +49,7 @@ class ShardValuesTest {
 
     assertThat(history.effects()).allMatch(effect -> layout.x(effect.index()) < 0);
     assertThat(LabPictureTest.texts(layout.drawing()))
-        .contains("a = \"" + history.value("a", run.size()) + '"');
+        .contains("a = \"" + history.value("a", run.size()) + "\"?");
   }
 
   @Test
@@ -57,18 +60,44 @@ class ShardValuesTest {
     assertThat(Difference.of(run, ShardHistory.of(run).orElseThrow())).isPresent();
   }
 
+  /** The next owner is sent the value, but never shows that it has kept it. */
   @ParameterizedTest
-  @CsvSource({"1, 1, false", "2, 1, true", "1, 2, true"})
-  void aValueIsInDoubtIfItsGroupReportsAnother(
-      String read, String handed, boolean inDoubt, @TempDir Path folder) throws IOException {
+  @CsvSource({"1, 1, '\"1\"'", "2, 1, '\"1\"?'", "1, 2, '\"1\"?'"})
+  void aValueIsInDoubtUnlessItsGroupReportsItAndNoOther(
+      String read, String handed, String drawn, @TempDir Path folder) throws IOException {
     Timeline run = new Timeline(ShardRuns.readAndHandedOver(read, handed, folder));
-    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
-    DrawingOptions frame = DrawingOptions.of(1600, 900, Theme.DARK);
-    DiagramLayout layout = diagram.layOut(frame, run.size() - 1, ViewFilter.ALL);
 
-    assertThat(LabPictureTest.texts(layout.drawing()))
-        .filteredOn(text -> text.endsWith("?"))
-        .isEqualTo(inDoubt ? List.of("\"1\"?") : List.of());
+    assertThat(values(run)).containsExactly(drawn, '"' + handed + "\"?");
+  }
+
+  @Test
+  void theRecordOfAnOpenSwapIsNotTheValueOfItsKey(@TempDir Path folder) throws IOException {
+    ShardRuns.readAndHandedOver("1", "2", folder);
+    Timeline run = edited(folder, "\"value\":\"2\"", "\"other\":\"b\",\"value\":\"2\"");
+
+    assertThat(ShardHistory.of(run).orElseThrow().moves().get(0).values()).containsEntry("a", "");
+  }
+
+  @Test
+  void aStoryDoubtsTheValueOfEachServerThatHasNotReportedIt(@TempDir Path folder)
+      throws IOException {
+    Timeline run = new Timeline(ShardRuns.readAndHandedOver("1", "1", folder));
+    ShardCaptions words = new ShardCaptions(run, ShardHistory.of(run).orElseThrow());
+
+    assertThat(words.held("a", 5, 3, 8)).contains("\"1\"?");
+    assertThat(words.held("a", 9, 3, 8)).contains("\"1\"");
+    assertThat(words.held("a", 9, 4, 8)).contains("\"1\"?");
+  }
+
+  /** Nobody has sent the shard to the group that hands it over. */
+  @Test
+  void aStrandLeavesFromItsSender(@TempDir Path folder) throws IOException {
+    ShardRuns.readAndHandedOver("1", "1", folder);
+    edited(folder, "\"rpc\":3,\"from\":3", "\"rpc\":3,\"from\":0");
+    Timeline run = edited(folder, "\"from\":6,\"to\":3", "\"from\":6,\"to\":0");
+
+    assertThat(ShardHistory.of(run).orElseThrow().moves().get(0).from()).isZero();
+    assertThat(draw(run).marks(Mark.Area.class)).as("a strand in two pieces").hasSize(2);
   }
 
   @ParameterizedTest
@@ -81,16 +110,12 @@ class ShardValuesTest {
     assertThat(Difference.of(run, ShardHistory.of(run).orElseThrow())).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource({"false, '\"12\"'", "true, '\"12\"?'"})
-  void aValueIsInDoubtIfItDependsOnTheOrderOfOverlappingWrites(
-      boolean overlap, String drawn, @TempDir Path folder) throws IOException {
-    Timeline run = new Timeline(ShardRuns.twoAppends(overlap, folder));
-    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
-    DrawingOptions frame = DrawingOptions.of(1600, 900, Theme.DARK);
-    DiagramLayout layout = diagram.layOut(frame, run.size() - 1, ViewFilter.ALL);
+  @Test
+  void acknowledgedWritesShowNoValue(@TempDir Path folder) throws IOException {
+    Timeline run = new Timeline(ShardRuns.twoAppends(folder));
 
-    assertThat(LabPictureTest.texts(layout.drawing())).contains("\"1\"", drawn);
+    assertThat(values(run)).containsExactly("\"1\"?", "\"12\"?");
+    assertThat(LabPictureTest.texts(draw(run))).doesNotContain("a = \"\"");
   }
 
   /** A write that nobody has answered yet may be in the shard already. */
@@ -111,6 +136,22 @@ class ShardValuesTest {
     Timeline run = edited(folder, "(\"from\"|\"to\"):6", "$1:4");
 
     assertThat(ShardHistory.of(run).orElseThrow().moves()).isEmpty();
+  }
+
+  private static Drawing draw(Timeline run) {
+    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
+    DrawingOptions frame = DrawingOptions.of(1600, 900, Theme.DARK);
+    return diagram.layOut(frame, run.size() - 1, ViewFilter.ALL).drawing();
+  }
+
+  /** The values in the strands; those in the clients' bars have smaller type. */
+  private static List<String> values(Timeline run) {
+    List<Mark.Words> quoted =
+        draw(run).marks(Mark.Words.class).stream().filter(w -> w.text().startsWith("\"")).toList();
+    return quoted.stream()
+        .filter(words -> words.font().equals(quoted.get(0).font()))
+        .map(Mark.Words::text)
+        .toList();
   }
 
   private static Timeline edited(Path folder, String regex, String replacement) throws IOException {

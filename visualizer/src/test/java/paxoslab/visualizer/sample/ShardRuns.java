@@ -176,7 +176,7 @@ public final class ShardRuns {
   }
 
   /** A group answers append(a, "1"), and then another client's append(a, "2"). */
-  public static Trace twoAppends(boolean overlap, Path folder) throws IOException {
+  public static Trace twoAppends(Path folder) throws IOException {
     String call = "\"call\",\"peer\":%d,\"op\":\"append\",\"seq\":0,\"key\":\"a\",\"value\":\"%d\"";
     String result = "\"result\",\"peer\":9,\"op\":\"append\",\"seq\":0,\"cause\":0";
     String asks =
@@ -190,7 +190,7 @@ public final class ShardRuns {
             "\"send\",\"rpc\":1,\"from\":9,\"to\":3,\"cause\":0," + asks.formatted(0, 1),
             "\"deliver\",\"rpc\":1,\"from\":9,\"to\":3,\"send\":1",
             "\"reply\",\"rpc\":1,\"from\":3,\"to\":9,\"cause\":2," + says,
-            overlap ? "\"heal\"" : result,
+            result,
             call.formatted(10, 2),
             "\"send\",\"rpc\":2,\"from\":10,\"to\":3,\"cause\":5," + asks.formatted(1, 2),
             "\"deliver\",\"rpc\":2,\"from\":10,\"to\":3,\"send\":6",

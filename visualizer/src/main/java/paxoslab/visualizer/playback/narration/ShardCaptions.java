@@ -9,8 +9,10 @@ import java.util.stream.Stream;
 import paxoslab.diagnose.StoreText;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Difference;
+import paxoslab.visualizer.playback.state.ReportedValues;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ShardHistory.Effect;
 import paxoslab.visualizer.playback.state.ShardHistory.Move;
@@ -36,8 +38,8 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
         .forEach(move -> steps.put(move.arrives(), new Step(hands(move), lost(move), sent(move))));
     for (Effect effect : parts.effects()) {
       if (effect.object().equals(parts.object()) && effect.operation().objects().size() > 1) {
-        String words =
-            "%s sets %s to \"%s\"".formatted(who(effect), effect.object(), effect.value());
+        String server = timeline.laneName(timeline.lane(effect.index()));
+        String words = "%s acknowledges a request for %s".formatted(server, who(effect));
         steps.putIfAbsent(effect.index(), new Step(words, "", effect.index()));
       }
     }
@@ -104,17 +106,26 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
     return "%s's %s is denied %s".formatted(client, one.op(), wait.object());
   }
 
-  /** An object's value in a server's group right after an event; empty for all other groups. */
-  public Optional<String> held(String object, int index, int lane) {
-    int owner = parts.arrived(object, index).map(Move::to).orElse(parts.first());
-    if (owner != parts.groupOf(lane) || refuses(lane)) {
+  /**
+   * An object's value at a server right after an event, quoted and cut to a length; empty in groups
+   * that don't own it. It has a question mark unless the server has reported it since it changed.
+   */
+  public Optional<String> held(String object, int index, int lane, int length) {
+    Optional<Move> move = parts.arrived(object, index);
+    if (move.map(Move::to).orElse(parts.first()) != parts.groupOf(lane) || refuses(lane)) {
       return Optional.empty();
     }
-    return Difference.of(timeline, parts)
-        .filter(its -> its.object().equals(object))
-        .filter(its -> its.since() <= index && its.group() == parts.groupOf(lane))
-        .map(Difference::value)
-        .or(() -> Optional.of(parts.value(object, index)));
+    int arrived = move.map(Move::arrives).orElse(0);
+    int changed = parts.latest(object, index).map(Effect::index).orElse(0);
+    Optional<Difference> wrong =
+        Difference.of(timeline, parts)
+            .filter(its -> its.object().equals(object))
+            .filter(its -> its.since() <= index && its.group() == parts.groupOf(lane));
+    String value = wrong.map(Difference::value).orElse(parts.value(object, index));
+    int since = Math.max(Math.max(arrived, changed), wrong.map(Difference::since).orElse(0));
+    ReportedValues reported = ReportedValues.of(timeline, parts);
+    boolean sure = reported.confirm(object, value, its -> its == lane, since, index + 1);
+    return Optional.of(Wording.quotedEnd(value, length) + (sure ? "" : "?"));
   }
 
   /** True for a server that keeps a client waiting, since it knows nothing of the part. */

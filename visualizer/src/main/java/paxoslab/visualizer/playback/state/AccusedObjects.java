@@ -88,8 +88,9 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
     Map<String, String> found = new HashMap<>();
     for (Value.Struct record : Records.within(told, Value.Struct.class).toList()) {
       List<String> texts = Records.texts(record);
-      if (texts.size() > 1 && all.contains(texts.get(0))) {
-        found.merge(texts.get(0), texts.get(texts.size() - 1), (a, b) -> a.isEmpty() ? b : a);
+      // A longer record, such as that of a lock, has a value for another purpose.
+      if (texts.size() == 2 && all.contains(texts.get(0))) {
+        found.put(texts.get(0), texts.get(1));
       }
       List<Value> fields = record.fields().stream().map(Value.Field::value).toList();
       if (record != told && fields.stream().anyMatch(Value.Sequence.class::isInstance)) {

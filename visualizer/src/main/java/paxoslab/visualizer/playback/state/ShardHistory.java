@@ -62,7 +62,7 @@ public final class ShardHistory {
    * Parts that change their owner.
    *
    * @param parts their numbers
-   * @param from the number of the group that had them
+   * @param from the number of the group that sends them, which need not be their last owner
    * @param leaves the index of the event at which they leave it
    * @param arrives that at which the next owner has them; the number of events if it never does
    * @param words such as {@code g1 hands shard 8 to g2}
@@ -83,7 +83,7 @@ public final class ShardHistory {
    * An operation that changed an object.
    *
    * @param index that of the event by which its server says so
-   * @param value of the object since then
+   * @param value of the object since then, if the store is correct
    * @param again true if it had taken effect before
    */
   public record Effect(
@@ -192,15 +192,14 @@ public final class ShardHistory {
         .forEach(its -> RequestedOperation.id(its).ifPresent(finished::add));
     String words = Words.of(offer.request().body()).orElse("");
     Map<String, String> carried = topic.valuesIn(offer.told(), this::part);
+    int from = Math.max(0, groupOf(timeline.lane(offer.index())));
+    int to = target.to();
     if (moved.isEmpty()) {
       // The next owner has or had them already: a message came twice.
-      int to = target.to();
       int sent = offer.index();
-      int origin = groupOf(timeline.lane(sent));
-      copies.add(new Move(target.parts(), origin, to, sent, arrives, words, finished, carried));
+      copies.add(new Move(target.parts(), from, to, sent, arrives, words, finished, carried));
       return;
     }
-    int from = owners[moved.get(0)];
     int since =
         moved.stream()
             .flatMap(part -> moves(part).stream())
@@ -208,9 +207,9 @@ public final class ShardHistory {
             .max()
             .orElse(0);
     int leaves = Math.max(since, offer.index());
-    moves.add(new Move(moved, from, target.to(), leaves, arrives, words, finished, carried));
+    moves.add(new Move(moved, from, to, leaves, arrives, words, finished, carried));
     values.putAll(carried);
-    moved.forEach(part -> owners[part] = target.to());
+    moved.forEach(part -> owners[part] = to);
   }
 
   // ---- what took effect ----
@@ -335,13 +334,13 @@ public final class ShardHistory {
   }
 
   /** The last change of an object up to an event. */
-  Optional<Effect> latest(String object, int index) {
+  public Optional<Effect> latest(String object, int index) {
     return effects.stream()
         .filter(effect -> effect.object().equals(object) && effect.index() <= index)
         .reduce((earlier, later) -> later);
   }
 
-  /** The value that the operations up to an event have given an object. */
+  /** The value that the operations up to an event give an object in a correct store. */
   public String value(String object, int index) {
     return latest(object, index).map(Effect::value).orElse("");
   }

@@ -42,7 +42,7 @@ class ClausesTest {
   void aServerThatKeepsRefusingHasNothing() throws IOException {
     Timeline run = new Timeline(ShardRuns.toldToOne(folder));
     ShardCaptions words = new ShardCaptions(run, ShardHistory.of(run).orElseThrow());
-    assertThat(words.held("a", 2, 6)).contains("");
-    assertThat(words.held("a", 2, 7)).isEmpty();
+    assertThat(words.held("a", 2, 6, 8)).contains("\"\"?");
+    assertThat(words.held("a", 2, 7, 8)).isEmpty();
   }
 }
