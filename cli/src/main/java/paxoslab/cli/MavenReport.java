@@ -62,7 +62,7 @@ public final class MavenReport implements LessonListener {
       new TestFailures(Boolean.getBoolean("lab.brief"), Terminal.ofProject()::adapt);
 
   /** By lesson that failed: its explanation, which needs the events of its runs. */
-  private final Map<String, List<String>> why = new LinkedHashMap<>();
+  private final Map<String, WhyFile.Steps> why = new LinkedHashMap<>();
 
   private final CourseFile course;
   private final List<String> editedTests;

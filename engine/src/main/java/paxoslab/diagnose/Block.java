@@ -101,7 +101,7 @@ record Block(Explanation told) {
     return text.isEmpty() ? "" : lines(label, wrap(text));
   }
 
-  static String margin(String label) {
+  private static String margin(String label) {
     return MARGIN + pad(label, LABEL) + MARGIN;
   }
 

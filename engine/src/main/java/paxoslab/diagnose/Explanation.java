@@ -40,6 +40,7 @@ public final class Explanation {
   private final List<TraceEvent> evidence;
   private final List<String> quorums;
   private List<Step> story;
+  private boolean edited;
 
   /** False if the story has only the key events. */
   boolean whole;
@@ -141,6 +142,12 @@ public final class Explanation {
     return this;
   }
 
+  /** Says whether the line has changed since the run. A proof does not hold for the new code. */
+  public Explanation withEdit(boolean changed) {
+    edited = changed;
+    return this;
+  }
+
   /** Tells no more than an instructor lets students see. */
   public Explanation at(Hints most) {
     hints = most;
@@ -171,7 +178,7 @@ public final class Explanation {
   }
 
   LineLabel label() {
-    return LineLabel.of(finding, index);
+    return edited ? LineLabel.RELATED : LineLabel.of(finding, index);
   }
 
   private static String cite(RuleEntry rule) {
@@ -181,7 +188,7 @@ public final class Explanation {
 
   /** The student's line and the event, or empty. */
   public String where() {
-    return new LineText(finding, index).text();
+    return new LineText(finding, index).text(label());
   }
 
   /** The whole run, or the events that prove the finding, in order; the last is where it shows. */

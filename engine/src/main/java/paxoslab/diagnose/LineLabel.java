@@ -56,13 +56,4 @@ public enum LineLabel {
   public String before(String line) {
     return words + (this == DETECTED ? " " : ": ") + line;
   }
-
-  /**
-   * A saved explanation as it must read once its line has been edited. A proved line need not be
-   * where the violation was detected.
-   */
-  public static String afterEdit(String explanation) {
-    return explanation.replace(
-        "\n" + Block.margin(CAUSE.words), "\n" + Block.margin(RELATED.words));
-  }
 }

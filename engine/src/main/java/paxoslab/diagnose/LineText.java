@@ -33,7 +33,7 @@ record LineText(Finding finding, TraceIndex index) {
   private record Anchor(Link link, int event) {}
 
   /** Empty if the violation has neither a line nor an event. */
-  String text() {
+  String text(LineLabel label) {
     String line = finding.line();
     // The trace of a run that hit its limits ends long before the run did.
     boolean cutOff = finding.law() == null && finding.rule().equals(HostRules.RUN_LIMITS.id());
@@ -47,7 +47,7 @@ record LineText(Finding finding, TraceIndex index) {
       return (isEvidence() ? "event " : check + " after event ") + finding.at();
     }
     String text = line + anchor(line).map(this::dated).orElseGet(this::undated);
-    return finding.origin().proved()
+    return label == LineLabel.CAUSE
         ? text + ". In a replay, skipping or changing this code avoids the violation."
         : text;
   }

@@ -149,8 +149,8 @@ public record Report(
    * The explanation of each mistake, in the steps in which a student learns of it; keyed by the
    * lessons that it costs.
    */
-  Map<String, List<String>> steps(Grading grading) {
-    Map<String, List<String>> steps = new LinkedHashMap<>();
+  Map<String, WhyFile.Steps> steps(Grading grading) {
+    Map<String, WhyFile.Steps> steps = new LinkedHashMap<>();
     for (Mistake mistake : grading.mistakes()) {
       steps.put(String.join(" ", mistake.lessonIds()), steps(mistake));
     }
@@ -158,7 +158,7 @@ public record Report(
   }
 
   /** The same for the run of one lesson that failed. */
-  public List<String> steps(LessonResult result) {
+  public WhyFile.Steps steps(LessonResult result) {
     return steps(Mistake.of(result));
   }
 
@@ -177,14 +177,20 @@ public record Report(
         : Optional.empty();
   }
 
-  private List<String> steps(Mistake mistake) {
+  private WhyFile.Steps steps(Mistake mistake) {
+    return new WhyFile.Steps(
+        steps(mistake, false), proved(mistake).isPresent() ? steps(mistake, true) : null);
+  }
+
+  private List<String> steps(Mistake mistake, boolean edited) {
     if (mistake.isBrief()) {
       String guide = mistake.first().lesson().guide();
       String begin = mistake.isUnwritten() ? "\n" + guide + " says where to begin.\n" : "";
       return List.of(refusals(List.of(mistake)) + begin);
     }
     Optional<Path> trace = traces.apply(mistake.first().lesson());
-    List<String> steps = new ArrayList<>(new FailureBlock(again, hints).steps(mistake, trace));
+    List<String> steps =
+        new ArrayList<>(new FailureBlock(again, hints).steps(mistake, trace, edited));
     if (trace.isPresent() && (hints == Hints.FULL || hints == Hints.STEPS)) {
       int last = steps.size() - 1;
       steps.set(

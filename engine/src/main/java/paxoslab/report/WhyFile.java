@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import paxoslab.diagnose.LineLabel;
 import paxoslab.runner.LessonResult;
 import paxoslab.trace.WholeFile;
 
@@ -63,10 +62,30 @@ public record WhyFile(Path file) {
    * The explanation of a mistake, or of one lesson's failure.
    *
    * @param lessons the ids of the lessons that fail by it, separated by blanks
-   * @param steps texts that each tell more
-   * @param shown how many of them the student has seen
+   * @param afterEdit null also in a file of an earlier version
+   * @param shown how many steps the student has seen
    */
-  private record Told(String lessons, List<String> steps, int shown) {}
+  private record Told(
+      String lessons, List<String> steps, @Nullable List<String> afterEdit, int shown) {
+    /** Earlier versions saved only the text for an unchanged line, in these words. */
+    List<String> edited() {
+      String replay = "\\.\\s+In\\s+a\\s+replay,\\s+skipping[^.]*\\.";
+      return afterEdit != null
+          ? afterEdit
+          : steps.stream()
+              .map(
+                  step ->
+                      step.replace("\n  Cause       ", "\n  Related code").replaceFirst(replay, ""))
+              .toList();
+    }
+  }
+
+  /**
+   * An explanation as texts that each tell more.
+   *
+   * @param afterEdit the same once its proved line has changed; null if no line is proved
+   */
+  public record Steps(List<String> texts, @Nullable List<String> afterEdit) {}
 
   public static WhyFile in(Path folder) {
     return new WhyFile(folder.resolve("why.json"));
@@ -84,7 +103,7 @@ public record WhyFile(Path file) {
    * @param notice why it played only some of its lessons; null if it played all
    */
   public void write(
-      Report report, Grading grading, Map<String, List<String>> lessons, @Nullable String notice)
+      Report report, Grading grading, Map<String, Steps> lessons, @Nullable String notice)
       throws IOException {
     Map<String, String> ids = new LinkedHashMap<>();
     List<Mistake> all = new ArrayList<>(grading.mistakes());
@@ -116,9 +135,9 @@ public record WhyFile(Path file) {
     return traces;
   }
 
-  private static List<Told> told(Map<String, List<String>> steps) {
+  private static List<Told> told(Map<String, Steps> steps) {
     List<Told> told = new ArrayList<>();
-    steps.forEach((ids, texts) -> told.add(new Told(ids, texts, 0)));
+    steps.forEach((ids, one) -> told.add(new Told(ids, one.texts, one.afterEdit, 0)));
     return told;
   }
 
@@ -163,26 +182,26 @@ public record WhyFile(Path file) {
       if (numbered || lessons.contains(id)) {
         String head = "Problem %d fails %s\n\n".formatted(i + 1, PricedMistake.named(lessons));
         Told told = numbered ? mistake : content.lesson(id);
-        String text = head + next(content, told, failingStep);
         String proved = content.proved == null ? null : content.proved.get(told.lessons);
+        boolean edited = proved != null && isEdited.test(Path.of(proved));
         return Optional.of(
-            proved != null && isEdited.test(Path.of(proved))
-                ? LineLabel.afterEdit(text) + EDITED
-                : text);
+            head + next(content, told, edited, failingStep) + (edited ? EDITED : ""));
       }
     }
     return Optional.empty();
   }
 
-  private String next(Content content, Told told, Function<Path, String> failingStep)
+  private String next(
+      Content content, Told told, boolean edited, Function<Path, String> failingStep)
       throws IOException {
     int shown = told.shown + 1;
-    String steps = String.join("", told.steps.subList(0, Math.min(shown, told.steps.size())));
-    if (shown >= told.steps.size()) {
+    List<String> all = edited ? told.edited() : told.steps;
+    String steps = String.join("", all.subList(0, Math.min(shown, all.size())));
+    if (shown >= all.size()) {
       String trace = content.unproved == null ? null : content.unproved.get(told.lessons);
       return trace == null ? steps : steps + failingStep.apply(Path.of(trace));
     }
-    Told more = new Told(told.lessons, told.steps, shown);
+    Told more = new Told(told.lessons, told.steps, told.afterEdit, shown);
     content.mistakes.replaceAll(one -> one == told ? more : one);
     content.lessons.replaceAll(one -> one == told ? more : one);
     write(content);

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,7 +42,7 @@ class WhyFileTest {
   private void write(Hints hints, LessonResult... results) throws IOException {
     RunAgain again = new RunAgain(ROOT, ROOT, "skeleton");
     Report report = new Report(Palette.PLAIN, again, l -> Optional.empty(), hints, CodeLines.NONE);
-    Map<String, List<String>> why = new LinkedHashMap<>();
+    Map<String, WhyFile.Steps> why = new LinkedHashMap<>();
     for (LessonResult result : results) {
       why.put(result.lesson().id(), report.steps(result));
     }
@@ -124,5 +123,23 @@ class WhyFileTest {
     assertThatThrownBy(file::everything)
         .isInstanceOf(IOException.class)
         .hasMessageContaining("why.json is damaged; grade again");
+  }
+
+  @Test
+  void fileOfAnEarlierVersionClaimsNoProofForAnEditedLine() throws IOException {
+    Files.writeString(
+        folder.resolve("why.json"),
+        """
+        {"everything": "all", "lessons": [], "proved": {"A01": "A01-1.jsonl"}, "mistakes": [
+          {"lessons": "A01", "shown": 0, "steps": ["A01\\n\
+          Cause           P.java:1, at event 3. In a replay, skipping\\n\
+                          or changing this code avoids the violation.\\n"]}]}
+        """);
+
+    assertThat(file.next("1", trace -> "", trace -> false).orElseThrow())
+        .contains("Cause", "avoids");
+    assertThat(file.next("1", trace -> "", trace -> true).orElseThrow())
+        .contains("\n  Related code    P.java:1, at event 3\n", "has changed")
+        .doesNotContain("Cause", "avoids");
   }
 }

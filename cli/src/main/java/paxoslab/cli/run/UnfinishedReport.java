@@ -29,7 +29,7 @@ final class UnfinishedReport implements AutoCloseable {
   private final PrintWriter err;
   private final List<LessonResult> played = new ArrayList<>();
   private final Set<List<String>> mistakes = new HashSet<>();
-  private final Map<String, List<String>> steps = new LinkedHashMap<>();
+  private final Map<String, WhyFile.Steps> steps = new LinkedHashMap<>();
   private final Interruption ctrlC = new Interruption(this::write, 0);
   private boolean closed;
 
@@ -55,7 +55,7 @@ final class UnfinishedReport implements AutoCloseable {
   }
 
   /** The steps in which the report tells of each lesson that failed so far, by id. */
-  synchronized Map<String, List<String>> lessons() {
+  synchronized Map<String, WhyFile.Steps> lessons() {
     return new LinkedHashMap<>(steps);
   }
 

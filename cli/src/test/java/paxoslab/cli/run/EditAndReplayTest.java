@@ -43,11 +43,11 @@ class EditAndReplayTest {
   void provedLineIsTheCauseUntilItIsEdited() throws IOException {
     Files.writeString(peer, BROKEN + "// an edit elsewhere\n");
     lab.run("why", "1");
-    assertThat(lab.out()).contains("\n  Cause ").doesNotContain("Detected at");
+    assertThat(lab.out()).contains("\n  Cause ", "avoids").doesNotContain("Detected at");
 
     Files.writeString(peer, GoodPeer.source());
     lab.run("why", "1");
-    assertThat(lab.out()).contains("\n  Related code ").doesNotContain("Cause");
+    assertThat(lab.out()).contains("\n  Related code ").doesNotContain("Cause", "avoids");
   }
 
   @Test
