@@ -3,12 +3,15 @@ package paxoslab.diagnose;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Call;
 
 /** Selects the events that a report lists when the whole run is too long. */
 final class KeyEvents {
@@ -17,12 +20,26 @@ final class KeyEvents {
 
   private KeyEvents() {}
 
-  /** Some of the evidence, and the crashes and restarts of its nodes meanwhile, in order. */
+  /**
+   * Some of the evidence, the calls of its results, and the crashes and restarts of its nodes
+   * meanwhile, in order.
+   */
   static List<TraceEvent> of(Finding finding, List<TraceEvent> evidence, Trace trace) {
     return Stream.concat(fitting(finding, evidence), crashes(finding, evidence, trace))
+        .flatMap(event -> Stream.concat(call(event, trace).stream(), Stream.of(event)))
         .distinct()
         .sorted(Comparator.comparingInt(TraceEvent::id))
         .toList();
+  }
+
+  /** A result's row lacks the arguments, and says nothing of when the operation began. */
+  private static Optional<Call> call(TraceEvent event, Trace trace) {
+    return event instanceof TraceEvent.Result result
+        ? RunIndex.all(trace.events(), Call.class)
+            .filter(call -> call.id() < result.id() && call.peer() == result.peer())
+            .filter(call -> call.seq() == result.seq() && call.op().equals(result.op()))
+            .reduce((earlier, later) -> later)
+        : Optional.empty();
   }
 
   /** Retries go first, then the middle: both ends show how it began and what went wrong. */

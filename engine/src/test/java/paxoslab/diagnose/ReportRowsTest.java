@@ -17,6 +17,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Why;
 
 /** A report's rows and labels claim no more than the trace shows. */
@@ -258,5 +259,23 @@ class ReportRowsTest {
         .doesNotContain(".java", "Peer.run");
     assertThat(Hints.RULE.permitted(HostRules.STUCK.id(), text)).isEqualTo(text);
     assertThat(Hints.NONE.permitted(HostRules.REFUSED.id(), text)).isEqualTo(text);
+  }
+
+  @Test
+  void everyResultAmongTheKeyEventsHasItsCall() {
+    List<TraceEvent> events = new ArrayList<>();
+    for (int op = 0; op < 8; op++) {
+      events.add(new TraceEvent.Call(2 * op, op, 1, "add", op, null));
+      events.add(new TraceEvent.Result(2 * op + 1, op, 1, "add", op, null, null, 0, 2 * op, null));
+    }
+    List<Integer> all = events.stream().map(TraceEvent::id).toList();
+    Finding finding =
+        Finding.of(Rules.LESSON, "Broken.").at(15, 1).shownBy(all, null).marking(List.of(7, 9));
+    Trace trace = new Trace(run.trace().header(), List.of(), events, List.of(finding));
+
+    assertThat(KeyEvents.of(finding, events, trace))
+        .extracting(TraceEvent::id)
+        .contains(6, 7, 8, 9)
+        .hasSizeLessThan(events.size());
   }
 }
