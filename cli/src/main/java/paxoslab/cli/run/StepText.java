@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,14 +44,11 @@ record StepText(Map<String, List<String>> sources, boolean all) {
 
   private static final int NAME = 20;
 
-  private record Row(Line line, boolean followsGap) {}
+  /** A line, and where its method went on; null if it didn't. */
+  private record Row(Line line, @Nullable Place next, boolean followsGap) {}
 
-  /**
-   * The lines of a step in the order of execution, each with its local values and changes.
-   *
-   * @param hasCode false for a line that the compiler counts as part of an earlier one
-   */
-  String lines(Step step, Predicate<Place> hasCode) {
+  /** The lines of a step in the order of execution, each with its local values and changes. */
+  String lines(Step step) {
     List<Line> lines = Stream.concat(step.earlier().stream(), step.lines().stream()).toList();
     Map<Place, Integer> times = new HashMap<>();
     Map<Place, Long> total =
@@ -60,7 +56,8 @@ record StepText(Map<String, List<String>> sources, boolean all) {
     List<Row> rows = new ArrayList<>();
     boolean gap = false;
     int repeats = 0;
-    for (Line line : lines) {
+    for (int i = 0; i < lines.size(); i++) {
+      Line line = lines.get(i);
       int time = times.merge(line.place(), 1, Integer::sum);
       boolean changes = !line.changes().isEmpty();
       if (!changes && line.locals().isEmpty() && code(line.place()).matches("[\\s});]*")) {
@@ -73,16 +70,18 @@ record StepText(Map<String, List<String>> sources, boolean all) {
         gap = true;
         continue;
       }
-      rows.add(new Row(line, gap));
+      var next =
+          lines.subList(i + 1, lines.size()).stream().filter(one -> one.depth() <= line.depth());
+      rows.add(new Row(line, next.findFirst().map(Line::place).orElse(null), gap));
       gap = false;
     }
     int more = all ? 0 : rows.size() - MOST_LINES;
     String shown =
         more <= 1
-            ? rows(rows, step, hasCode)
-            : rows(rows.subList(0, FIRST_LINES), step, hasCode)
+            ? rows(rows, step)
+            : rows(rows.subList(0, FIRST_LINES), step)
                 + "  … %d more lines; ./lab vars --all shows them\n".formatted(more)
-                + rows(rows.subList(FIRST_LINES + more, rows.size()), step, hasCode);
+                + rows(rows.subList(FIRST_LINES + more, rows.size()), step);
     String hidden =
         repeats == 0
             ? ""
@@ -104,14 +103,14 @@ record StepText(Map<String, List<String>> sources, boolean all) {
   }
 
   /** Rows that rely on no earlier ones for their file and their values. */
-  private String rows(List<Row> rows, Step step, Predicate<Place> hasCode) {
+  private String rows(List<Row> rows, Step step) {
     StringBuilder out = new StringBuilder();
     Map<String, String> known = new HashMap<>();
     Line before = null;
     for (Row row : rows) {
       out.append(row.followsGap ? "     …\n" : "")
           .append(heading(before, row.line, step))
-          .append(line(row.line, notes(row.line, known), hasCode));
+          .append(line(row, notes(row.line, known)));
       row.line.locals().forEach(local -> known.put(local.name(), local.text()));
       before = row.line;
     }
@@ -136,13 +135,15 @@ record StepText(Map<String, List<String>> sources, boolean all) {
     return before == null || !before.place().file().equals(file) ? "  " + file + "\n" : "";
   }
 
-  private String line(Line line, List<String> notes, Predicate<Place> hasCode) {
+  private String line(Row row, List<String> notes) {
+    Line line = row.line;
     Place place = line.place();
+    // The compiler counts a part of a condition that calls nothing as the line before.
     String rest =
         SourceLine.restOfCondition(
             sources.getOrDefault(place.file(), List.of()),
             place.line(),
-            next -> !hasCode.test(new Place(place.file(), next)));
+            next -> !new Place(place.file(), next).equals(row.next));
     String code = code(place) + Brief.oneLine(rest);
     String indent = " ".repeat(Math.min(line.depth(), MOST_INDENTS));
     String margin = " ".repeat(8) + indent;

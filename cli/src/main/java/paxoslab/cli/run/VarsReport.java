@@ -182,7 +182,7 @@ final class VarsReport {
         + "\n"
         + title.formatted(name)
         + " (│ local values, * changed fields)\n"
-        + text.lines(step, recording::hasCode);
+        + text.lines(step);
   }
 
   private String sentence(int event) {

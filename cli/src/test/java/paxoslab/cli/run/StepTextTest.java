@@ -19,11 +19,24 @@ class StepTextTest {
   @Test
   void partsOfAConditionThatTheCompilerGaveNoLineAreShownWithTheLineBefore() {
     Line first = new Line(new Place("A.java", 1), "a", 0, 0, false, List.of(), List.of());
-    Step step = new Step(0, List.of(0), List.of(), List.of(first), List.of(), List.of());
+    Line last = new Line(new Place("A.java", 4), "a", 0, 0, false, List.of(), List.of());
+    Step step = new Step(0, List.of(0), List.of(), List.of(first, last), List.of(), List.of());
 
-    assertThat(new StepText(Map.of("A.java", SOURCE), false).lines(step, at -> at.line() > 3))
+    assertThat(new StepText(Map.of("A.java", SOURCE), false).lines(step))
         .contains("ok = term() == 5 && before < commit || isFirst")
-        .doesNotContain("isNew");
+        .containsOnlyOnce("isNew");
+  }
+
+  @Test
+  void restOfAConditionIsShownIfOnlyAPartThatDidNotRunHasALine() {
+    List<Line> lines =
+        IntStream.of(1, 5)
+            .mapToObj(n -> new Line(new Place("A.java", n), "a", 0, 0, false, List.of(), List.of()))
+            .toList();
+    Step step = new Step(0, List.of(0), List.of(), lines, List.of(), List.of());
+
+    assertThat(new StepText(Map.of("A.java", SOURCE), false).lines(step))
+        .contains("isFirst || isNew();");
   }
 
   @Test
@@ -39,7 +52,7 @@ class StepTextTest {
     Step step = new Step(0, List.of(0), List.of(), lines, List.of(), List.of());
     StepText text = new StepText(Map.of("A.java", Collections.nCopies(200, "go(term);")), false);
 
-    assertThat(text.lines(step, any -> true))
+    assertThat(text.lines(step))
         .containsSubsequence("130 more lines", "A.java", "term = 7")
         .containsOnlyOnce("term = 7");
   }
@@ -60,7 +73,6 @@ class StepTextTest {
             23, List.of(23), lines.subList(0, 10), lines.subList(10, 200), List.of(), List.of());
     StepText text = new StepText(Map.of("A.java", Collections.nCopies(200, "go();")), false);
 
-    assertThat(text.lines(step, any -> true))
-        .containsSubsequence("event 4", "130 more lines", "event 23");
+    assertThat(text.lines(step)).containsSubsequence("event 4", "130 more lines", "event 23");
   }
 }
