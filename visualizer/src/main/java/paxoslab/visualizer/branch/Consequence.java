@@ -33,9 +33,10 @@ import paxoslab.visualizer.playback.state.Operations;
  * @param after the run with it
  * @param when such as {@code 96 ms later}, if it only gets there at another time; how it ends, if
  *     no test judges it or the same rule breaks; else empty
+ * @param same true if neither run breaks a rule, and both reach the same milestone or none
  */
 public record Consequence(
-    String heading, String detail, RunSummary before, RunSummary after, String when) {
+    String heading, String detail, RunSummary before, RunSummary after, String when, boolean same) {
   /** Of so many milestones after a choice one may have needed its message. */
   private static final int NEAR = 8;
 
@@ -132,7 +133,10 @@ public record Consequence(
       detail = told.reason() + (after.endsLike(before) ? "" : unharmed(was, is, question));
     }
     String heading = Wording.asHeadline(change.condition() + result);
-    return new Consequence(heading, detail.strip(), upper, lower, when);
+    Milestone goal = after.goal();
+    boolean alike = goal == null ? before.goal() == null : goal.isSameAs(before.goal());
+    boolean same = alike && broke == null && !lower.broken();
+    return new Consequence(heading, detail.strip(), upper, lower, when, same);
   }
 
   /** True for a missed bound or expectation: no run in which somebody interferes is held to it. */
@@ -152,8 +156,8 @@ public record Consequence(
       return tale(without).ending() == Ending.TWO_VALUES
           ? "Two values chosen"
           : "One value, rule violated";
-    } else if (!without && end.equals(before.verdict())) {
-      return after.broken() ? "Same bug" : when.isEmpty() ? "Same outcome" : "Same, " + when;
+    } else if (!without && same) {
+      return when.isEmpty() ? "Same outcome" : "Same, " + when;
     } else if (tale(without).broken()) {
       return without || when.isEmpty() ? "A rule is violated" : when;
     }

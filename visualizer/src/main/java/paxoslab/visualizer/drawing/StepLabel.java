@@ -107,11 +107,9 @@ record StepLabel(Kind kind, String text) {
     }
     int message = plan.look().message();
     int request = message < 0 ? -1 : timeline.matter().sentAt(message);
-    Record first = timeline.carries(request);
-    MessageLabel label = MessageLabel.of(sent, timeline);
-    boolean same = first != null && label.equals(MessageLabel.of(first, timeline));
+    boolean same = sent.equals(timeline.carries(request));
     return same && differs && asks && timeline.lane(request) == timeline.lane(index)
         ? new StepLabel(Kind.RETRY, "retry")
-        : new StepLabel(Kind.MESSAGE, label.text());
+        : new StepLabel(Kind.MESSAGE, MessageLabel.of(sent, timeline).text());
   }
 }

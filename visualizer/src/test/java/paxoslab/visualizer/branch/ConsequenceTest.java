@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -385,5 +387,14 @@ class ConsequenceTest {
     String twice = "deliver \"vote in term 1?\" from s0 to s1 twice";
     assertThat(of("labs/raft/gallery/forgotten-vote", twice).detail())
         .startsWith("The rule is violated before your choice makes a difference.");
+  }
+
+  @Test
+  void equalVerdictsDoNotMakeTwoBugsTheSame() {
+    RunSummary broken =
+        RunSummary.of("", "A rule", RunSummary.Ending.BROKEN, Map.of(), Set.of(), -1);
+
+    assertThat(new Consequence("", "", broken, broken, "", false).inShort(false))
+        .doesNotContain("Same");
   }
 }
