@@ -1,6 +1,8 @@
 package paxoslab.visualizer.playback.state;
 
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import paxoslab.diagnose.Verdict;
 import paxoslab.history.OperationText;
 import paxoslab.trace.Finding;
@@ -33,7 +35,8 @@ public record FindingText(Finding finding, Timeline timeline) {
     String text = finding.summary().withoutAsides(words);
     for (ClientOperation one : Operations.of(timeline).all()) {
       if (!one.words().isEmpty()) {
-        text = text.replace(OperationText.call(SerialReplay.call(timeline, one)), one.words());
+        String call = Pattern.quote(OperationText.call(SerialReplay.call(timeline, one)));
+        text = text.replaceAll("\\b" + call, Matcher.quoteReplacement(one.words()));
       }
     }
     return Wording.asHeadline(text.replaceFirst("(?<!\\.)\\.$", ""));

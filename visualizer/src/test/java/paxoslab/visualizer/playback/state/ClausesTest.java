@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.history.OperationText;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.Timeline;
@@ -44,5 +45,17 @@ class ClausesTest {
     ShardCaptions words = new ShardCaptions(run, ShardHistory.of(run).orElseThrow());
     assertThat(words.held("a", 2, 6, 8)).contains("\"\"?");
     assertThat(words.held("a", 2, 7, 8)).isEmpty();
+  }
+
+  @Test
+  void callIsNotRelabelledInsideALongerName() throws IOException {
+    Timeline run = new Timeline(ShardRuns.toldToOne(folder));
+    ClientOperation one = Operations.of(run).all().get(0);
+    String call = OperationText.call(SerialReplay.call(run, one));
+    FindingText text = new FindingText(run.trace().findings().get(0), run);
+
+    assertThat(one.words()).isNotEqualTo(call);
+    assertThat(text.inPicture("c1's " + call + ", un" + call))
+        .isEqualTo("c1's " + one.words() + ", un" + call);
   }
 }
