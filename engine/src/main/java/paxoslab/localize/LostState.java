@@ -321,7 +321,8 @@ final class LostState {
         index.event(began).map(new EventText(index)::when).orElse("when the simulator queried it");
     String name = index.name(finding.peer());
     Cause cause = loss.cause();
-    String text = "It lost that state %s (event %d).".formatted(when, event);
+    String aside = " (event %d)".formatted(event);
+    String text = "It lost that state " + when + aside + ".";
     String step = "%s lost that state %s".formatted(name, when);
     if (cause == Cause.STATE_EXPIRED) {
       String kept = " kept that state for only %s".formatted(VirtualTime.of(loss.kept()));
@@ -331,7 +332,7 @@ final class LostState {
       step =
           "Accepting a ballot also promises that ballot, and %s had not stored that promise"
               .formatted(name);
-      text = "%s (event %d).".formatted(step, event);
+      text = step + aside + ".";
     } else if (cause == Cause.STATE_UNSTORED) {
       text = "In a replay, it already replies this way right after event %d.".formatted(event);
       step = "In a replay, %s already gives the wrong reply right after this step".formatted(name);
@@ -354,10 +355,7 @@ final class LostState {
             .because(cause.id());
     if (cause != Cause.STATE_EXPIRED) {
       // Without a line of the loss, the finding keeps that of the wrong answer.
-      told =
-          loss.line() == null
-              ? told.withAside(" (event %d)".formatted(event))
-              : told.lineRanAt(event);
+      told = (loss.line() == null ? told : told.lineRanAt(event)).withAside(aside);
     }
     return loss.proved() ? told.proved() : told;
   }

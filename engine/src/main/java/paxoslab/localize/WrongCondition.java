@@ -176,6 +176,7 @@ final class WrongCondition {
         Cause.MISCOUNTED.id().equals(finding.cause()) ? finding.symptom() : finding.text();
     return run.provedAt(line)
         .saying(text.formatted(wrong, acceptor, heard.id()))
+        .withAside(" (event %d)".formatted(heard.id()))
         .lineRanAt(heard.id())
         .because(Cause.NO_COUNTED.id());
   }

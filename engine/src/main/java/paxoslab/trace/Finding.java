@@ -256,11 +256,9 @@ public record Finding(
     return edit(it -> it.origin = new Origin(origin.proved(), origin.event(), code.strip()));
   }
 
-  /** The same with the event at which its line ran. A terminal's text may name that in brackets. */
+  /** The same with the event at which its line ran. */
   public Finding lineRanAt(int event) {
-    String named = " (event %d)".formatted(event);
-    return (text.contains(named) ? withAside(named) : this)
-        .edit(it -> it.origin = new Origin(origin.proved(), event, origin.source()));
+    return edit(it -> it.origin = new Origin(origin.proved(), event, origin.source()));
   }
 
   private Finding edit(Consumer<Draft> change) {
