@@ -59,6 +59,17 @@ class ConsensusClaimsTest {
   }
 
   @Test
+  void earlyAnnouncementShowsTheCommitIndexOnItsArrows() throws IOException {
+    String told = "entries, commitIndex);";
+    SeedRun run =
+        FaultyRun.mutated(folder, "raft", "RaftServer.java", told, "entries, log.size());", "T09");
+    Finding failure = run.failure().orElseThrow();
+
+    assertThat(failure.rule()).isEqualTo("majority-first");
+    assertThat(failure.facts().fields()).contains("leaderCommit");
+  }
+
+  @Test
   void promiseWithoutASnapshotIsNotSaidToReportOne() throws IOException {
     SeedRun run =
         FaultyRun.mutated(
