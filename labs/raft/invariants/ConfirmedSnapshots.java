@@ -79,7 +79,7 @@ final class ConfirmedSnapshots {
                             .cause(
                                 "{other} acknowledges the snapshot up to entry %d, while {p} has a snapshot up to %d",
                                 its.sent(), its.own())
-                            .label("has entry %d", its.own())
+                            .label("own snapshot ends at %d", its.own())
                             .at(".lastIncludedIndex()"));
               }
             });

@@ -140,7 +140,7 @@ final class Heartbeats {
             .forEach(
                 last ->
                     last.breaksByItself(
-                        "%s has sent %s no heartbeat for %d ms, although it still leads term %d.%s"
+                        "%s has sent %s no heartbeat for %d ms, although it went on sending as the leader of term %d.%s"
                             .formatted(
                                 last.node(),
                                 last.other(),

@@ -70,11 +70,11 @@ final class SameNumber {
   private static void breaks(Renumbered its, Moment shows) {
     Moment again = its.again().since();
     again
-        .cause("{p} retries with the new opId %d", its.again().write().opId())
+        .cause("{p} sends the same string with opId %d", its.again().write().opId())
         .label("takes a new opId")
         .at("new WriteArgs")
         .breaks(
-            "%s retried the %s with a new opId: first %d, then %d. Later, a reply of %s had that string more than once."
+            "%s sent the %s with two opIds: first %d, then %d, and got no ok in between. Later, a reply of %s had that string more than once."
                 .formatted(
                     again.node(),
                     Commands.of(its.first().write()),

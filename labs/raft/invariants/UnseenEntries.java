@@ -68,10 +68,10 @@ final class UnseenEntries {
           .cause(
               "{p} accepts a request that requires %s, although %s",
               previous, instead(now, previous))
-          .label("accepts without that entry")
+          .label("accepts it anyway")
           .decidedAt(".prevLogIndex()", ".prevLogTerm()")
           .breaks(
-              "%s accepted %s without the previous entry: the request requires %s, but %s.%s"
+              "%s accepted %s without having accepted the previous entry: the request requires %s, but %s.%s"
                   .formatted(now.node(), what, previous, instead(now, previous), copies(now)),
               isWrite ? List.of(entries.step(previous)) : List.of());
     }
