@@ -2,6 +2,7 @@ package paxoslab.diagnose.service;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -90,9 +91,43 @@ final class ProposedOperation {
               String text = "%s last proposed the operation in instance %d, which chose %s%s";
               return because(
                   Cause.OPERATION_LOST,
-                  text.formatted(operation.name(server), seq, winner(other), forgotten(seq)),
+                  text.formatted(
+                      operation.name(server),
+                      seq,
+                      winner(other).orElse("another value"),
+                      forgotten(seq)),
                   other);
-            });
+            })
+        .or(this::crowdedOut);
+  }
+
+  /** It is proposed again and again, but what wins is no client's operation. */
+  private Optional<Diagnosis> crowdedOut() {
+    List<Integer> tried = starts.stream().map(Call::seq).distinct().toList();
+    if (tried.size() < RepeatedProposals.MANY) {
+      return Optional.empty();
+    }
+    int seq = tried.get(tried.size() - 2); // The last one may still be open.
+    Result won = decisions().filter(result -> result.seq() == seq).findFirst().orElse(null);
+    if (won == null || winner(won).isPresent()) {
+      return Optional.empty();
+    }
+    String text =
+        "%s proposed the operation in %,d instances without success; instance %d chose a value"
+            + " that %s had proposed";
+    return RunIndex.all(operation.events, Call.class)
+        .filter(call -> call.op().equals("start") && call.seq() == seq)
+        .filter(call -> Objects.equals(call.value(), won.value()))
+        .findFirst()
+        .map(
+            rival ->
+                Diagnosis.of(
+                    Cause.NEEDLESS_PROPOSAL,
+                    text.formatted(
+                        operation.name(server), tried.size(), seq, operation.name(rival.peer())),
+                    rival.peer(),
+                    rival.at(),
+                    Stream.of(operation.call, starts.get(0), rival, won)));
   }
 
   /** A task that waits for CHOSEN alone never learns that its operation lost. */
@@ -125,13 +160,12 @@ final class ProposedOperation {
   }
 
   /** The client's operation that an instance chose. */
-  private String winner(Result decision) {
+  private Optional<String> winner(Result decision) {
     return RunIndex.all(operation.events, Send.class)
         .filter(send -> Messages.isOfStore(send.msg()) && send.from() >= operation.servers)
         .filter(send -> OperationMatcher.in(decision.value(), OperationMatcher.parts(send.msg())))
         .findFirst()
-        .map(this::name)
-        .orElse("another value");
+        .map(this::name);
   }
 
   private String name(Send of) {

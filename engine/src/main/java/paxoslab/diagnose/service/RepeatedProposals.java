@@ -25,7 +25,7 @@ import paxoslab.wire.Messages;
  */
 final class RepeatedProposals {
   /** So many instances for one operation are no accident: a lost race takes one more each time. */
-  private static final int MANY = 21;
+  static final int MANY = 21;
 
   private RepeatedProposals() {}
 

@@ -246,6 +246,23 @@ class StalledOperationTest {
   }
 
   @Test
+  void operationThatLosesInstanceAfterInstanceIsToldWithItsRival() {
+    calls();
+    asks(0);
+    for (int seq = 0; seq < 30; seq++) {
+      after(200);
+      start(0, seq, "append k a c0 1");
+      start(1, seq, "nothing");
+      chosen(0, seq, "nothing");
+    }
+    asks(0);
+
+    Diagnosis why = diagnosis().orElseThrow();
+    assertThat(why.peer()).isEqualTo(1);
+    assertThat(why.text()).contains("30 instances", "instance 28");
+  }
+
+  @Test
   void operationThatIsProposedAgainAfterItWasChosenIsNamed() {
     calls();
     asks(0);
