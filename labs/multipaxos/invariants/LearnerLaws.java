@@ -88,7 +88,7 @@ final class LearnerLaws {
         lacksMajority(
             now,
             entry.command(),
-            "{p} announced %s as chosen in slot %d, but no majority had acknowledged that command in that slot."
+            "{p} announced %s as chosen in slot %d, but no majority had acknowledged that command in that slot at one ballot."
                 .formatted(Votes.name(entry.command()), entry.slot()));
       }
     }
@@ -100,7 +100,7 @@ final class LearnerLaws {
       lacksMajority(
           now,
           args.command(),
-          "{p} replied ok to %s for %s, but no majority had acknowledged that command in any slot."
+          "{p} replied ok to %s for %s, but no majority had acknowledged that command in any one slot and ballot."
               .formatted(now.other(), Votes.name(args.command())));
     }
   }
@@ -132,7 +132,10 @@ final class LearnerLaws {
       Optional<Command> chosen = votes.learned(now, slot, any -> true);
       if (chosen.isEmpty()) {
         now.breaksByItself(
-            its + ", but no majority had acknowledged a command in slot " + slot + ".");
+            its
+                + ", but no majority had acknowledged a command in slot "
+                + slot
+                + " at one ballot.");
         return;
       } else if (isMissing(chosen.get(), snapshot)) {
         now.breaksByItself(

@@ -171,7 +171,7 @@ final class ProposerLaws {
         next.getValue()
             .moment()
             .breaksByItself(
-                "{p} left a hole in slot %d: at ballot %d it sent accepts for slot %d, but none for slot %1$d, in which no majority has acknowledged a command."
+                "{p} left a hole in slot %d: at ballot %d it sent accepts for slot %d, but none for slot %1$d, in which no majority has acknowledged a command at one ballot."
                     .formatted(slot, proposed.lastKey(), next.getKey()));
         return;
       }
