@@ -83,7 +83,7 @@ record Route(Arrow arrow, List<Point> points) {
           case UNHEARD -> UNHEARD_AT;
         };
     double end = stays ? start.x() + (endX - start.x()) * share / LOST_AT : endX;
-    if (arrow.isLost() && endX <= view.area().right()) {
+    if (arrow.isLost() && (endX <= view.area().right() || view.end() >= run.size())) {
       end = Math.min(end, view.area().right());
     }
     // What a cut stops is lost before that heals.

@@ -17,6 +17,7 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
@@ -45,6 +46,28 @@ class RouteTest {
     Timeline run = new Timeline(b.build());
 
     assertThat(run.arrows().stream().map(a -> Route.isCut(a, run))).containsExactly(false, true);
+  }
+
+  @Test
+  void aLossAtTheEndOfARunHasItsCrossInSight() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 3, 1);
+    for (int i = 0; i < 5; i++) {
+      b.after(1_000).deliver(b.after(1_000).send(3, 0, new GetArgs("k", "c0", 1), -1));
+    }
+    int last = b.drop(b.after(1_000).send(3, 0, new GetArgs("k", "c0", 1), -1), Why.LOSS);
+    b.after(1_000).timer(0, -1);
+    Timeline run = new Timeline(b.build());
+    DiagramLayout layout =
+        new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
+            .layOut(
+                DrawingOptions.of(1600, 900, Theme.DARK),
+                run.size() - 1,
+                ViewFilter.ALL.keeping(run.where(event -> event.id() <= last)));
+
+    assertThat(layout.routes())
+        .filteredOn(Route::dropped)
+        .singleElement()
+        .matches(lost -> lost.end().x() <= layout.view().area().right());
   }
 
   @Test
