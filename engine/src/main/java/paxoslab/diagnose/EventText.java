@@ -114,8 +114,9 @@ public final class EventText {
     } else if (event instanceof TraceEvent.Timer) {
       return inReport ? "a timer fires on " + who : who + "'s timer ends";
     } else if (event instanceof TraceEvent.Partition cut) {
-      return (inReport ? "the network is partitioned: " : "the network is cut: ")
-          + index.groups(cut.groups());
+      return inReport
+          ? index.partition(cut.groups())
+          : "the network is cut: " + index.groups(cut.groups());
     } else if (event instanceof TraceEvent.Heal) {
       return "the network is healed";
     } else if (event instanceof TraceEvent.Deaf d) {

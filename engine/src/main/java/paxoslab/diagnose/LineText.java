@@ -18,10 +18,10 @@ import paxoslab.trace.TraceEvent.Send;
 record LineText(Finding finding, TraceIndex index) {
   /** How a line relates to an event. */
   private enum Link {
-    RAN("event"),
-    LEADS("leading to event"),
+    RAN(" (event %d)"),
+    LEADS(" (leading to event %d)"),
     /** The line concerns the event, but it is unknown when it ran. */
-    CONCERNS("see event");
+    CONCERNS(" (see event %d; it may not have run then)");
 
     final String words;
 
@@ -86,7 +86,7 @@ record LineText(Finding finding, TraceIndex index) {
 
   private String dated(Anchor anchor) {
     if (anchor.event != finding.at()) {
-      return " (%s %d)%s".formatted(anchor.link.words, anchor.event, shows());
+      return anchor.link.words.formatted(anchor.event) + shows();
     } else if (anchor.link == Link.CONCERNS || !isEvidence()) {
       return undated();
     }
@@ -107,7 +107,7 @@ record LineText(Finding finding, TraceIndex index) {
     }
     String node = isElsewhere() ? ", in " + index.name(finding.peer()) : "";
     if (isBound()) {
-      return "%s (%s %d)".formatted(node, Link.CONCERNS.words, finding.at());
+      return node + Link.CONCERNS.words.formatted(finding.at());
     }
     return node + (finding.origin().proved() ? ", leading to event " + finding.at() : shows());
   }

@@ -205,7 +205,7 @@ class EventTextTest {
     assertThat(alone(new TraceEvent.Timer(0, 0, 1, -1))).isEqualTo("a timer fires on p1");
     assertThat(alone(new TraceEvent.Partition(0, 0, "0 | 1 2")))
         .isEqualTo("the network is partitioned: p0 | p1 p2");
-    assertThat(alone(new TraceEvent.Partition(0, 0, " | 0 1 | 2")))
+    assertThat(alone(new TraceEvent.Partition(0, 0, " | 0 1")))
         .isEqualTo("the network is partitioned: p0 p1 | p2");
     assertThat(alone(new TraceEvent.Heal(0, 0))).isEqualTo("the network is healed");
     assertThat(alone(new TraceEvent.Deaf(0, 0, 1, true)))

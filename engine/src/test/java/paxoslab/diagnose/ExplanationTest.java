@@ -339,7 +339,9 @@ class ExplanationTest {
 
     assertThat(Explanation.of(atArrival, trace, A07).where()).doesNotContain(", at event");
     assertThat(Explanation.of(replaced, trace, A07).where()).doesNotContain(", at event", "(event");
-    assertThat(Explanation.of(unsearched, trace, A07).where()).doesNotContain("(event");
+    assertThat(Explanation.of(unsearched, trace, A07).where())
+        .doesNotContain("(event")
+        .contains("may not have run");
   }
 
   @Test
