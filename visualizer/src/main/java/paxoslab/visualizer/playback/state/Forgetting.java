@@ -109,6 +109,7 @@ public final class Forgetting {
     List<String> silent =
         timeline.peerLanes().stream()
             .filter(peer -> peer != lane && done.at(present, List.of(lane, peer)) < keeps)
+            .filter(peer -> !isArriving(present, peer, lane, keeps))
             .map(timeline::laneName)
             .toList();
     // Above 0, all have said that they are done with lower ones.
@@ -121,6 +122,16 @@ public final class Forgetting {
       return waits; // The columns show min, or it is unknown.
     }
     return "min " + min(present, lane) + (waits.isEmpty() ? "" : ", " + waits);
+  }
+
+  /** A done number that is in flight and will arrive would be mistaken for a missing one. */
+  private boolean isArriving(int present, int from, int to, int least) {
+    return timeline.arrows().crossing(present, present).stream()
+        .filter(arrow -> arrow.from() == from && arrow.to() == to)
+        .filter(arrow -> arrow.isHeard() && arrow.isUnderWay(present))
+        .anyMatch(
+            arrow ->
+                timeline.carries(arrow.start()) instanceof SeqArgs says && says.seq() >= least);
   }
 
   /** True where a peer may forget more than before. */

@@ -12,6 +12,7 @@ import paxoslab.api.ChooseArgs;
 import paxoslab.api.ChooseReply;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
+import paxoslab.api.SeqArgs;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.Cause;
@@ -147,6 +148,15 @@ class EvidenceTest {
     Timeline run = new Timeline(TraceFile.open(file).trace());
     int waits = run.where(TraceEvent.Note.class::isInstance).length() - 1;
     assertThat(Forgetting.of(run).at(waits, 0)).isEqualTo("no done from p2");
+    assertThat(run.arrows())
+        .as("a done that is about to arrive isn't missing")
+        .filteredOn(arrow -> arrow.isHeard() && run.carries(arrow.start()) instanceof SeqArgs)
+        .isNotEmpty()
+        .noneMatch(
+            arrow ->
+                Forgetting.of(run)
+                    .at(arrow.end() - 1, arrow.to())
+                    .contains(run.laneName(arrow.from())));
 
     Holdings columns = Holdings.of(run, 0, waits);
     assertThat(columns.heads()).containsExactly("done", "min");
