@@ -235,11 +235,16 @@ public final class Cluster extends LessonNetwork {
   /** Expects at most this many requests to other peers since an earlier count. */
   public void expectRemoteCalls(long since, long atMost) {
     long used = world().remoteCalls() - since;
+    String besides = since == 0 ? "" : String.format(Locale.ROOT, " after the first %,d", since);
     expect(
         used <= atMost,
         Rules.RPC_BUDGET.id(),
         String.format(
-            Locale.ROOT, "%,d calls to other peers were made; the limit is %,d", used, atMost));
+            Locale.ROOT,
+            "%,d calls to other peers were made%s; the limit is %,d",
+            used,
+            besides,
+            atMost));
   }
 
   /**

@@ -227,7 +227,8 @@ class ClusterTest {
     Finding failure =
         failure("budget", GoodPeer.but("spread(seq, v);", "spread(seq, v); spread(seq, v);"));
     assertThat(failure.rule()).isEqualTo("rpc-budget");
-    assertThat(failure.text()).isEqualTo("8 calls to other peers were made; the limit is 6");
+    assertThat(failure.text())
+        .matches("8 calls to other peers were made after the first \\d+; the limit is 6");
     assertThat(failure.severity()).isEqualTo(Severity.BOUND);
   }
 
