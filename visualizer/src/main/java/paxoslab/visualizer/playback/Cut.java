@@ -97,11 +97,20 @@ public record Cut(int start, int end, String text) {
     }
     List<String> names = named(timeline, drawn).stream().map(timeline::laneName).toList();
     return names.isEmpty()
-        ? "network is cut: " + timeline.run().groups(text)
+        ? "network is cut: " + timeline.run().groups(withLonePeers(timeline))
         : Names.listed(names)
             + (names.size() == 1 ? " is" : " are")
             + " cut off"
             + timeline.cached(this, () -> except(timeline));
+  }
+
+  /** The groups, and one more for each peer that they don't name. */
+  private String withLonePeers(Timeline timeline) {
+    return timeline.peerLanes().stream()
+        .filter(
+            lane -> !groups().isEmpty() && groups().stream().noneMatch(its -> its.contains(lane)))
+        .map(lane -> "|" + lane)
+        .collect(Collectors.joining("", text.replaceAll(" +", " "), ""));
   }
 
   /** A client that a partition doesn't name still reaches all servers. */

@@ -119,6 +119,15 @@ class TimelineTest {
   }
 
   @Test
+  void aPartitionsLabelNamesThePeersThatItLeavesAlone() {
+    TraceBuilder run = new TraceBuilder("T", "test", 4);
+    run.partition(" 0  3");
+    Timeline timeline = new Timeline(run.build());
+
+    assertThat(timeline.cuts().get(0).words(timeline, lane -> true)).endsWith("p0 p3 | p1 | p2");
+  }
+
+  @Test
   void groupWithoutPeersIsNoGroup() {
     assertThat(new Cut(0, 1, "| 0 2 | 1").groups()).containsExactly(List.of(0, 2), List.of(1));
   }
