@@ -250,7 +250,7 @@ public final class Debugger {
     }
     run.replay.divergence.ifPresent(event -> notices.add(divergence(event)));
     notices.addAll(aboutCode(run));
-    return new Recording(node, tape, end, notices);
+    return new Recording(node, tape, end, notices, failingLine().orElse(null));
   }
 
   private static Tape tape(Replayed run, NodeInput input) {

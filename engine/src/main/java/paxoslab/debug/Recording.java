@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.solution.bytecode.TracedClasses;
 
@@ -26,7 +27,15 @@ public final class Recording {
   private final Map<Integer, Turn> byOwnEvent = new HashMap<>();
   private final NavigableMap<Integer, Turn> byStart = new TreeMap<>();
 
-  Recording(int node, TapeReader tape, int firstUncovered, List<Notice> notices) {
+  /** The last turn, if it has no event because the run failed in status, min or max. */
+  private final @Nullable Turn failed;
+
+  Recording(
+      int node,
+      TapeReader tape,
+      int firstUncovered,
+      List<Notice> notices,
+      @Nullable Place failure) {
     this.node = node;
     this.methods = tape.code.methods();
     this.heap = tape.heap;
@@ -34,6 +43,12 @@ public final class Recording {
     this.waits = tape.waits;
     this.firstUncovered = firstUncovered;
     this.notices = List.copyOf(notices);
+    Turn last = turns.isEmpty() ? null : turns.get(turns.size() - 1);
+    boolean unseen =
+        last != null
+            && last.events.isEmpty()
+            && last.lines.stream().anyMatch(line -> line.asked() && line.place().equals(failure));
+    this.failed = unseen ? last : null;
     for (Turn turn : turns) {
       turn.events.forEach(event -> byOwnEvent.put(event, turn));
       if (turn.constructs || !turn.events.isEmpty() || !turn.writes.isEmpty()) {
@@ -65,17 +80,24 @@ public final class Recording {
 
   /** The node's step that contains the event, or else its last one before the event. */
   public Optional<Step> step(int event) {
-    return turn(event).map(Recording::step);
+    return turn(event).map(this::step);
   }
 
-  private static Step step(Turn turn) {
+  private Step step(Turn turn) {
+    Stream<Turn.Ran> lines = turn.lines.stream();
+    if (failed != null && turn.events.contains(failed.event)) {
+      // That query asks for min and max again.
+      lines =
+          Stream.concat(
+              lines.filter(line -> !line.asked()), failed.lines.stream().filter(Turn.Ran::asked));
+    }
     String cut =
         "This step is too long to record in full: some of its lines are missing, and its later changes have no line.";
     return new Step(
         turn.event,
         turn.events,
         turn.earlier.stream().map(Turn.Ran::line).toList(),
-        turn.lines.stream().map(Turn.Ran::line).toList(),
+        lines.map(Turn.Ran::line).toList(),
         turn.writes.stream().map(Write::change).toList(),
         turn.cut ? List.of(new Notice(Notice.Kind.TRUNCATED, cut)) : List.of());
   }

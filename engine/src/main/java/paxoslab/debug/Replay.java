@@ -113,7 +113,8 @@ final class Replay {
   private Received received(RecordedStimulus heard, int first, int until) {
     List<Integer> own = new ArrayList<>();
     List<Integer> receivers = new ArrayList<>();
-    boolean answers = false;
+    // A run that fails in status, min or max ends without an event for the answer.
+    boolean answers = heard.event() == NONE && first == events.size();
     if (heard.event() != NONE) {
       own.add(recordedIds[heard.event()]);
     }

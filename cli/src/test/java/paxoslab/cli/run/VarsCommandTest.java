@@ -60,6 +60,16 @@ class VarsCommandTest {
   }
 
   @Test
+  @Nightly
+  void aCallOfStatusThatFailsWithoutAnEventIsListed() throws IOException {
+    lab.solution(SolutionFinder.SKELETON_SOURCES, QuietPeer.with("Fate.PENDING", "Fate.CHOSEN"));
+    lab.run("test", "--only", "A01");
+
+    assertThat(lab.run("vars", TRACE)).isZero();
+    assertThat(lab.out()).contains("returns Status(fate=CHOSEN").doesNotContain("earlier");
+  }
+
+  @Test
   void aNameThatSeveralObjectsUseShowsTheChangesOfAll() throws IOException {
     write(
         SolutionFinder.SKELETON_SOURCES,
