@@ -5,6 +5,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import paxoslab.rules.HostRules;
+import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -239,8 +241,13 @@ final class EventMarks extends Marks {
       boolean blank = Disks.of(timeline).at(i, r.peer()).isEmpty();
       return r.memory() ? "resumes" : blank ? "restarts, empty disk" : "restarts";
     } else if (e instanceof TraceEvent.Timeout) {
-      // What proves something there has nothing to do with the wait.
-      return evidence.contains(i) ? "" : unanswered(i);
+      // Except for an exception, what proves something there has nothing to do with the wait.
+      boolean throwsThere =
+          plan.focus()
+              .map(Finding::rule)
+              .filter(HostRules.EXCEPTION_ESCAPED.id()::equals)
+              .isPresent();
+      return evidence.contains(i) && !throwsThere ? "" : unanswered(i);
     } else if (e instanceof TraceEvent.Deaf d) {
       return d.deaf() ? "receives no requests" : "receives requests again";
     } else if (e instanceof TraceEvent.Note n) {

@@ -96,6 +96,15 @@ class OmissionsTest {
         .anyMatch(label -> label.text().startsWith("accept 4"));
   }
 
+  @Test
+  void anExceptionAtATimeoutSaysThatNoReplyCame() {
+    int sent = b.send(0, 1, new PrepareArgs(0, 3), b.start(0, 0, "x"));
+    int last = b.after(500_000).timeout(sent);
+    b.finding("exception-escaped", last, 0, "p0 threw", List.of(last));
+
+    assertThat(labels(last, -1)).anyMatch(text -> text.contains("no reply"));
+  }
+
   private List<String> labels(int present, int omitted) {
     return layOut(present, omitted).labels().stream().map(Labels.Written::text).toList();
   }
