@@ -168,7 +168,8 @@ final class ElectionLaws {
             "one-vote",
             "A server votes for at most one candidate in a term, and a candidate votes for itself.")
         .from("Raft, figure 2, RequestVote step 2")
-        .asks("Where does {p} record its vote, including one for itself, and what clears it?")
+        .asks(
+            "Where does {p} record its vote, including one for itself, what checks it, and what clears it?")
         .sends(
             VoteArgs.class,
             (now, own) -> {
