@@ -138,6 +138,18 @@ class ShardValuesTest {
     assertThat(ShardHistory.of(run).orElseThrow().moves()).isEmpty();
   }
 
+  /** A run that ends at a wrong result leaves other operations open, too. */
+  @ParameterizedTest
+  @CsvSource({"hard, 0", "bound, 1"})
+  void aRejectedSwapIsBlamedOnlyIfTheRunIsStuck(String severity, int waits, @TempDir Path folder)
+      throws IOException {
+    ShardRuns.halfASwap(folder);
+    edited(folder, "true,\"value\":\"2\"", "false,\"value\":\"\"");
+    Timeline run = edited(folder, "\"hard\"", '"' + severity + '"');
+
+    assertThat(ShardHistory.of(run).orElseThrow().waits()).hasSize(waits);
+  }
+
   private static Drawing draw(Timeline run) {
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
     DrawingOptions frame = DrawingOptions.of(1600, 900, Theme.DARK);

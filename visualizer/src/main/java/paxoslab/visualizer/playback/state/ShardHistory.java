@@ -114,6 +114,8 @@ public final class ShardHistory {
         .map(ClientOperation::objects)
         .filter(touched -> touched.size() > 1)
         .forEach(followed::addAll);
+    boolean stuck =
+        Findings.main(timeline.trace()).filter(its -> its.severity() == Severity.BOUND).isPresent();
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
       if (event instanceof TraceEvent.Send send && send.msg() instanceof LabRequest request) {
@@ -126,7 +128,7 @@ public final class ShardHistory {
         if (Replies.isOk(reply.msg())) {
           move(i, reply, request);
           effect(i, reply, request);
-        } else {
+        } else if (stuck) {
           await(i, reply, request);
         }
       }
