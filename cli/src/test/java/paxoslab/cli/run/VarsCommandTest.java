@@ -62,7 +62,9 @@ class VarsCommandTest {
   @Test
   @Nightly
   void aCallOfStatusThatFailsWithoutAnEventIsListed() throws IOException {
-    lab.solution(SolutionFinder.SKELETON_SOURCES, QuietPeer.with("Fate.PENDING", "Fate.CHOSEN"));
+    lab.solution(
+        SolutionFinder.SKELETON_SOURCES,
+        QuietPeer.with("Fate.PENDING", "max < 0 ? Fate.PENDING : Fate.CHOSEN"));
     lab.run("test", "--only", "A01");
 
     assertThat(lab.run("vars", TRACE)).isZero();
