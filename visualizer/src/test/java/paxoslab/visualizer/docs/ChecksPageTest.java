@@ -176,6 +176,7 @@ class ChecksPageTest {
                   || remove(label, rest)
                   // The sign of a peer that learns a value stands for the message that tells it.
                   || remove(label.replaceFirst("^chosen ", "learns "), rest)
+                  || remove(label.replaceFirst("^chosen ", "knows "), rest)
                   || remove(EventWords.inShort(event, timeline), rest))
           .as("%s in %s", label, texts)
           .isTrue();
