@@ -187,8 +187,9 @@ final class WrongAnswer {
         .findFirst()
         .map(
             write -> {
+              Operation asked = write.operation().unheard();
               long count =
-                  writes(known()).filter(o -> o.operation().isAlike(write.operation())).count();
+                  writes(known()).filter(o -> o.operation().unheard().isAlike(asked)).count();
               String once =
                   count == 1 ? "once, by c" + write.operation().client() : count + " times";
               return OperationText.call(write.operation()) + " had been called only " + once;
@@ -196,14 +197,20 @@ final class WrongAnswer {
   }
 
   private boolean fitsWith(Call write) {
+    Call again = new Call(Integer.MAX_VALUE, write.operation(), write.model());
+    if (!shows) {
+      // The proof alone leaves other writes free to be left out, so that far too much would fit.
+      LinearizationProblem all = until(misfit, calls);
+      List<Call> optional = new ArrayList<>(all.optional());
+      optional.add(again.unheard());
+      return fits(new LinearizationProblem(all.model(), all.required(), optional, List.of()));
+    }
     LinearizationProblem puzzle =
         SubHistory.puzzle(misfit, SubHistory.alike(known()), new HashSet<>(others));
-    List<Call> again = new ArrayList<>(shows ? puzzle.free() : puzzle.optional());
-    again.add(new Call(Integer.MAX_VALUE, write.operation(), write.model()));
+    List<Call> free = new ArrayList<>(puzzle.free());
+    free.add(again);
     return fits(
-        shows
-            ? new LinearizationProblem(puzzle.model(), puzzle.required(), puzzle.optional(), again)
-            : new LinearizationProblem(puzzle.model(), puzzle.required(), again, List.of()));
+        new LinearizationProblem(puzzle.model(), puzzle.required(), puzzle.optional(), free));
   }
 
   /** Two writes took effect in the wrong order. */

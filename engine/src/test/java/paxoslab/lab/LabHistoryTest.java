@@ -83,6 +83,41 @@ class LabHistoryTest {
         .contains("put(", "swap(");
   }
 
+  @Test
+  void repeatThatFitsOnlyAPartOfTheHistoryIsNoReason() {
+    List<Operation> all =
+        List.of(
+            ofShards(0, "put a 1", null, 18, 205),
+            ofShards(1, "put b 2", null, 20, 337),
+            ofShards(0, "swap a b", null, 1329, 2483),
+            ofShards(1, "swap c b", null, 1331, 5609),
+            ofShards(2, "get a", "1", 1333, 2715),
+            ofShards(3, "get b", "", 1439, 5637),
+            ofShards(0, "swap a b", null, 2484, 5217),
+            ofShards(2, "append c +", null, 2716, 3959),
+            ofShards(2, "get a", "1", 3960, 5107),
+            ofShards(2, "append c +", null, 5108, 5670),
+            ofShards(0, "swap a b", null, 5218, Operation.PENDING),
+            ofShards(1, "swap c b", null, 5610, Operation.PENDING),
+            ofShards(2, "get a", null, 5671, Operation.PENDING),
+            ofShards(3, "get b", "1", 5863, 8176),
+            ofShards(3, "get b", "1++", 8268, 8936));
+    Model model = Labs.find("shards", ProjectRoot.ofProcess()).model();
+
+    assertThat(findings(new History(model, all)))
+        .singleElement()
+        .asString()
+        .doesNotContain("called only");
+  }
+
+  private static Operation ofShards(
+      int client, String call, @Nullable String result, long from, long to) {
+    List<String> words = List.of(call.split(" "));
+    List<Value> arguments = words.stream().skip(1).<Value>map(Value.Text::new).toList();
+    Value answer = result == null ? null : new Value.Text(result);
+    return new Operation(client, words.get(0), "", arguments, answer, from, to);
+  }
+
   private static Operation ofKv(
       String op, String result, String key, @Nullable String value, int turn) {
     List<Value> arguments =
