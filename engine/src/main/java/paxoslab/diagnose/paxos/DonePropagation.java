@@ -72,10 +72,11 @@ public final class DonePropagation {
         heard.add(first.get().event);
       }
     }
-    if (doneCall(peer, seq).isEmpty()) {
+    Call own = doneCall(peer, seq).orElse(null);
+    if (own == null) {
       return uncalled(peer, seq);
     }
-    return olderAfter(peer, seq).orElseGet(() -> unused(peer, seq, heard));
+    return olderAfter(peer, seq).orElseGet(() -> unused(peer, seq, heard, own));
   }
 
   private Stream<Heard> heard(int peer) {
@@ -88,7 +89,7 @@ public final class DonePropagation {
                     .map(news -> new Heard(arrival, news)));
   }
 
-  private Diagnosis unused(int peer, int seq, List<Deliver> heard) {
+  private Diagnosis unused(int peer, int seq, List<Deliver> heard, Call own) {
     String name = names.get(peer);
     if (heard.isEmpty()) {
       String text = name + " has no other peer to wait for";
@@ -102,7 +103,13 @@ public final class DonePropagation {
     String text =
         "by event %d, %s had received a done number of %s%d from every other peer"
             .formatted(last.id(), name, exactly ? "" : "at least ", seq);
-    return Diagnosis.of(Cause.DONE_UNUSED, text, peer, handledAt(last), heard.stream());
+    if (own.id() < last.id()) {
+      return Diagnosis.of(Cause.DONE_UNUSED, text, peer, handledAt(last), heard.stream());
+    }
+    // Until its own done, a peer is right not to raise min().
+    text += ", and its own done(%d) followed at event %d".formatted(own.seq(), own.id());
+    return Diagnosis.of(
+        Cause.DONE_UNUSED, text, peer, own.at(), Stream.concat(heard.stream(), Stream.of(own)));
   }
 
   /** Older news came after the newer: a peer that lets the last count has lost the newer. */

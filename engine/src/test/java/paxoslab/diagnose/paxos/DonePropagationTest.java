@@ -32,6 +32,18 @@ class DonePropagationTest {
   }
 
   @Test
+  void theProofEndsAtThePeersOwnDoneIfThatCameLast() {
+    List<TraceEvent> late =
+        List.of(
+            new TraceEvent.Send(0, 0, 0, 1, 0, new SeqArgs(1, 0), TraceEvent.NONE, null),
+            new TraceEvent.Deliver(1, 1, 0, 1, 0, 0),
+            new TraceEvent.Call(2, 5, 0, "done", 0, null));
+
+    assertThat(new DonePropagation(late, List.of("p0", "p1"), 9).missingAt(0, 0).evidence())
+        .containsExactly(1, 2);
+  }
+
+  @Test
   void longPauseAfterTheLastTryIsNamed() {
     tell(3_000_000);
 
