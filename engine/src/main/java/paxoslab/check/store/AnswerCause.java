@@ -198,8 +198,8 @@ record AnswerCause(StoreChecks store, ServerLog log) {
       return told(finding, answer, text, Cause.LOCAL_READ, lost.decision);
     } else if (!read.decisions.isEmpty()) {
       String text =
-          "%s answered %s, which was chosen in instance %d, without the operation chosen in"
-              + " instance %d: %s";
+          "%s's reply to %s, which was chosen in instance %d, doesn't reflect the operation"
+              + " chosen in instance %d: %s";
       text = text.formatted(store.server(answer), get, read.seq(), lost.seq(), write);
       return told(finding, answer, text, Cause.READ_TOO_SOON, lost.decision, read.decisions.get(0));
     }

@@ -193,8 +193,8 @@ class AnswerCauseTest {
 
     expect(
         "read-too-soon",
-        "s1 answered c1's get(k) #1, which was chosen in instance 1, without the operation chosen"
-            + " in instance 0: c0's append(k, \"(a)\") #1. Then",
+        "s1's reply to c1's get(k) #1, which was chosen in instance 1, doesn't reflect the"
+            + " operation chosen in instance 0: c0's append(k, \"(a)\") #1. Then",
         "KvServer.java:5");
   }
 
