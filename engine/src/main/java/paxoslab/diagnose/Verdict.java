@@ -81,7 +81,9 @@ public final class Verdict {
               Cause.SERVER_STOPPED.id(), "{p} learned a decision, and started no later instance"),
           Map.entry(
               Cause.SERVER_BEHIND.id(), "{p} hasn't learned a decision that another server knows"),
-          Map.entry(Cause.SERVER_UNDECIDED.id(), "{p} started an instance that is still undecided"),
+          Map.entry(
+              Cause.SERVER_UNDECIDED.id(),
+              "{p} started an instance whose decision no server knows"),
           Map.entry(Cause.CLIENT_IDLE.id(), "{p} waits, and asks no server"),
           Map.entry(Cause.RENUMBERED.id(), "{p} retried an operation with a new id"),
           Map.entry(Cause.DONE_UNSAVED.id(), "{p} needs an instance that is forgotten"),

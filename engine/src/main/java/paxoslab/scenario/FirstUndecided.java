@@ -44,7 +44,7 @@ public final class FirstUndecided implements WaitCondition {
         RunIndex.all(events, TraceEvent.Result.class)
             .anyMatch(status -> status.seq() == at && status.fate() == Fate.CHOSEN);
     return !known
-        ? "instance %d is still undecided".formatted(at)
+        ? "no peer has reported instance %d as CHOSEN".formatted(at)
         : "instance %d is decided at only %d of the %d peers needed".formatted(at, decided, peers);
   }
 

@@ -5,7 +5,7 @@ import paxoslab.trace.TraceEvent;
 
 /** Something that a lesson waits for, and what to say if it does not happen. */
 public interface WaitCondition extends BooleanSupplier {
-  /** The missing thing, as a clause such as {@code instance 3 is still undecided}. */
+  /** The missing thing, as a clause such as {@code no peer has reported instance 3 as CHOSEN}. */
   String missing();
 
   /**

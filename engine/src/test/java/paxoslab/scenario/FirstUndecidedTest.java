@@ -14,9 +14,9 @@ class FirstUndecidedTest {
     TraceBuilder run = TraceBuilder.peers(3).chosen(0, "x").kill(0).restart(0);
     try (Rig rig = new Rig(3, "")) {
       assertThat(new FirstUndecided(rig.world(), run.trace().events(), 0, 1, 3).missing())
-          .doesNotContain("undecided");
+          .doesNotContain("no peer has reported");
       assertThat(new FirstUndecided(rig.world(), run.trace().events(), 1, 2, 3).missing())
-          .contains("undecided");
+          .contains("no peer has reported");
     }
   }
 }

@@ -184,7 +184,8 @@ class ClusterTest {
     Finding failure = result.firstFailure().orElseThrow().failure().orElseThrow();
     assertThat(failure.rule()).isEqualTo("decides-after-heal");
     assertThat(failure.text())
-        .startsWith("instance 0 is still undecided after 30 s of virtual time: p0 sent prepare");
+        .startsWith(
+            "no peer has reported instance 0 as CHOSEN after 30 s of virtual time: p0 sent prepare");
     assertThat(failure.cause()).isEqualTo(Cause.GAVE_UP.id());
   }
 
@@ -196,7 +197,7 @@ class ClusterTest {
     assertThat(failure.rule()).isEqualTo("decides-after-heal");
     assertThat(failure.text())
         .isEqualTo(
-            "instance 3 is still undecided after 5 s of virtual time: p0 was asked to start"
+            "no peer has reported instance 3 as CHOSEN after 5 s of virtual time: p0 was asked to start"
                 + " instance 3 at 0 s but has sent no prepare for it");
   }
 

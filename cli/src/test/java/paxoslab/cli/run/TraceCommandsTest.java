@@ -82,7 +82,9 @@ class TraceCommandsTest {
     lab.solution("quiet", QuietPeer.with("max = -1;", "max = 0 - 1;"));
 
     assertThat(lab.run("replay", TRACE)).as("the traces are the same").isZero();
-    assertThat(lab.out()).startsWith("The rule is still violated, at event ").contains("undecided");
+    assertThat(lab.out())
+        .startsWith("The rule is still violated, at event ")
+        .contains("no peer has reported");
   }
 
   @Test
