@@ -154,8 +154,8 @@ public final class Rules {
   public static final RuleEntry DECIDES_AFTER_HEAL =
       rule(BOUND, PROPOSER, "decides-after-heal", "A connected majority decides")
           .says(
-              "Once a majority can communicate again, a started instance is decided in bounded"
-                  + " time.")
+              "Once a majority can communicate again, a started instance is decided, and"
+                  + " reported as CHOSEN, in bounded time.")
           .from(PAPER + "2.4")
           .asks("What is each proposer waiting for now, and what would make it try again?");
   public static final RuleEntry RPC_BUDGET =
