@@ -73,7 +73,9 @@ record Route(Arrow arrow, List<Point> points) {
     Timeline run = view.timeline();
     boolean ends = view.x(run.size()) - start.x() < LATE * column;
     if (ends && arrow.outcome() == Outcome.IN_FLIGHT && !ServerTable.of(run).isAck(arrow.start())) {
-      return new Route(arrow, List.of(start, new Point(endX, start.y() + way)));
+      // It must not seem to arrive before a message that did.
+      double later = Math.max(endX, view.x(run.size() - 1) + 0.3 * column);
+      return new Route(arrow, List.of(start, new Point(later, start.y() + way)));
     }
     double share =
         switch (arrow.outcome()) {

@@ -71,6 +71,27 @@ class RouteTest {
   }
 
   @Test
+  void aMessageThatIsInFlightAtTheEndArrivesBeforeNoOther() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 3, 1);
+    int first = b.send(3, 0, new GetArgs("k", "c0", 1), -1);
+    int second = b.after(1_000).send(3, 1, new GetArgs("k", "c0", 1), -1);
+    b.after(1_000).send(3, 2, new GetArgs("k", "c0", 1), -1);
+    b.after(1_000).deliver(first);
+    b.after(1_000).deliver(second);
+    Timeline run = new Timeline(b.build());
+    DiagramLayout layout =
+        new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
+            .layOut(
+                DrawingOptions.of(1600, 900, Theme.DARK),
+                run.size() - 1,
+                ViewFilter.ALL.keeping(run.where(event -> true)));
+
+    assertThat(run.arrows().stream().filter(arrow -> arrow.end() < 0))
+        .singleElement()
+        .matches(arrow -> Route.of(arrow, layout.view()).end().x() > layout.x(run.size() - 1));
+  }
+
+  @Test
   void aMessageKeepsClearOfTheSquareAtWhichAnotherPeerIsCalled() throws IOException {
     Drawing drawing = lastStop("09-forgetting", 1920, 1080);
     List<Mark.Box> squares =
