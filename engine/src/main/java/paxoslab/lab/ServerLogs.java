@@ -80,35 +80,28 @@ public final class ServerLogs<O> {
     }
   }
 
-  /** What shows that a server has an entry. */
-  public enum Proof {
-    /** A leader's entries need not be on its disk until it counts itself. */
-    SENT,
-    ACKNOWLEDGED,
-    COUNTED
-  }
+  /** A leader's entries need not be on its disk until it counts itself. */
+  private static final String SENT = "sent it to";
+
+  private static final String ACKNOWLEDGED = "acknowledged it to";
+  private static final String COUNTED = "answered";
 
   /**
    * The last entry that a server is known to have.
    *
    * @param leaderTerm the term of the leader from which it has the entry
+   * @param how what the server did with it, such as {@code acknowledged it to}; then comes the name
+   *     of the other node
    */
-  public record Held(int leaderTerm, Place last, Proof proof, Moment since) {
-    /**
-     * What the server did, such as {@code acknowledged it to}; then comes the other node's name.
-     */
-    public String how() {
-      return isAcknowledged() ? "acknowledged it to" : isCounted() ? "answered" : "sent it to";
-    }
-
+  public record Held(int leaderTerm, Place last, String how, Moment since) {
     /** True if the server acknowledged the entry to its leader. */
     public boolean isAcknowledged() {
-      return proof == Proof.ACKNOWLEDGED;
+      return how.equals(ACKNOWLEDGED);
     }
 
     /** True if the server, as a leader, counted its own copy when it answered a client. */
     public boolean isCounted() {
-      return proof == Proof.COUNTED;
+      return how.equals(COUNTED);
     }
   }
 
@@ -159,8 +152,7 @@ public final class ServerLogs<O> {
         .restarts(
             now ->
                 held.computeIfPresent(
-                    now.node(),
-                    (node, its) -> its.proof() == Proof.SENT ? counted.get(node) : its));
+                    now.node(), (node, its) -> its.how().equals(SENT) ? counted.get(node) : its));
   }
 
   /** Lets a law keep the record of the clients' operations, too. */
@@ -200,7 +192,7 @@ public final class ServerLogs<O> {
     }
     ends.merge(
         piece.leaderTerm(), piece.last(), (old, its) -> its.index() > old.index() ? its : old);
-    hold(now, new Held(piece.leaderTerm(), piece.last(), Proof.SENT, now));
+    hold(now, new Held(piece.leaderTerm(), piece.last(), SENT, now));
   }
 
   private void received(Moment now, Piece<O> piece) {
@@ -232,7 +224,7 @@ public final class ServerLogs<O> {
 
   private void answered(Moment now, Piece<O> piece, boolean ok) {
     if (ok) {
-      hold(now, new Held(piece.leaderTerm(), piece.last(), Proof.ACKNOWLEDGED, now));
+      hold(now, new Held(piece.leaderTerm(), piece.last(), ACKNOWLEDGED, now));
     } else {
       piece.places().forEach(got(now.node())::remove);
     }
@@ -259,14 +251,14 @@ public final class ServerLogs<O> {
   /** A leader that answers a client has counted itself, unless enough others have the entry. */
   private void confirmed(Moment now, O operation) {
     Held its = held.get(now.node());
-    if (its != null && its.proof() == Proof.SENT) {
+    if (its != null && its.how().equals(SENT)) {
       int term = its.leaderTerm();
       entriesOf(operation).keySet().stream()
           .filter(place -> place.index() <= onMajority(now, term))
           .filter(place -> at(term, place.index()).filter(place::equals).isPresent())
           .min(Comparator.comparingInt(Place::index))
           .filter(place -> place.index() > acknowledged.upTo(term, now.majority()))
-          .ifPresent(place -> counted.put(now.node(), new Held(term, place, Proof.COUNTED, now)));
+          .ifPresent(place -> counted.put(now.node(), new Held(term, place, COUNTED, now)));
     }
   }
 
