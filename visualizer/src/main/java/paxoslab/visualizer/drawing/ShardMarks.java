@@ -27,9 +27,6 @@ final class ShardMarks extends Marks {
   /** A strand bends in so many pieces. */
   private static final int PIECES = 24;
 
-  /** The least width of a bend. */
-  private static final double BEND = 56;
-
   private final ShardHistory parts;
   private final GroupRows rows;
   private final Optional<Difference> difference;
@@ -89,7 +86,7 @@ final class ShardMarks extends Marks {
       if (!isLater(move)) {
         double left = view.clamp(view.x(move.leaves()));
         double right = hasArrived(move) ? view.clamp(view.x(move.arrives())) : view.area().right();
-        bends.add(new Bend(move, left, Math.max(right, left + sketch.px(BEND))));
+        bends.add(new Bend(move, left, right));
       }
     }
     return bends;
@@ -178,7 +175,7 @@ final class ShardMarks extends Marks {
         boolean its = effect.object().equals(object) && effect.group() == group;
         boolean changes = effect.again() || !effect.value().equals(value);
         if (its && changes && at > from && at < leaves && !plan.isHidden(at)) {
-          // A write counts even if its place is out of sight, or under a bend.
+          // A write counts even if its place is out of sight.
           double x = Math.max(left, Math.min(view.x(at), end));
           held.add(new Held(value, from, at, group, left, x, wrong));
           left = x;

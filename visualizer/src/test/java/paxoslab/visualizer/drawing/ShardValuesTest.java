@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import paxoslab.faults.FaultFile;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Timeline;
@@ -87,6 +89,21 @@ class ShardValuesTest {
     assertThat(words.held("a", 5, 3, 8)).contains("\"1\"?");
     assertThat(words.held("a", 9, 3, 8)).contains("\"1\"");
     assertThat(words.held("a", 9, 4, 8)).contains("\"1\"?");
+  }
+
+  @Test
+  void aStrandArrivesWhenItsHandOverDoesHoweverNarrowThePicture(@TempDir Path folder)
+      throws IOException {
+    Timeline run = new Timeline(ShardRuns.readAndHandedOver("1", "1", folder));
+    DiagramLayout layout =
+        new Diagram(run, (text, font) -> text.length() * font.size() * 0.5)
+            .layOut(DrawingOptions.of(300, 600, Theme.DARK), run.size() - 1, ViewFilter.ALL);
+    int arrives = ShardHistory.of(run).orElseThrow().moves().get(0).arrives();
+    var outline = layout.drawing().marks(Mark.Area.class).get(0).points();
+    double lowest = outline.stream().mapToDouble(Point::y).max().orElseThrow();
+
+    assertThat(outline.stream().filter(at -> at.y() == lowest).mapToDouble(Point::x).min())
+        .hasValueCloseTo(layout.x(arrives), within(0.5));
   }
 
   /** Nobody has sent the shard to the group that hands it over. */
