@@ -71,7 +71,7 @@ public record TwinCheck(World world, Supervisor supervisor) {
       if (found.isPresent()) {
         supervisor.findings().removeIf(other -> other.severity() != Severity.ADVICE);
         String then =
-            " In this run %s restored a snapshot, and then the rule %s was violated."
+            " In this run %s restored a snapshot, which may be why the rule %s was violated."
                 .formatted(supervisor.name(server), failure.rule());
         return found.get().saying(found.get().text() + then);
       }
