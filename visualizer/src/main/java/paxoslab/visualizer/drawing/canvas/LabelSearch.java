@@ -162,8 +162,30 @@ final class LabelSearch {
   private boolean place(Form form) {
     Optional<Spot> free = spots(form).filter(spot -> fits(form, spot)).findFirst();
     free.ifPresent(
-        spot -> take(form, form.size().at(spot.centre()), spot.meant(), spot.covers(), List.of()));
+        spot -> {
+          Box box = form.size().at(spot.centre());
+          take(form, box, spot.meant(), spot.covers(), pointer(form.label(), spot, box));
+        });
     return free.isPresent();
+  }
+
+  /** A short line to its own symbol, if another one on that lane is nearer to a label's middle. */
+  private List<Point> pointer(Label label, Spot spot, Box box) {
+    if (!area.leads() || !(label.anchor() instanceof Anchor.AtPoint own) || spot.line() != null) {
+      return List.of();
+    }
+    Point at = own.at();
+    double off = Math.abs(at.x() - spot.centre().x());
+    boolean unclear =
+        labels.stream()
+            .anyMatch(
+                one ->
+                    one.anchor() instanceof Anchor.AtPoint other
+                        && other.at().y() == at.y()
+                        && Math.abs(other.at().x() - spot.centre().x()) < off);
+    double side = Math.signum(spot.centre().x() - at.x());
+    Point edge = box.nearest(at.plus(side * 2 * own.radius(), 0));
+    return unclear ? List.of(at.toward(edge, own.radius() / at.distance(edge)), edge) : List.of();
   }
 
   /** Where no line may lead to it, a label that has to be seen hides as few messages as it can. */

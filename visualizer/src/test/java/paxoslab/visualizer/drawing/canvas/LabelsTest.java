@@ -186,6 +186,19 @@ class LabelsTest {
   }
 
   @Test
+  void aLabelThatReachesOverAnotherSymbolHasALineToItsOwn() {
+    line(0, 100, SIDE, 100);
+    labels.at(new Point(60, 100), 4, Side.MIDDLE, "done 0", FONT, 0, 0);
+    labels.at(new Point(90, 100), 4, Side.LEFT, "start, long", FONT, 0, 1);
+    labels.at(new Point(150, 30), 4, Side.LEFT, "start, alone", FONT, 0, 1);
+    labels.write(new Labels.Cache());
+
+    assertThat(sketch.finish().marks(Mark.Line.class))
+        .singleElement()
+        .matches(leader -> leader.from().distance(new Point(90, 100)) < 10);
+  }
+
+  @Test
   void ofAFloodOfLabelsOnlyTheMostImportantAreTried() {
     Point outside = new Point(-SIDE, -SIDE);
     labels.near(List.of(new Point(100, 50)), "last", FONT, 1, 0);
