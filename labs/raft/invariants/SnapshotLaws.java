@@ -192,7 +192,13 @@ final class SnapshotLaws {
                       && its.last().term() < vote.term()
                       && (end.index() < its.last().index() || end.term() < its.last().term())
                       && now.time().minus(its.since().time()).toMillis() > TO_SYNC_MILLIS) {
-                    now.cause("{p}'s RequestVote says that its log ends with %s", end)
+                    // An older term after the snapshot may be that of an entry that it really has.
+                    Moment says =
+                        end.index() > its.last().index() && end.term() > 0
+                            ? now.asks(
+                                "Which entries does {p} keep after a snapshot that it installs, and how does it find the term of its last entry?")
+                            : now;
+                    says.cause("{p}'s RequestVote says that its log ends with %s", end)
                         .label("claims %s", end)
                         .at("new VoteArgs")
                         .breaks(

@@ -131,7 +131,7 @@ final class WonElections {
     Moment began = won.sent().step("{p} asks {other} for its vote in term %d", its.term);
     if (its.rejectedItself != null && its.votes.size() == won.majority()) {
       won.step("{p} lacks only its own vote, and sends no heartbeat in term %d", its.term)
-          .label("lacks its own vote")
+          .label("lacks its own yes")
           .asks("What makes {p} reject a vote request, and can that hold for its own?")
           .breaks(
               "%s rejected its own vote request in term %d: with that vote it would have had a majority, but it sent no heartbeat."
