@@ -127,7 +127,7 @@ public final class Verdict {
           Map.entry("max-law", "{p}'s max() was wrong"),
           Map.entry("forgotten-stays", "{p}'s treatment of an instance contradicts its min()"),
           Map.entry("sends-forgotten", "{p} sent a message about a forgotten instance"),
-          Map.entry("values-released", "{p} still holds a value that it should have released"),
+          Map.entry("values-released", "{p} holds a value of a forgotten instance"),
           Map.entry("unsendable-value", "{p} used a value that can't be sent"),
           Map.entry("exception-escaped", "Uncaught exception at {p}"),
           Map.entry("start-returns", "{p}'s start waited"),

@@ -293,7 +293,7 @@ class ClusterTest {
     assertThat(failure.rule()).isEqualTo("values-released");
     assertThat(failure.text())
         .isEqualTo(
-            "p0 still holds the value of instance 0, though its min() is 2:"
+            "p0 holds the value of instance 0, though its min() is 2:"
                 + " PaxosPeer.archive → ArrayList[0]");
     failure = failure("forget", GoodPeer.but("slots.headMap(min()).clear();", "min();"));
     assertThat(failure.text()).contains(": PaxosPeer.slots → TreeMap.get(0) → PaxosPeer.Slot.");

@@ -201,7 +201,7 @@ final class ValueAudit {
         // searched before it: a task may have held the value all along.
         String holds =
             late == null || path == null
-                ? name + " still holds the value of instance " + h.seq()
+                ? name + " holds the value of instance " + h.seq()
                 : "since a late %s, %s holds the value of instance %d"
                     .formatted(late.message(), name, h.seq());
         String text = "%s, though its min() is %d: %s".formatted(holds, min, words(path));
