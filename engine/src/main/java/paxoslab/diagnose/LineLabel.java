@@ -47,7 +47,7 @@ public enum LineLabel {
   }
 
   /** True if a task failed or waits at the line. */
-  static boolean isOfTask(Finding finding) {
+  public static boolean isOfTask(Finding finding) {
     return finding.law() == null
         && HostRules.ALL.stream().anyMatch(rule -> rule.id().equals(finding.rule()));
   }

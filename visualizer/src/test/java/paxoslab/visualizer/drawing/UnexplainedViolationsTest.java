@@ -31,6 +31,18 @@ class UnexplainedViolationsTest {
   }
 
   @Test
+  void aFailureInStatusIsNotCaptionedAsTheAnswerBeforeIt() {
+    TraceBuilder b = new TraceBuilder("A01", "One proposer", 2);
+    b.start(0, 0, "x");
+    int max = b.number(0, "max", 0);
+    b.finding("unsendable-value", max, 0, "status(0) has no value", List.of(max));
+
+    Evidence proof = Evidence.of(new Timeline(b.build()));
+
+    assertThat(proof.words().values()).singleElement().asString().contains("status(0)");
+  }
+
+  @Test
   void theTableOfAMissedDeadlineHasTheBallotsThatAreDrawn() {
     TraceBuilder b = new TraceBuilder("A01", "One proposer", 2);
     int start = b.start(0, 0, "x");

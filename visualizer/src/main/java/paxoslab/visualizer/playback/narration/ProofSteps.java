@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import paxoslab.diagnose.LineLabel;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
@@ -67,7 +68,9 @@ record ProofSteps(Finding finding, Timeline timeline) {
       int index = step.get(missing ? 0 : step.size() - 1);
       words.put(index, caption(index));
     }
-    if (shows >= 0 && (reason.isEmpty() || isDetectedAfter(shows))) {
+    if (shows >= 0 && failsAfterAnswer(shows)) {
+      words.put(shows, finding.text());
+    } else if (shows >= 0 && (reason.isEmpty() || isDetectedAfter(shows))) {
       words.put(shows, caption(shows));
       words.put(-1, reason);
     } else {
@@ -86,6 +89,13 @@ record ProofSteps(Finding finding, Timeline timeline) {
     boolean later =
         finding.facts().waited() > 0 || timeline.time(timeline.size() - 1) > timeline.time(index);
     return later && !ofResult && timeline.trace().failure().filter(finding::equals).isPresent();
+  }
+
+  /** A call of status, min or max that fails has no event, so the last one is another answer. */
+  private boolean failsAfterAnswer(int index) {
+    return LineLabel.isOfTask(finding)
+        && timeline.event(index) instanceof TraceEvent.Result result
+        && !result.isStores();
   }
 
   /** True if the only event of a node's violation is whatever another node did last. */
