@@ -140,7 +140,7 @@ final class FreshReads {
     boolean replaced = other.term() > own.term();
     String text =
         (replaced
-                ? "%s served a read without sending an entry, although its term %d was over: %s."
+                ? "%s served a read without sending an entry for it, although its term %d was over: %s."
                 : "%s served a read that arrived before it had committed an entry of its own term %d: %s.")
             .formatted(now.node(), own.term(), owes);
     Moment done =

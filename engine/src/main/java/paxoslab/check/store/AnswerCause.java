@@ -188,7 +188,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
       return again;
     } else if (done != null) {
       String text =
-          "%s called done(%d), but its reply doesn't reflect the operation chosen in instance %d:"
+          "%s called done(%d), but its reply to the get doesn't reflect the operation chosen in instance %d:"
               + " %s";
       text = text.formatted(store.server(answer), done.seq(), lost.seq(), write);
       return told(finding, done, text, Cause.WRITE_LOST, lost.decision);

@@ -87,8 +87,8 @@ class AnswerCauseTest {
 
     expect(
         "write-lost",
-        "s0 called done(0), but its reply doesn't reflect the operation chosen in instance 0: c0's"
-            + " append(k, \"(a)\") #1. Then",
+        "s0 called done(0), but its reply to the get doesn't reflect the operation chosen in"
+            + " instance 0: c0's append(k, \"(a)\") #1. Then",
         "Apply.java:9");
   }
 

@@ -253,7 +253,7 @@ public final class Operations {
     // The client may also have asked others, such as a view service, which aren't counted.
     String whom =
         names.isEmpty() || names.size() > NAMED ? "" : " to " + String.join(" and ", names);
-    return asked.size() + " requests" + whom + (waits ? ", no result" : "");
+    return asked.size() + " requests" + whom + (waits ? ", not complete" : "");
   }
 
   /** That a client's request comes to a server when it is done already; "" for all else. */
