@@ -62,18 +62,6 @@ public final class OperationText {
   }
 
   private static String escaped(String text) {
-    StringBuilder out = new StringBuilder();
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      switch (c) {
-        case '\n' -> out.append("\\n");
-        case '\r' -> out.append("\\r");
-        case '\t' -> out.append("\\t");
-        case '\\' -> out.append("\\\\");
-        case '"' -> out.append("\\\"");
-        default -> out.append(Character.isISOControl(c) ? "\\u%04x".formatted((int) c) : c);
-      }
-    }
-    return out.toString();
+    return Brief.escaped(text.replace("\\", "\\\\").replace("\"", "\\\""));
   }
 }

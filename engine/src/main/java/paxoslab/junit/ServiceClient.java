@@ -173,7 +173,7 @@ public sealed class ServiceClient<C> permits Client {
 
   private static String brief(Value value) {
     return value instanceof Value.Text text
-        ? '"' + Brief.fit(Brief.oneLine(text.text()), LONGEST) + '"'
+        ? '"' + Brief.fit(Brief.escaped(text.text()), LONGEST) + '"'
         : value.toString();
   }
 

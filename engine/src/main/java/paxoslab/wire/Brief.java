@@ -29,11 +29,11 @@ public final class Brief {
       return "nothing";
     }
     if (value instanceof Value.Text t) {
-      return '"' + oneLine(fit(t.text(), LONGEST)) + '"';
+      return '"' + escaped(fit(t.text(), LONGEST)) + '"';
     }
     Optional<String> words = value instanceof Value.Struct s ? Words.of(s) : Optional.empty();
     if (words.isPresent()) {
-      return oneLine(words.get());
+      return escaped(words.get());
     }
     String all = plain(value);
     if (value instanceof Value.Struct struct && all.length() > LONGEST + 2) {
@@ -54,7 +54,7 @@ public final class Brief {
         ? struct.fields().stream()
             .map(field -> field.name() + "=" + plain(field.value()))
             .collect(Collectors.joining(", ", simpleName(struct) + "[", "]"))
-        : oneLine(value.toString());
+        : escaped(value.toString());
   }
 
   private static String simpleName(Value.Struct struct) {
@@ -137,6 +137,21 @@ public final class Brief {
   /** A part of a text without the halves of characters, such as emoji, that were cut in two. */
   public static String whole(String part) {
     return part.replaceAll("\\p{Cs}", "");
+  }
+
+  /** A value on one line, with control characters as in Java: spaces would misquote it. */
+  public static String escaped(String text) {
+    StringBuilder out = new StringBuilder();
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      switch (c) {
+        case '\n' -> out.append("\\n");
+        case '\r' -> out.append("\\r");
+        case '\t' -> out.append("\\t");
+        default -> out.append(Character.isISOControl(c) ? "\\u%04x".formatted((int) c) : c);
+      }
+    }
+    return out.toString();
   }
 
   /** The text without line feeds and other control characters: each is one space. */

@@ -11,6 +11,16 @@ class BriefTest {
   }
 
   @Test
+  void aControlCharacterInAValueIsNotMistakenForASpace() {
+    Value text = new Value.Text("a\n\0");
+
+    assertThat(Brief.of(text)).isEqualTo("\"a\\n\\u0000\"");
+    assertThat(Brief.plain(new Value.Sequence(List.of(text))))
+        .contains("a\\n")
+        .doesNotContain("\0");
+  }
+
+  @Test
   void allPartsReachTheFieldsOfRecordsInLists() {
     Value saved = new Value.Struct("Peer$Saved", List.of(number("seq", 0), number("promised", 17)));
     Value.Field all = new Value.Field("memories", new Value.Sequence(List.of(saved)));

@@ -81,6 +81,6 @@ final class TextAudit {
   }
 
   private static String quoted(Object text) {
-    return '"' + Brief.fit(Brief.oneLine(text.toString()), LONGEST_QUOTE) + '"';
+    return '"' + Brief.fit(Brief.escaped(text.toString()), LONGEST_QUOTE) + '"';
   }
 }

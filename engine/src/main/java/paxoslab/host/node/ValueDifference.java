@@ -90,7 +90,7 @@ final class ValueDifference {
 
   /** A value as a student's own code would print it, on one short line. */
   static String shown(Value value) {
-    return Brief.fit(Brief.oneLine(named(value).toString()), LONGEST);
+    return Brief.fit(Brief.escaped(named(value).toString()), LONGEST);
   }
 
   /** The same value, whose nested types have their simple names. */

@@ -73,7 +73,7 @@ final class Records {
       return batch.items().stream().map(Records::label).collect(Collectors.joining("+"));
     } else if (value instanceof Value.Struct record) {
       return Words.of(record)
-          .map(label -> Brief.oneLine(label).replaceFirst("^\"([^\"]+)\"$", "$1"))
+          .map(label -> Brief.escaped(label).replaceFirst("^\"([^\"]+)\"$", "$1"))
           .or(() -> texts(record).stream().findFirst().map(text -> text.isEmpty() ? "\"\"" : text))
           .orElseGet(() -> Brief.of(record));
     }
