@@ -106,9 +106,9 @@ final class RightAnswers {
 
   /** A right answer besides those that are known, or null. */
   private @Nullable Value rightAnswer(Operation asked, Set<Value> found) {
-    LinearizationProblem puzzle =
-        LinearizationProblem.until(misfit, true, Call.with(calls, misfit, asked));
-    Model model = () -> new Asked(misfit.model().initial(), asked, found);
+    // The misfit keeps its answer here, because the search drops writes that no answer may show.
+    LinearizationProblem puzzle = LinearizationProblem.until(misfit, true, calls);
+    Model model = () -> new Asked(misfit.model().initial(), misfit.operation(), found);
     LinearizationSearch search =
         new LinearizationSearch(
             new LinearizationProblem(model, puzzle.required(), puzzle.optional(), List.of()),
@@ -127,12 +127,13 @@ final class RightAnswers {
     return null;
   }
 
-  /** A state in which one operation gets none of the answers that are known. */
+  /** A state in which one operation may get any answer but those that are known. */
   private record Asked(State state, Operation asked, Set<Value> found) implements State {
     @Override
     public @Nullable State after(Operation operation) {
-      Value answer = operation.equals(asked) ? state.answer(asked) : null;
-      State next = answer != null && found.contains(answer) ? null : state.after(operation);
+      Operation open = operation.equals(asked) ? asked.unheard() : operation;
+      Value answer = operation.equals(asked) ? state.answer(open) : null;
+      State next = answer != null && found.contains(answer) ? null : state.after(open);
       return next == null ? null : new Asked(next, asked, found);
     }
   }

@@ -132,6 +132,14 @@ class LabHistoryTest {
   }
 
   @Test
+  void theFirstAnswerOfARunMayRightlyShowAConcurrentWrite() throws IOException {
+    assertThat(findings(read(add(1, 1, 7, 10, 20), add(2, 5, 5, 10, 40))))
+        .singleElement()
+        .asString()
+        .containsPattern("would return (1 or 6|6 or 1)");
+  }
+
+  @Test
   void lostOperationIsNamedWithWhatTheAnswerWouldBe() throws IOException {
     assertThat(findings(read(add(1, 5, 5, 1, 2), add(1, 2, 7, 3, 4), add(2, 1, 6, 5, 6))))
         .containsExactly(
