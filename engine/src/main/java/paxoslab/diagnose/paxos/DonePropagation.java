@@ -112,6 +112,13 @@ public final class DonePropagation {
         Cause.DONE_UNUSED, text, peer, own.at(), Stream.concat(heard.stream(), Stream.of(own)));
   }
 
+  /** True if a peer's min() later shows that it has not taken this number for the highest. */
+  private boolean risesBeyond(int peer, Heard older) {
+    return TraceIndex.all(events, TraceEvent.Result.class)
+        .filter(min -> min.peer() == peer && min.op().equals("min"))
+        .anyMatch(min -> min.id() > older.event.id() && min.number() > older.news.told.seq() + 1);
+  }
+
   /** Older news came after the newer: a peer that lets the last count has lost the newer. */
   private Optional<Diagnosis> olderAfter(int peer, int seq) {
     Map<Integer, Heard> newer = new HashMap<>();
@@ -120,7 +127,7 @@ public final class DonePropagation {
       Heard before = newer.get(told.sender());
       if (told.seq() >= seq) {
         newer.put(told.sender(), one);
-      } else if (before != null) {
+      } else if (before != null && !risesBeyond(peer, one)) {
         String text =
             "%1$s received %3$s's done number %4$d at event %2$d, and then the lower number %5$d at"
                 + " event %6$d";

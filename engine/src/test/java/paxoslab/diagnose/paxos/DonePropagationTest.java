@@ -139,6 +139,16 @@ class DonePropagationTest {
             "p0 received p1's done number 4 at event 2, and then the lower number 1 at event 4");
   }
 
+  @Test
+  void olderNewsIsNotBlamedIfMinRisesBeyondItAfterwards() {
+    done(0, 4);
+    arrive(0, 4);
+    arrive(0, 1);
+    events.add(TraceEvent.Result.number(events.size(), 0, 0, "min", 4, TraceEvent.NONE));
+
+    assertThat(missing(9_000_000)).doesNotContain("lower number");
+  }
+
   private void done(int peer, int seq) {
     events.add(new TraceEvent.Call(events.size(), 0, peer, "done", seq, null));
   }
