@@ -69,8 +69,8 @@ public final class HostRules {
   public static final RuleEntry TASK_LEAK =
       rule(HARD, TASKS, "task-leak", "Tasks end")
           .says(
-              "Once all instances are decided or forgotten, the number of tasks does not grow with"
-                  + " the number of instances.")
+              "The number of tasks does not keep growing, for example with each instance that is"
+                  + " decided or each request that waits.")
           .asks(
               "What starts these tasks, and when does each of them end? Is another task already"
                   + " doing the same work?");
