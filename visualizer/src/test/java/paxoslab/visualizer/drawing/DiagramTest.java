@@ -193,7 +193,7 @@ class DiagramTest {
     TraceBuilder builder = new TraceBuilder("T", "test", 3);
     int start = builder.start(0, 0, "a\n" + "\ud83d\ude00".repeat(30));
     assertThat(texts(draw(builder.build(), start)))
-        .anyMatch(text -> text.startsWith("start \"a \ud83d\ude00"))
+        .anyMatch(text -> text.startsWith("start \"a\\n\ud83d\ude00"))
         .allMatch(text -> text.codePoints().noneMatch(Character::isISOControl))
         .allMatch(
             text -> text.codePoints().noneMatch(c -> Character.getType(c) == Character.SURROGATE));

@@ -188,7 +188,7 @@ class TimelineTest {
 
   @Test
   void aValueIsCutBetweenItsCharactersAndHasOneLine() {
-    assertThat(Wording.value(new Value.Text("a\n😀😀"), 4)).isEqualTo("\"a …\"");
+    assertThat(Wording.value(new Value.Text("a\n😀😀"), 4)).isEqualTo("\"a\\n…\"");
     assertThat(Wording.quotedEnd("😀😀", 3)).isEqualTo("\"…😀\"");
   }
 
