@@ -181,9 +181,8 @@ public final class Rules {
   public static final RuleEntry MIN_PROGRESS =
       rule(BOUND, FORGETTING, "min-progress", "min() rises in time")
           .says(
-              "Once every peer has called done, min() rises at every peer. If messages were lost,"
-                  + " it rises within 10 s of the first decision after the network has healed"
-                  + " (15 s in part D).")
+              "Once every peer has called done and the network has healed, min() rises at every"
+                  + " peer in bounded time, even if earlier messages were lost.")
           .asks(
               "Which peer's done number is missing at the peer with the lowest min(), and which"
                   + " code resends it?");
