@@ -82,10 +82,21 @@ public final class Reachability {
 
   /** A clause that says that a server is cut off from a majority; empty if it isn't. */
   public String alone(int server) {
-    long reached = reached(server);
-    return partition == null || 2 * reached > peers
+    return alone(server, IntStream.range(0, peers).boxed().toList());
+  }
+
+  /** The same for a majority of the server's group. */
+  public String alone(int server, List<Integer> group) {
+    long reached = group.stream().filter(peer -> !isDead(peer) && join(server, peer)).count();
+    String of = group.size() + (group.size() < peers ? " servers of its group" : " servers");
+    return partition == null || 2 * reached > group.size()
         ? ""
-        : ": after the partition at %s, it now reaches only %d of %d servers, itself included"
-            .formatted(VirtualTime.of(partition.t()), reached, peers);
+        : ": after the partition at %s, it now reaches only %d of %s, itself included"
+            .formatted(VirtualTime.of(partition.t()), reached, of);
+  }
+
+  /** The partition in force, or null. */
+  public @Nullable TraceEvent partition() {
+    return partition;
   }
 }

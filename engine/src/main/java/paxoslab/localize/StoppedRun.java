@@ -139,12 +139,14 @@ final class StoppedRun {
     return lines(some.stream()).findFirst().map(most -> waitingAt(most.getKey()));
   }
 
-  /** Counts all tasks, because handlers and others may wait at the same line. */
+  /**
+   * Counts all tasks, because handlers and others may wait at the same line. More may wait in a
+   * method that this line calls.
+   */
   private Finding waitingAt(String line) {
     int tasks = waiting(task -> line.equals(task.at())).size();
-    String wait = tasks == 1 ? "one task waits" : "a total of " + tasks + " tasks wait";
     return finding
-        .saying("%s; %s at %s".formatted(finding.text(), wait, line))
+        .saying("%s; the waiting tasks include %d at %s".formatted(finding.text(), tasks, line))
         .shownBy(node == TraceEvent.NONE ? List.of() : lastTry(events, node), line);
   }
 

@@ -17,6 +17,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Drop;
+import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.trace.VirtualTime;
@@ -60,7 +61,55 @@ final class ClientRequests {
 
   /** The same where nothing is known of the servers but their messages. */
   Optional<Diagnosis> byClient() {
-    return asked.isEmpty() ? idle() : idle().or(this::unheard);
+    // A server that still replies may need no majority for that.
+    return asked.isEmpty()
+        ? idle()
+        : idle().or(this::unheard).or(() -> cutOff().filter(any -> !getsReplies()));
+  }
+
+  private boolean getsReplies() {
+    return asked.stream()
+        .filter(send -> isRecent(send, operation.call.t()))
+        .anyMatch(send -> operation.run.about(send, Reply.class).findAny().isPresent());
+  }
+
+  /**
+   * The client still sends a request that was acknowledged. One without an opId may be a query that
+   * it has to repeat.
+   */
+  Optional<Diagnosis> repeatedAfterOk() {
+    Send last =
+        asked.stream().filter(send -> number(send).findAny().isPresent()).findFirst().orElse(null);
+    if (last == null || !isRecent(last, operation.call.t())) {
+      return Optional.empty();
+    }
+    DeliverReply ok =
+        asked.stream()
+            .filter(send -> send.msg().equals(last.msg()))
+            .flatMap(send -> operation.run.about(send, DeliverReply.class))
+            .filter(got -> operation.run.reply(got).filter(LastAttempts::isOk).isPresent())
+            .min(Comparator.comparingInt(TraceEvent::id))
+            .orElse(null);
+    if (ok == null || !operation.isOld(ok)) {
+      return Optional.empty();
+    }
+    return asked.stream()
+        .filter(send -> send.id() > ok.id() && send.msg().equals(last.msg()))
+        .reduce((later, earlier) -> earlier)
+        .map(again -> repeatedAfter(ok, again));
+  }
+
+  private Diagnosis repeatedAfter(DeliverReply ok, Send again) {
+    String server = operation.name(ok.from());
+    String text =
+        "%s received a reply with ok = true from %s at %s, but sent the same request again"
+            .formatted(who, server, VirtualTime.of(ok.t()));
+    Stream<TraceEvent> proof = Stream.of(operation.call, ok, again);
+    return Diagnosis.of(Cause.DONE_IGNORED, text, operation.client, again.at(), proof)
+        .with(
+            new Step(ok.id(), "%s gets a reply with ok = true from %s".formatted(who, server)),
+            new Step(again.id(), who + " sends the same request again"))
+        .headed(who + " repeats its request after an ok reply");
   }
 
   /** No server is to blame once the client has its answer. */
@@ -192,7 +241,7 @@ final class ClientRequests {
 
   private Optional<Diagnosis> lost() {
     Send last = asked.get(0);
-    List<Send> latest = asked.stream().takeWhile(send -> send.to() == last.to()).toList();
+    List<Send> latest = toLastServer();
     Send first = latest.get(latest.size() - 1);
     String text = "%s has asked only %s since %s; none of these %d requests arrived";
     return arrivedSince(first) || isRecent(first, operation.call.t())
@@ -203,16 +252,28 @@ final class ClientRequests {
             first);
   }
 
+  /** The requests since the client last asked another server, the latest first. */
+  private List<Send> toLastServer() {
+    return asked.stream().takeWhile(send -> send.to() == asked.get(0).to()).toList();
+  }
+
   /** A server without a majority can do nothing for a client that asks no other one. */
   private Optional<Diagnosis> cutOff() {
-    Send first = asked.get(asked.size() - 1);
-    String alone = operation.network.alone(first.to());
-    String text = "%s asks only %s, which is cut off".formatted(who, operation.name(first.to()));
-    return only().isEmpty() || alone.isEmpty()
-        ? Optional.empty()
-        : operation
-            .diagnosis(Cause.REQUESTS_LOST, text + alone, operation.client, first)
-            .map(why -> why.headed(text));
+    Send last = asked.get(0);
+    List<Send> latest = toLastServer();
+    Send first = latest.get(latest.size() - 1);
+    TraceEvent partition = operation.network.partition();
+    String alone = operation.alone(last.to());
+    if (partition == null || alone.isEmpty() || isRecent(first, operation.call.t())) {
+      return Optional.empty();
+    }
+    String asks = latest.size() == asked.size() ? "asks only" : "keeps asking";
+    String text = "%s %s %s, which is cut off".formatted(who, asks, operation.name(last.to()));
+    Stream<TraceEvent> proof = Stream.of(operation.call, partition, last);
+    return Optional.of(
+            Diagnosis.of(Cause.REQUESTS_LOST, text + alone, operation.client, last.at(), proof)
+                .headed(text))
+        .filter(any -> operation.isOld(first) && operation.isOld(partition));
   }
 
   /** Another request has the same ids and key, so what servers did with either can't be told. */

@@ -24,7 +24,9 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.trace.TraceEvent.Why;
+import paxoslab.wire.LabReply;
 import paxoslab.wire.Messages;
+import paxoslab.wire.Value;
 
 /** What became of the last requests that a client sent for an operation that doesn't complete. */
 public final class LastAttempts {
@@ -32,6 +34,7 @@ public final class LastAttempts {
   private static final int MOST = 50;
 
   private enum Outcome {
+    ACKNOWLEDGED("answered in time with ok = true"),
     ANSWERED("answered in time"),
     REJECTED("rejected"),
     LATE("answered with a late reply"),
@@ -78,7 +81,9 @@ public final class LastAttempts {
   public static boolean allAnswered(List<TraceEvent> events, int client) {
     LastAttempts attempts = since(events, client);
     return attempts.ended.size() >= MOST
-        && attempts.last().stream().allMatch(rpc -> attempts.outcomes.get(rpc) == Outcome.ANSWERED);
+        && attempts.last().stream()
+            .map(attempts.outcomes::get)
+            .allMatch(outcome -> outcome == Outcome.ACKNOWLEDGED || outcome == Outcome.ANSWERED);
   }
 
   private static LastAttempts since(List<TraceEvent> events, int client) {
@@ -110,8 +115,7 @@ public final class LastAttempts {
       Optional.ofNullable(replies.get(drop.send())).ifPresent(it -> reach(it.rpc(), late(it)));
     } else if (event instanceof DeliverReply reply && requests.containsKey(reply.rpc())) {
       Reply sent = replies.get(reply.send());
-      boolean rejects = sent != null && rejects(sent);
-      outcomes.put(reply.rpc(), rejects ? Outcome.REJECTED : Outcome.ANSWERED);
+      outcomes.put(reply.rpc(), sent == null ? Outcome.ANSWERED : inTime(sent));
       ended.add(reply.rpc());
     } else if (event instanceof Timeout timeout && requests.containsKey(timeout.rpc())) {
       ended.add(timeout.rpc());
@@ -120,6 +124,19 @@ public final class LastAttempts {
 
   private static boolean rejects(Reply reply) {
     return StoreText.isRefusal(reply.msg());
+  }
+
+  /** False also for a reply without a field {@code ok}. */
+  static boolean isOk(Reply reply) {
+    return reply.msg() instanceof LabReply lab
+        && lab.body().fields().contains(new Value.Field("ok", new Value.Scalar(true)));
+  }
+
+  private static Outcome inTime(Reply reply) {
+    if (rejects(reply)) {
+      return Outcome.REJECTED;
+    }
+    return isOk(reply) ? Outcome.ACKNOWLEDGED : Outcome.ANSWERED;
   }
 
   private static Outcome late(Reply reply) {

@@ -12,7 +12,7 @@ import paxoslab.wire.Messages;
  * A server's answers RETRY to one operation's requests.
  *
  * @param times their number, at least 1
- * @param atOnce true if the server waited for nothing before any of them
+ * @param atOnce true if no virtual time passed between any of them and its request
  * @param last the latest one
  */
 record Retries(int times, boolean atOnce, Reply last) {
@@ -42,13 +42,12 @@ record Retries(int times, boolean atOnce, Reply last) {
   }
 
   /**
-   * Such as {@code has answered RETRY 7 times, without waiting}.
+   * Such as {@code has replied RETRY 7 times, without delay}.
    *
    * @param which which ones, such as {@code " to later requests"}; or empty
    */
   String words(String which) {
     return "has replied RETRY %s%s%s"
-        .formatted(
-            times == 1 ? "once" : times + " times", which, atOnce ? ", without waiting" : "");
+        .formatted(times == 1 ? "once" : times + " times", which, atOnce ? ", without delay" : "");
   }
 }

@@ -70,6 +70,13 @@ public final class StalledOperation {
         .flatMap(operation -> new ClientRequests(operation).byClient());
   }
 
+  /** A lab's client that was told that its operation is done, and requests it again. */
+  public static Optional<Diagnosis> acknowledged(
+      List<TraceEvent> events, int client, Header header) {
+    return of(events, client, header)
+        .flatMap(operation -> new ClientRequests(operation).repeatedAfterOk());
+  }
+
   private static Optional<StalledOperation> of(List<TraceEvent> events, int client, Header header) {
     Reachability network = Reachability.after(events, header.peers());
     return callOf(events, client).map(call -> new StalledOperation(events, call, header, network));
@@ -336,6 +343,15 @@ public final class StalledOperation {
     return evidence.stream().allMatch(this::isOld)
         ? Optional.of(Diagnosis.of(cause, text, node, line, evidence.stream()))
         : Optional.empty();
+  }
+
+  /** As {@link Reachability#alone}, within the server's group if it has one. */
+  String alone(int server) {
+    return header.groups().stream()
+        .filter(group -> group.nodes().contains(server))
+        .findFirst()
+        .map(group -> network.alone(server, group.nodes()))
+        .orElseGet(() -> network.alone(server));
   }
 
   boolean isOld(TraceEvent event) {

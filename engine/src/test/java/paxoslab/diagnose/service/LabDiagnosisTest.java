@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Header;
@@ -180,6 +184,76 @@ class LabDiagnosisTest {
 
     sends(1, 5_000_000);
     assertThat(byClient(5_000_000)).as("it has just tried another one").isEmpty();
+  }
+
+  @Test
+  void clientThatStaysWithAServerWithoutAMajorityIsShownWithThePartition() {
+    calls(CLIENT, "get", 0);
+    int partition = next();
+    events.add(new TraceEvent.Partition(partition, 1_000, "0 | 1"));
+    sends(1, 1_500);
+    sends(0, 2_000);
+    sends(0, 5_000_000);
+
+    Diagnosis why = StalledOperation.byClient(events, CLIENT, HEADER).orElseThrow();
+    assertThat(why.peer()).isEqualTo(CLIENT);
+    assertThat(why.evidence()).contains(partition);
+    assertThat(why.text()).contains("g1a").doesNotContain("asks only");
+
+    sends(1, 5_000_000);
+    assertThat(byClient(5_000_000)).as("it has just tried another one").isEmpty();
+  }
+
+  @Test
+  void serverThatReachesItsOwnGroupIsNotCutOff() {
+    Header groups =
+        new Header(
+            "T01",
+            "",
+            1,
+            Map.of(Header.LAB, "any", Header.GROUPS, "g1a | g1b"),
+            HEADER.nodes(),
+            null,
+            null,
+            Header.RPC_TIMEOUT_MICROS);
+    calls(CLIENT, "get", 0);
+    events.add(new TraceEvent.Partition(next(), 1_000, "0 | 1"));
+    sends(0, 2_000);
+    sends(0, 5_000_000);
+
+    assertThat(StalledOperation.byClient(events, CLIENT, groups)).isEmpty();
+  }
+
+  @Test
+  void lastAttemptsSayThatTheRepliesWereOk() {
+    calls(CLIENT, "get", 0);
+    for (int i = 0; i < 2; i++) {
+      int rpc = next();
+      asks(0, true);
+      events.add(new TraceEvent.DeliverReply(next(), next(), rpc, 0, CLIENT, rpc + 1));
+    }
+
+    assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow()).contains("ok");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"opId, true, true", "opId, false, false", "configuration, true, false"})
+  void clientIsBlamedIfItRepeatsAnOperationThatWasAcknowledged(
+      String field, boolean ok, boolean blamed) {
+    calls(CLIENT, "get", 0);
+    LabRequest request = new LabRequest(struct(field, 1));
+    events.add(new Send(1, 1, 1, CLIENT, 0, request, 0, "Client:1"));
+    events.add(new Reply(2, 2, 1, 0, CLIENT, new LabReply(struct("ok", ok)), 1, "Server:7"));
+    events.add(new TraceEvent.DeliverReply(3, 3, 1, 0, CLIENT, 2));
+    events.add(new Send(4, 4, 4, CLIENT, 1, request, 3, "Client:1"));
+    events.add(new Send(5, 5_000_000, 5, CLIENT, 1, request, 3, "Client:1"));
+
+    assertThat(StalledOperation.acknowledged(events, CLIENT, HEADER).map(Diagnosis::evidence))
+        .isEqualTo(blamed ? Optional.of(List.of(0, 3, 4)) : Optional.empty());
+  }
+
+  private static Value.Struct struct(String field, Object value) {
+    return new Value.Struct("Any", List.of(new Value.Field(field, new Value.Scalar(value))));
   }
 
   private void sends(int server, long time) {

@@ -329,7 +329,7 @@ class StalledOperationTest {
     expect(
         Cause.ANSWERED_RETRY,
         "by 20 ms, s0's peer had learned all decisions up to instance 0, which chose the operation, but s0 has replied RETRY 3"
-            + " times to later requests, without waiting");
+            + " times to later requests, without delay");
     assertThat(diagnosis())
         .hasValueSatisfying(why -> assertThat(why.where()).isEqualTo("KvServer.java:80"));
   }
@@ -356,7 +356,7 @@ class StalledOperationTest {
     after(3_000);
     isSentAway();
     String text =
-        "c0 asks only s0; s0 has replied RETRY 2 times, without waiting, and has never proposed the"
+        "c0 asks only s0; s0 has replied RETRY 2 times, without delay, and has never proposed the"
             + " operation";
     expect(Cause.SERVER_IDLE, text);
 
