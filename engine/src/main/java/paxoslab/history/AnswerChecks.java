@@ -3,6 +3,7 @@ package paxoslab.history;
 import static java.util.stream.Collectors.toSet;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ import paxoslab.wire.Value;
 public abstract class AnswerChecks {
   /** A guess at the cause is worth less work than the verdict. */
   private static final int MOST_GUESSES = 20_000;
+
+  /** So many of the operations behind the right result are shown, the latest ones. */
+  private static final int MOST_BASIS = 3;
 
   private final ClientLog log;
   protected final Header header;
@@ -143,14 +147,31 @@ public abstract class AnswerChecks {
     Finding finding =
         plain.with(plain.facts().withValues(plain.facts().values(), failure.expected()));
     // The write that was complete before, and that the answer doesn't show.
-    return explained(
-        evidence.stream()
-            .filter(event -> event instanceof Result && event.id() < misfit.call().id())
-            .map(TraceEvent::id)
-            .max(Integer::compare)
-            .map(ignored -> finding.marking(List.of(ignored, misfit.result().id())))
-            .orElse(finding),
-        misfit);
+    Finding told =
+        explained(
+            evidence.stream()
+                .filter(event -> event instanceof Result && event.id() < misfit.call().id())
+                .map(TraceEvent::id)
+                .max(Integer::compare)
+                .map(ignored -> finding.marking(List.of(ignored, misfit.result().id())))
+                .orElse(finding),
+            misfit);
+    List<ClientOperation> basis =
+        failure.basis().stream().map(one -> Objects.requireNonNull(byOperation.get(one))).toList();
+    return proof.size() > 1 || told.cause() != null ? told : withBasis(told, misfit, basis);
+  }
+
+  /** A result that no writes can produce is its own proof, but doesn't show the right one. */
+  private static Finding withBasis(
+      Finding finding, ClientOperation misfit, List<ClientOperation> basis) {
+    Stream<Integer> more =
+        basis.stream()
+            .filter(one -> one.isCompleteBy(misfit.result().id()))
+            .sorted(Comparator.comparingInt(one -> -one.result().id()))
+            .limit(MOST_BASIS)
+            .flatMap(one -> Stream.of(one.call().id(), one.result().id()));
+    return finding.shownBy(
+        Stream.concat(finding.evidence().stream(), more).sorted().toList(), finding.where());
   }
 
   final Repeats repeats(ClientOperation misfit) {

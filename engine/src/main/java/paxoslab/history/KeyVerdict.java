@@ -25,6 +25,8 @@ public sealed interface KeyVerdict {
    *     writes did and whenever (in a long history: those on which the right result depends); in
    *     the order of invocation, including {@code misfit}. It has operations on other keys only if
    *     each key by itself has an order
+   * @param basis the other operations on which the right results depend, in the order of
+   *     invocation; empty if no right result is known
    * @param minimal true if none of them can be left out; false if the search for fewer took too
    *     long
    * @param prefix all operations on the key that took effect before {@code misfit} was completed,
@@ -36,6 +38,7 @@ public sealed interface KeyVerdict {
       String text,
       List<String> expected,
       List<Operation> subHistory,
+      List<Operation> basis,
       boolean minimal,
       List<Operation> prefix)
       implements KeyVerdict {}

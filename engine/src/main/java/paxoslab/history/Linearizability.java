@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import paxoslab.history.HistoryVerdict.Outcome;
@@ -120,19 +121,19 @@ public final class Linearizability {
             reads.size(),
             i -> search(reads.get(i), true, calls, limits).run() == Outcome.NOT_LINEARIZABLE);
     Call misfit = reads.get(last);
+    RightAnswers right = new RightAnswers(misfit, calls, limits);
+    Optional<List<Call>> dependencies = right.dependencies();
     // A model that names no keys makes every operation a candidate: too many for that search.
-    List<Call> candidates =
-        calls.size() <= MOST_CANDIDATES
-            ? calls
-            : new RightAnswers(misfit, calls, limits).dependencies().orElse(calls);
+    List<Call> candidates = calls.size() <= MOST_CANDIDATES ? calls : dependencies.orElse(calls);
     SubHistory smallest = new SubHistory(misfit, candidates, limits);
-    WrongAnswer wrong = new WrongAnswer(misfit, calls, smallest.calls(), limits);
+    WrongAnswer wrong = new WrongAnswer(misfit, calls, smallest.calls(), right, limits);
     return new KeyVerdict.NotLinearizable(
         misfit.key(),
         misfit.operation(),
         wrong.sentence(),
-        wrong.expected(),
+        right.expected(),
         operations(smallest.calls()),
+        operations(misfit.knownAmong(dependencies.orElse(List.of()))),
         smallest.minimal,
         prefix(reads, last, calls, limits));
   }

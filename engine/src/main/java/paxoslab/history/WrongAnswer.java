@@ -38,13 +38,14 @@ final class WrongAnswer {
    * @param proof a few operations that can't be put in order, including the misfit; on several keys
    *     if each key by itself has an order
    */
-  WrongAnswer(Call misfit, List<Call> calls, List<Call> proof, SearchLimits limits) {
+  WrongAnswer(
+      Call misfit, List<Call> calls, List<Call> proof, RightAnswers right, SearchLimits limits) {
     this.misfit = misfit;
     this.calls = calls.stream().filter(this::isOnItsKey).toList();
     this.others = proof.stream().filter(call -> !call.equals(misfit)).toList();
     this.limits = limits;
     this.shows = misfit.model().unseen() != null;
-    this.right = new RightAnswers(misfit, calls, limits);
+    this.right = right;
   }
 
   /** Its times are in milliseconds, unless two of them would then be the same. */
@@ -280,10 +281,6 @@ final class WrongAnswer {
       }
     }
     return most;
-  }
-
-  List<String> expected() {
-    return right.expected();
   }
 
   private static LinearizationProblem until(Call last, List<Call> calls) {

@@ -13,6 +13,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
@@ -124,6 +125,30 @@ class RecordedOrderTest {
     assertThat(findingsOfRegister().get(0).cause()).isEqualTo("made-up");
   }
 
+  @Test
+  void resultThatNobodyWroteIsShownWithTheWriteThatGivesTheRightOne() {
+    served(C0, "write", "old", null);
+    int write = events.size();
+    served(C0, "write", "new", null);
+    served(C1, "read", null, "oldnew");
+
+    assertThat(findingsOfRegister().get(0).evidence()).startsWith(write);
+  }
+
+  private void served(int client, String op, String value, String read) {
+    call(client, op, value);
+    int sent = events.size();
+    Value.Struct body = new Value.Struct("Any", List.of());
+    events.add(
+        new TraceEvent.Send(sent, ONE_TIME, sent, client, 0, new LabRequest(body), sent - 1, null));
+    events.add(new TraceEvent.Deliver(sent + 1, ONE_TIME, sent, client, 0, sent));
+    events.add(
+        new TraceEvent.Reply(
+            sent + 2, ONE_TIME, sent, 0, client, new LabReply(body), sent + 1, null));
+    events.add(new TraceEvent.DeliverReply(sent + 3, ONE_TIME, sent, 0, client, sent + 2));
+    done(client, op, read);
+  }
+
   private List<String> ofRegister() {
     return findingsOfRegister().stream().map(Finding::rule).toList();
   }
@@ -148,6 +173,11 @@ class RecordedOrderTest {
       return operation.answer() == null || operation.answer().equals(new Value.Text(text))
           ? this
           : null;
+    }
+
+    @Override
+    public Value answer(Operation operation) {
+      return new Value.Text(text);
     }
   }
 }
