@@ -24,11 +24,12 @@ public final class BugKey {
   /**
    * The mistake behind a finding: two findings are one mistake if they break the same rule at the
    * same line or, where no line is known, for the same cause. What comes too late has one cause or
-   * another, at whichever line. A lesson's own expectation is told by its words alone, and memory
-   * runs out at any line.
+   * another, at whichever line. A lesson's own expectation is told by its words alone, memory runs
+   * out at any line, and any request may be the one that repeats an opId.
    */
   public static List<String> of(Finding finding) {
     if (Cause.MEMORY_FILLED.id().equals(finding.cause())
+        || Cause.NUMBER_REUSED.id().equals(finding.cause())
         || Cause.ANSWERED_EARLY.id().equals(finding.cause())) {
       return List.of(finding.rule(), finding.cause());
     }

@@ -18,7 +18,6 @@ import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
-import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
@@ -165,27 +164,17 @@ final class StoreMistake {
     }
     Send request = index.request(done).orElseThrow();
     String server = index.name(done.from());
-    String client = index.name(request.from());
-    String operation = client + "'s " + StoreText.request(request.msg());
-    List<Send> alike =
+    String operation = index.name(request.from()) + "'s " + StoreText.request(request.msg());
+    Optional<Send> alike =
         get.all().stream()
-            .filter(other -> !other.sends().isEmpty())
-            .map(other -> other.sends().get(0))
-            .filter(send -> isSameNumber(send, request))
-            .toList();
-    if (alike.size() > 1) {
-      String text =
-          "%s gave the opId %s to %d operations, and %s replied DONE to one of them, %s. Then %s";
-      text =
-          text.formatted(
-              client,
-              OperationMatcher.parts(request.msg()).get(0),
-              alike.size(),
-              server,
-              StoreText.request(request.msg()),
-              finding.symptom());
+            .filter(other -> !other.call().equals(one.call()))
+            .flatMap(other -> other.sends().stream().limit(1))
+            .filter(send -> send.id() < finding.at() && isSameNumber(send, request))
+            .min(Comparator.comparingInt(send -> Math.abs(send.id() - request.id())));
+    if (alike.isPresent()) {
+      Send other = alike.get();
       return Optional.of(
-          told(text, request, Cause.NUMBER_REUSED, RunIndex.mostCommonLine(alike), alike.get(0)));
+          other.id() < request.id() ? reused(other, request) : reused(request, other));
     }
     return Optional.of(done)
         .filter(any -> get.chosen().lacks(one))
@@ -199,6 +188,18 @@ final class StoreMistake {
                     Cause.WRITE_LEFT_OUT,
                     PeerReplay.placeOf(at),
                     request));
+  }
+
+  private Finding reused(Send earlier, Send later) {
+    String headline =
+        "%s gave %s and %s the same opId"
+            .formatted(
+                index.name(later.from()),
+                StoreText.request(earlier.msg()),
+                StoreText.request(later.msg()));
+    String text = headline + ". Then " + finding.symptom();
+    return told(text, later, Cause.NUMBER_REUSED, later.at(), earlier)
+        .headed(headline, index.name(later.from()) + " gave two operations the same opId");
   }
 
   private static boolean isSameNumber(Send one, Send other) {
