@@ -1,5 +1,6 @@
 package paxoslab.diagnose;
 
+import paxoslab.check.store.StoreChecks;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -15,8 +16,8 @@ public final class Question {
   }
 
   /** A crash between a law's events need not be the cause, so the law's own question stays. */
-  private static String template(Finding finding) {
-    String byCause = Cause.question(finding.ruleInWords(), finding.cause());
+  private static String template(Finding finding, boolean ofStore) {
+    String byCause = Cause.question(finding.ruleInWords(ofStore), finding.cause());
     String own = finding.law() == null ? "" : finding.law().question();
     return own.isEmpty() || own.equals(byCause) ? byCause : own + " " + byCause;
   }
@@ -43,7 +44,7 @@ public final class Question {
       instance = String.valueOf(r.seq());
     }
     String peer = finding.peer() < 0 ? "the peer" : index.name(finding.peer());
-    return template(finding)
+    return template(finding, StoreChecks.isFor(index.header))
         .replace("{line}", place)
         .replace("{p}", peer)
         .replace("{all}", String.valueOf(index.header.peers()))

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import paxoslab.check.store.StoreChecks;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.trace.Finding;
@@ -154,6 +155,10 @@ public final class Verdict {
           Map.entry("kv-progress", "A client's operation didn't complete in time"),
           Map.entry("progress", "A client's operation didn't complete in time"));
 
+  /** The same where a store's server breaks a rule of Paxos. */
+  private static final Map<String, String> SHORT_OF_STORE =
+      Map.of("values-released", "{p} still holds a value after a later put to its key");
+
   /** Causes that a sentence begins with, and that say more than the answer does. */
   private static final Set<String> MISTAKEN =
       Set.of(Cause.NUMBER_REUSED.id(), Cause.TAKEN_FOR_ANOTHER.id());
@@ -205,6 +210,10 @@ public final class Verdict {
             () ->
                 Optional.of(symptom)
                     .filter(words -> words.length() <= LONGEST && finding.facts().waited() == 0))
+        .or(
+            () ->
+                words(SHORT_OF_STORE, rule, finding, index)
+                    .filter(any -> StoreChecks.isFor(trace.header())))
         .or(() -> words(SHORT, rule, finding, index))
         .or(() -> title(finding).filter(title -> title.length() <= LONGEST))
         .or(() -> Optional.of(finding.summary().headline()).filter(not(String::isEmpty)))

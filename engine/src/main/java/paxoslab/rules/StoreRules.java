@@ -51,9 +51,12 @@ public final class StoreRules {
   static RuleEntry inPartB(RuleEntry rule) {
     if (rule.equals(Rules.VALUES_RELEASED)) {
       return reworded(
-          rule,
-          "Nothing in a server or its peer may still refer to a value that no key holds"
-              + " any more, unless it is the last reply to a client.");
+              rule,
+              "Nothing in a server or its peer may still refer to a value that no key holds"
+                  + " any more, unless it is the last reply to a client.")
+          .asks(
+              "Did the later put take effect at {p}? If so, what still refers to the old value, and"
+                  + " what should have released it?");
     } else if (rule.equals(Rules.MIN_PROGRESS)) {
       return reworded(
           rule,

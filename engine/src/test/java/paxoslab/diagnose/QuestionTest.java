@@ -3,6 +3,7 @@ package paxoslab.diagnose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,9 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 
 /** What a student is asked about a finding. */
 class QuestionTest {
@@ -65,6 +69,20 @@ class QuestionTest {
   void causeOfALaterVersionLeavesTheQuestionOfTheRule() {
     assertThat(question(Rules.AGREEMENT, run.last(), "not-known-yet"))
         .isEqualTo(question(Rules.AGREEMENT, run.last(), null));
+  }
+
+  @Test
+  void storeThatKeepsAnOldValueIsNotToldAsAPeerThatKeepsAnInstance() {
+    List<Header.Node> nodes =
+        List.of(
+            new Header.Node("s0", Header.Node.SERVER), new Header.Node("c0", Header.Node.CLIENT));
+    Header header = new Header("O02", "", 1, Map.of(), nodes, null, null, 500_000);
+    Trace store = new Trace(header, List.of(), List.of(), List.of());
+    Finding held = Finding.of(Rules.VALUES_RELEASED, "x".repeat(100)).at(TraceEvent.NONE, 0);
+
+    assertThat(Question.of(held, new TraceIndex(store))).contains("put");
+    assertThat(Verdict.of(held, store)).contains("put");
+    assertThat(Verdict.of(held, run.trace())).doesNotContain("put");
   }
 
   private String question(RuleEntry rule, int at, @Nullable String cause) {
