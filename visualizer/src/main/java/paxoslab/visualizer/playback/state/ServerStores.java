@@ -122,13 +122,13 @@ public final class ServerStores {
   /** The value of each key by a server's log, right after an event. */
   public Map<String, String> at(int index, int lane) {
     Map<String, String> store = new LinkedHashMap<>();
-    Set<RequestedOperation> done = new HashSet<>();
+    Set<RequestedOperation.Id> done = new HashSet<>();
     int next = 0;
     for (Known known : learned) {
       if (known.lane() == lane && known.instance() == next && known.at() <= index) {
         next++;
         known.operations().stream()
-            .filter(asked -> done.add(asked) || repeated.contains(asked.operation()))
+            .filter(asked -> done.add(asked.id()) || repeated.contains(asked.operation()))
             .map(asked -> asked.asProposedIn(known.value()))
             .filter(one -> !one.isRead())
             .forEach(one -> store.put(one.key(), one.after(store.getOrDefault(one.key(), ""))));

@@ -258,6 +258,19 @@ class OperationsTest {
   }
 
   @Test
+  void anOperationWithTheNumberOfAnEarlierOneIsADuplicate() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
+    for (int seq = 0; seq < 2; seq++) {
+      int ask = b.asks(1, "put", seq, "k" + seq, "v");
+      int got = b.deliver(b.send(1, 0, new PutArgs("k" + seq, "v", "c0", 1), ask));
+      Value value = Encoder.encode(new Op(Kind.PUT, "k" + seq, "v", "c0", 1));
+      b.knows(0, seq, value, b.proposes(0, seq, value, got));
+    }
+    Timeline timeline = new Timeline(b.build());
+    assertThat(ServerStores.of(timeline).at(timeline.size() - 1, 0)).containsOnlyKeys("k0");
+  }
+
+  @Test
   void ofALongValueTheTextThatTookEffectTwiceIsTold() {
     TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
     int ask = b.asks(1, "append", 0, "k", "(1.0)");
