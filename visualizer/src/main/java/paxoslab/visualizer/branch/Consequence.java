@@ -13,7 +13,6 @@ import paxoslab.visualizer.branch.RunSummary.Ending;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.FirstDifference;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.narration.ProofPoint;
@@ -132,7 +131,7 @@ public record Consequence(
       result = first.same() ? "nothing changes" : result(before, after);
       detail = told.reason() + (after.endsLike(before) ? "" : unharmed(was, is, question));
     }
-    String heading = Wording.asHeadline(change.condition() + result);
+    String heading = change.condition() + result;
     Milestone goal = after.goal();
     boolean alike = goal == null ? before.goal() == null : goal.isSameAs(before.goal());
     boolean same = alike && broke == null && !lower.broken();

@@ -16,7 +16,6 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.FindingText;
 import paxoslab.visualizer.playback.state.Operations;
@@ -49,7 +48,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
     for (Finding.Step step : finding.steps()) {
       words.merge(timeline.indexOf(step.event()), text.inPicture(step.text()), "%s. %s"::formatted);
     }
-    text.clauses().forEach((i, clause) -> words.putIfAbsent(i, Wording.asHeadline(clause)));
+    text.clauses().forEach(words::putIfAbsent);
     return words.isEmpty() ? fromMarks(text.reason()) : words;
   }
 
