@@ -141,13 +141,28 @@ final class EventMarks extends Marks {
       double left = view.x(i) - sketch.px(10);
       double right = left + sketch.width(time, font);
       if (!time.equals(before) && right <= view.area().right()) {
-        Point tick = new Point(view.x(i), bottom + sketch.px(2));
-        sketch.line(tick, new Point(tick.x(), bottom + sketch.px(7)), 1, theme.muted());
+        // If the text had no room at the first event of its time, a line leads from there.
+        Point foot = new Point(view.x(firstAtTimeOf(i, time)), bottom + sketch.px(7));
+        sketch.line(foot.plus(0, -sketch.px(5)), foot, 1, theme.muted());
+        if (foot.x() < view.x(i)) {
+          sketch.line(foot, new Point(view.x(i), foot.y()), 1, theme.muted());
+        }
         sketch.words(left, bottom + sketch.px(22), time, font, theme.muted());
         free = right + sketch.px(34);
         before = time;
       }
     }
+  }
+
+  /** The first event in sight that has the same time on the ruler. */
+  private int firstAtTimeOf(int index, String time) {
+    long exact = timeline.time(index);
+    return IntStream.iterate(index, i -> i >= view.first(), i -> i - 1)
+        .takeWhile(
+            i -> timeline.time(i) == exact || VirtualTime.precise(timeline.time(i)).equals(time))
+        .filter(i -> plan.isKept(i) && timeline.lane(i) >= 0)
+        .min()
+        .orElse(index);
   }
 
   /**

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -12,7 +11,6 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Sketch;
-import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -73,6 +71,7 @@ final class LaneHeads extends Marks {
   private final double firstColumn = sketch.px(Sizes.INSET + NAME);
   private final int instance;
   private final Holdings holdings;
+  private final TableMoment moment;
   private final int columns;
   final LogBoxes entries;
 
@@ -86,6 +85,7 @@ final class LaneHeads extends Marks {
     this.width = width;
     this.instance = timeline.foldsPaxos() ? TraceEvent.NONE : plan.lastInstance();
     this.holdings = Holdings.of(timeline, instance, plan.present());
+    this.moment = TableMoment.of(plan, holdings);
     // Logs take the room of votes that are no part of a proof.
     double own = width > sketch.px(GROUPS) ? logColumn(sketch, timeline) : 0;
     boolean votes =
@@ -93,7 +93,7 @@ final class LaneHeads extends Marks {
             || plan.focus().filter(found -> found.facts().fields().contains("vote")).isPresent();
     this.columns = Math.min(own > 0 && !votes ? 1 : Integer.MAX_VALUE, holdings.heads().size());
     this.logs = width - own - sketch.px(COLUMN * (holdings.heads().size() - columns));
-    this.entries = new LogBoxes(plan, logs, width - sketch.px(14));
+    this.entries = new LogBoxes(plan, moment.index(), logs, width - sketch.px(14));
   }
 
   /** How wide they are in a picture: names alone where there is little room, or nothing else. */
@@ -156,6 +156,9 @@ final class LaneHeads extends Marks {
       double above = baseline - Math.max(sketch.px(34), size * 1.7);
       if (cells && first) {
         titles(above);
+        if (!moment.words().isEmpty()) {
+          plan.notes().add(moment.words());
+        }
       }
       head(lane, baseline, size, cells);
       first &= !cells;
@@ -207,15 +210,21 @@ final class LaneHeads extends Marks {
   private void row(int lane, double baseline) {
     // A term counts from the arrival that begins a step, so the vote beside it has to as well.
     boolean wholeStep = plan.focus().isPresent() && !timeline.isPaxos();
-    int index = wholeStep ? Disks.of(timeline).afterWrites(shown()) : shown();
+    int index = wholeStep ? Disks.of(timeline).afterWrites(plan.present()) : moment.index();
     for (int i = 0; i < columns; i++) {
-      boolean changed = holdings.changes(plan.present(), lane, i);
+      String cell = holdings.at(index, lane, i);
+      if (cell.equals(Holdings.UNKNOWN)) {
+        plan.notes().add(Holdings.UNKNOWN + ": the trace doesn't show it");
+      }
+      boolean changed =
+          holdings.changes(plan.present(), lane, i)
+              && cell.equals(holdings.at(plan.present(), lane, i));
       Font font = sketch.font(16, changed);
       boolean counts = holdings.heads().get(i).equals(Roles.of(timeline).time());
       Roles.Role role = Roles.of(timeline).at(plan.present(), lane);
       // In a picture of a whole run, its ribbon may have no room to say who leads.
       boolean leads = counts && role.leads() && (look.isForClass() || look.kept() == null);
-      String held = holdings.at(index, lane, i) + (leads ? " leads" : "");
+      String held = cell + (leads ? " leads" : "");
       String text = sketch.fit(held, font, left(i + 1) - left(i) - sketch.px(4));
       if (changed) {
         double pad = sketch.px(6);
@@ -228,26 +237,8 @@ final class LaneHeads extends Marks {
           baseline,
           text,
           font,
-          counts ? theme.words(theme.term(role.number())) : theme.text());
+          counts ? theme.words(termInk(role.number())) : theme.text());
     }
-  }
-
-  /**
-   * The index of the event after which the state is shown. The rounds of a missed deadline go on
-   * after its proof, so ballots and disks are as drawn.
-   */
-  private int shown() {
-    int now = plan.present();
-    BitSet kept = look.kept();
-    boolean votes = holdings.hasBallots() && look.strip() == null;
-    boolean goesOn = votes && MissedDeadline.endsAt(now, timeline);
-    return goesOn && kept != null && hasInstance(kept) ? kept.length() - 1 : now;
-  }
-
-  /** Without an event of the table's instance, that may have begun after all of these. */
-  private boolean hasInstance(BitSet events) {
-    Acceptors acceptors = Acceptors.of(timeline);
-    return events.stream().anyMatch(i -> acceptors.instance(i) == instance);
   }
 
   private void head(int lane, double baseline, double size, boolean cells) {
@@ -257,7 +248,8 @@ final class LaneHeads extends Marks {
     Group group = view.rows() == null ? null : timeline.group(lane).orElse(null);
     String name = group == null ? timeline.laneName(lane) : group.name();
     sketch.fitted(left, baseline, room, name, new Font(size, true), theme.text());
-    boolean stopped = timeline.size() > 0 && timeline.killedAt(lane) <= plan.present();
+    int now = Math.max(plan.present(), moment.index());
+    boolean stopped = timeline.size() > 0 && timeline.killedAt(lane) <= now;
     RowWords words = cells && instance >= 0 ? rowWords(lane).orElse(null) : null;
     boolean crashed = stopped && (words == null || !words.saysCrashed());
     boolean second = view.laneHeight() >= sketch.px(SECOND_LINE);
@@ -290,7 +282,7 @@ final class LaneHeads extends Marks {
       sketch.fitted(firstColumn, baseline, width - firstColumn, words.text(), font, words.ink());
     }
     if (instance >= 0) {
-      AcceptorState state = Acceptors.of(timeline).at(plan.present(), instance, lane);
+      AcceptorState state = Acceptors.of(timeline).at(now, instance, lane);
       String gone = state.fate() == Fate.FORGOTTEN && words == null ? "forgotten" : "";
       String fate =
           state.chosen() == null
@@ -304,7 +296,7 @@ final class LaneHeads extends Marks {
         sketch.fitted(x, next, width - x, fate, sketch.font(14, true), plan.chosenInk(instance));
         next += sketch.px(LINE);
       }
-      line("", Forgetting.of(timeline).at(plan.present(), lane), false, theme.text());
+      line("", Forgetting.of(timeline).at(now, lane), false, theme.text());
     }
     if (logs < width) {
       entries.draw(lane, baseline);
@@ -320,19 +312,23 @@ final class LaneHeads extends Marks {
       next += crashed && next == below ? sketch.px(LINE) : 0;
       held(lane);
     } else if (second && !stopped && !look.isForClass() && look.strip() == null) {
-      line("wrote", Disks.of(timeline).unreported(shown(), lane), false, theme.text());
+      String written = Disks.of(timeline).unreported(moment.index(), lane);
+      if (!written.isEmpty() && next < bottom) {
+        plan.notes().add("wrote: unsynced, or nothing sent since the sync");
+      }
+      line("wrote", written, false, theme.text());
     }
   }
 
   private Optional<RowWords> rowWords(int lane) {
-    return RowWords.of(plan, shown(), instance, lane);
+    return RowWords.of(plan, moment.index(), instance, lane);
   }
 
   /** What a peer's store and disk hold, as far as there is room. */
   private void held(int lane) {
     int room = (int) Math.ceil((bottom - next) / sketch.px(LINE));
     for (HeldLine one :
-        HeldLine.fit(HeldLine.all(plan, holdings, shown(), lane, logs < width), room)) {
+        HeldLine.fit(HeldLine.all(plan, holdings, moment.index(), lane, logs < width), room)) {
       line(one.kind(), one.text(), one.strong(), one.muted() ? theme.muted() : theme.text());
     }
   }

@@ -143,6 +143,7 @@ final class Legend extends Marks {
     }
     if (look.strip() == null) {
       sources(table, alone);
+      plan.notes().forEach(this::note);
     }
   }
 

@@ -36,6 +36,10 @@ abstract class Marks {
   int colour(Arrow arrow) {
     int term = Roles.of(timeline).numberOf(arrow.start(), timeline);
     int plain = arrow.copy() && !timeline.isPaxos() ? theme.accept() : theme.phase(arrow.phase());
-    return arrow.rejected() ? theme.reject() : term < 0 ? plain : theme.term(term);
+    return arrow.rejected() ? theme.reject() : term < 0 ? plain : termInk(term);
+  }
+
+  int termInk(int number) {
+    return TermColours.of(timeline).ink(number, theme);
   }
 }

@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Labels;
@@ -43,6 +45,7 @@ import paxoslab.visualizer.playback.state.ShardHistory;
  * @param proof of that finding
  * @param told by the index of an event, the words of the findings so far about it alone
  * @param routes collects the messages as they are drawn
+ * @param notes collects what the legend has to say of the table as it is drawn
  */
 record Plan(
     Sketch sketch,
@@ -56,7 +59,8 @@ record Plan(
     Optional<Finding> focus,
     Evidence proof,
     Map<Integer, String> told,
-    List<Route> routes) {
+    List<Route> routes,
+    Set<String> notes) {
 
   /** Finds at once what takes long to find, and what each event asks for. */
   static Plan of(
@@ -74,7 +78,19 @@ record Plan(
     Optional<Integer> until = focus.map(one -> Math.max(now, run.indexOf(one)));
     Map<Integer, String> told = until.isEmpty() ? Map.of() : FindingText.told(run, until.get());
     return new Plan(
-        sketch, view, labels, run, now, look, shown, many, focus, proof, told, new ArrayList<>());
+        sketch,
+        view,
+        labels,
+        run,
+        now,
+        look,
+        shown,
+        many,
+        focus,
+        proof,
+        told,
+        new ArrayList<>(),
+        new TreeSet<>());
   }
 
   /** True unless the event is to be dimmed, because somebody looks at others. */
@@ -307,6 +323,20 @@ record Plan(
   boolean isOfSteps() {
     boolean alone = look.kept() != null && look.strip() == null && !look.isForClass();
     return alone && focus.filter(one -> Findings.isWorded(one, timeline)).isPresent();
+  }
+
+  /** True for a send or write that succeeded, and is merely the last event before an exception. */
+  boolean isBeforeThrow(int index) {
+    return focus
+        .filter(found -> found.rule().equals(HostRules.EXCEPTION_ESCAPED.id()))
+        .filter(found -> timeline.indexOf(found.at()) == index && index >= 0)
+        .filter(found -> found.peer() == timeline.lane(index))
+        .map(found -> timeline.event(index))
+        .filter(
+            event ->
+                event instanceof TraceEvent.Send
+                    || (event instanceof TraceEvent.Disk disk && disk.name() != null))
+        .isPresent();
   }
 
   /** True if the step of an event has a disc with a number. */

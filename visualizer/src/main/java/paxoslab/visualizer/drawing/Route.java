@@ -17,7 +17,6 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Outcome;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.state.ServerTable;
 
 record Route(Arrow arrow, List<Point> points) {
 
@@ -31,9 +30,6 @@ record Route(Arrow arrow, List<Point> points) {
   private static final double AT_NEXT = 0.85;
 
   private static final double UNHEARD_AT = 0.86;
-
-  /** A message that leaves so many columns before the run's end shows to whom it goes. */
-  private static final double LATE = 2.2;
 
   private static final double BEFORE_SIGN = 16;
 
@@ -71,12 +67,6 @@ record Route(Arrow arrow, List<Point> points) {
     }
     double way = view.y(arrow.to()) - start.y();
     Timeline run = view.timeline();
-    boolean ends = view.x(run.size()) - start.x() < LATE * column;
-    if (ends && arrow.outcome() == Outcome.IN_FLIGHT && !ServerTable.of(run).isAck(arrow.start())) {
-      // It must not seem to arrive before a message that did.
-      double later = Math.max(endX, view.x(run.size() - 1) + 0.3 * column);
-      return new Route(arrow, List.of(start, new Point(later, start.y() + way)));
-    }
     double share =
         switch (arrow.outcome()) {
           case DELIVERED -> 1;
@@ -84,8 +74,8 @@ record Route(Arrow arrow, List<Point> points) {
               Math.min(1, lostAfter(arrow, view, Math.abs(way)) / Math.abs(way));
           case UNHEARD -> UNHEARD_AT;
         };
-    double end = stays ? start.x() + (endX - start.x()) * share / LOST_AT : endX;
-    if (arrow.isLost() && (endX <= view.area().right() || view.end() >= run.size())) {
+    double end = arrow.isLost() ? start.x() + (endX - start.x()) * share / LOST_AT : endX;
+    if (stays && (endX <= view.area().right() || view.end() >= run.size())) {
       end = Math.min(end, view.area().right());
     }
     // What a cut stops is lost before that heals.
@@ -196,22 +186,19 @@ record Route(Arrow arrow, List<Point> points) {
     double lane = view.laneHeight();
     List<Integer> ahead = between(arrow, view);
     int[] sides = sides(arrow, view.timeline());
-    // A lost message ends before its receiver or at a wall, or it would seem meant for another.
-    boolean passesAll = arrow.isLost() && !isCut(arrow, view.timeline());
+    // It ends before its receiver or at a wall, or it would seem meant for another.
+    boolean passesAll = !isCut(arrow, view.timeline());
     Predicate<Integer> own =
         other -> passesAll || (sides != null && sides[other] == sides[arrow.from()]);
     int passed = (int) ahead.stream().takeWhile(own).count();
     boolean bar = passed < ahead.size() && view.timeline().isClient(ahead.get(passed));
     double far = (passed + (bar ? BEFORE_BAR : LOST_AT)) * lane;
     double least = SHORTEST * view.scale();
-    boolean meets = least > AT_NEXT * lane && way > (1 + LOST_AT) * lane;
-    if (isCut(arrow, view.timeline())) {
+    if (!passesAll) {
       // None gets through a cut, whose wall lies halfway between two lanes.
       return Math.min(far, (passed + 0.5) * lane);
     }
-    return far >= least
-        ? far
-        : meets ? (1 + LOST_AT) * lane : Math.max(far, Math.min(least, AT_NEXT * AT_NEXT * way));
+    return Math.max(far, Math.min(least, AT_NEXT * AT_NEXT * way));
   }
 
   /** True for a message that a cut stops. */
@@ -245,8 +232,7 @@ record Route(Arrow arrow, List<Point> points) {
   /** The same to the edge of a bar or a round sign, which would hide its head. */
   Route endingAt(double edge, boolean round) {
     double way = round ? start().distance(end()) : Math.abs(end().y() - start().y());
-    boolean reaches = arrow.isHeard() || (!round && arrow.outcome() == Outcome.IN_FLIGHT);
-    boolean meets = reaches && !arrow.loopback() && edge > 0 && way > edge;
+    boolean meets = arrow.isHeard() && !arrow.loopback() && edge > 0 && way > edge;
     return meets ? new Route(arrow, List.of(start(), along(1 - edge / way))) : this;
   }
 

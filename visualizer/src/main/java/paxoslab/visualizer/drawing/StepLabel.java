@@ -57,6 +57,9 @@ record StepLabel(Kind kind, String text) {
             ? numbered && (plan.hasDisc(index) || !plan.isOfSteps())
             : stops.contains(index) && !worded;
     String words = says ? EventWords.inShort(event, timeline) : "";
+    if (!words.isEmpty() && plan.isBeforeThrow(index)) {
+      return of(words + ", then throws");
+    }
     // A number at an answer stands for the step that it confirms.
     int asked = says && words.isEmpty() && stops == null ? Origins.trigger(timeline, index) : -1;
     boolean confirms = event instanceof TraceEvent.Reply;

@@ -317,7 +317,7 @@ final class DiagramAudit {
     boolean leads =
         IntStream.rangeClosed(0, Math.min(run.size() - 1, begins + 1))
             .flatMap(i -> termsLed(node, i).stream().mapToInt(term -> term))
-            .anyMatch(term -> theme.term(term) == frame.ink());
+            .anyMatch(term -> TermColours.of(run).ink(term, theme) == frame.ink());
     require(
         leads,
         "leader: %s is framed from %s on, and doesn't lead then",
@@ -422,9 +422,11 @@ final class DiagramAudit {
     }
   }
 
-  /** An event during a pause may stand at the pause's sign. */
+  /** An event may stand at a later step of its time, or during a pause at the pause's sign. */
   private boolean isAt(int index, double x, double near) {
-    return Math.abs(view.x(index) - x) <= near
+    return IntStream.range(index, run.size())
+            .takeWhile(i -> run.time(i) == run.time(index))
+            .anyMatch(i -> Math.abs(view.x(i) - x) <= near)
         || view.axis().pauses().stream()
             .anyMatch(
                 p -> p.before() < index && index < p.after() && Math.abs(view.x(p) - x) <= near);

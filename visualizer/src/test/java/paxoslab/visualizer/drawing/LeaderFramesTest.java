@@ -123,6 +123,23 @@ class LeaderFramesTest {
   }
 
   @Test
+  void twoRibbonsOfOneColourHaveAGapBetweenThem() {
+    promise(1, 0, 1);
+    for (int ballot = 2; ballot <= 5; ballot++) {
+      promise(2, 0, ballot);
+    }
+    promise(1, 0, 6);
+    int fill = Theme.DARK.faint(Theme.DARK.term(6), LaneMarks.SHADE);
+
+    List<Mark.Box> boxes = drawn(run()).marks(Mark.Box.class);
+    Mark.Box last = boxes.stream().filter(box -> box.ink() == fill).toList().get(3);
+
+    assertThat(boxes)
+        .filteredOn(box -> box.ink() == Theme.DARK.ground() && box.y() == last.y())
+        .anyMatch(gap -> Math.abs(gap.x() + gap.width() - last.x()) < 1);
+  }
+
+  @Test
   void theLegendExplainsAFrameOnlyIfOneIsDrawn() {
     promise(1, 0, 3);
     assertThat(texts(run())).noneMatch(text -> text.startsWith("frame"));

@@ -21,6 +21,8 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Holdings;
+import paxoslab.visualizer.playback.state.ServerLog;
+import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.wire.Messages;
 
 /**
@@ -32,6 +34,8 @@ final class MarginAudit {
   private static final Pattern SAVED_LIST = Pattern.compile("\\w+ (\\[[-\\d, ]+])");
   private static final Pattern NESTED_CLASS = Pattern.compile("[A-Z]\\w*\\$[A-Z…]");
   private static final Pattern LEADS = Pattern.compile("(?:leads|of) (?:term|view|ballot) (\\d+)");
+  private static final Pattern MOMENT =
+      Pattern.compile("table (?:after event (\\d+)|at the end.*)");
   private static final Map<String, Phase> LINES =
       Map.of(
           "message", Phase.STORE,
@@ -74,6 +78,7 @@ final class MarginAudit {
       }
     }
     layout.labels().forEach(this::checkCaption);
+    checkExplained();
     return problems;
   }
 
@@ -97,10 +102,44 @@ final class MarginAudit {
     };
   }
 
-  /** No message is crossed out at or after a time that is later than its loss. */
+  /** The legend explains each sign of the table if, and only if, it is drawn. */
+  private void checkExplained() {
+    for (String sign : List.of(Holdings.UNKNOWN, "wrote")) {
+      boolean drawn =
+          words.stream().anyMatch(w -> w.text().equals(sign) && w.left().x() < layout.left());
+      require(drawn == isExplained(sign), "legend: '%s' and its entry don't go together", sign);
+    }
+    boolean framed =
+        layout.drawing().marks(Mark.Path.class).stream()
+            .anyMatch(p -> p.ink() == theme.violation() && p.points().get(0).x() < layout.left());
+    require(framed == isExplained("red frame"), "legend: a red frame and its entry don't agree");
+  }
+
+  private boolean isExplained(String sign) {
+    return words.stream().anyMatch(entry -> entry.text().startsWith(sign + ": "));
+  }
+
+  /**
+   * No message leaves before the tick of its time, and none is crossed out at or after a time that
+   * is later than its loss.
+   */
   private void checkTick(Mark.Words tick) {
-    double x = tick.left().x() + 10 * view.scale();
+    double x =
+        layout.drawing().marks(Mark.Line.class).stream()
+            .filter(line -> line.from().x() == line.to().x())
+            .filter(line -> line.to().y() > view.area().bottom() && line.to().y() < tick.left().y())
+            .mapToDouble(line -> line.from().x())
+            .filter(at -> at <= tick.left().x() + 11 * view.scale())
+            .max()
+            .orElse(tick.left().x());
     for (Route route : layout.routes()) {
+      int sent = route.arrow().start();
+      require(
+          !view.shows(sent)
+              || view.x(sent) >= x - 1
+              || !VirtualTime.precise(run.time(sent)).equals(tick.text()),
+          "tick: event %d stands before the tick of its time",
+          run.event(sent).id());
       int end = route.arrow().end();
       if (route.dropped() && end >= 0 && route.end().x() >= x) {
         require(
@@ -126,6 +165,9 @@ final class MarginAudit {
         .filter(other -> other.left().y() - y < apart * other.font().size())
         .forEach(other -> require(false, "table: '%s' touches '%s'", cell.text(), other.text()));
     int lane = view.lanes().stream().filter(l -> view.y(l) <= y).reduce((a, b) -> b).orElse(-1);
+    if (cell.text().equals("…")) {
+      checkEllipsis(cell, lane);
+    }
     Matcher saved = SAVED_LIST.matcher(cell.text());
     if (run.isPaxos() && saved.matches()) {
       Predicate<TraceEvent> writes =
@@ -143,6 +185,21 @@ final class MarginAudit {
     }
   }
 
+  /** An ellipsis in a log stands for entries that are known. */
+  private void checkEllipsis(Mark.Words sign, int lane) {
+    ServerLog log = ServerTable.of(run).log();
+    long known = log.at(ofTable(), lane).stream().filter(entry -> !entry.isHole()).count();
+    long drawn =
+        words.stream()
+            .filter(w -> w.left().y() == sign.left().y() && !w.text().matches("…?"))
+            .filter(w -> w.left().x() > sign.left().x() && w.left().x() < layout.left())
+            .count();
+    require(
+        known > drawn || log.inSnapshot(ofTable(), lane) > 0,
+        "log: the ellipsis of %s stands for nothing",
+        run.laneName(lane));
+  }
+
   /** True for a reply that agrees to a ballot of the table's instance. */
   private boolean isClaim(TraceEvent event) {
     int instance =
@@ -157,9 +214,21 @@ final class MarginAudit {
         && run.matter().instance(run.indexOf(reply.id())) == instance;
   }
 
-  /** The index of a node's last such event so far, or -1. */
+  /** The index of the event after which the table is shown, according to the legend. */
+  private int ofTable() {
+    for (Mark.Words entry : words) {
+      Matcher moment = MOMENT.matcher(entry.text());
+      if (moment.matches()) {
+        String id = moment.group(1);
+        return id == null ? run.size() - 1 : run.indexOf(Integer.parseInt(id));
+      }
+    }
+    return present;
+  }
+
+  /** The index of a node's last such event that the table may show, or -1. */
   private int last(int lane, Predicate<TraceEvent> which) {
-    return IntStream.rangeClosed(0, present)
+    return IntStream.rangeClosed(0, ofTable())
         .filter(i -> run.lane(i) == lane && which.test(run.event(i)))
         .max()
         .orElse(-1);
@@ -174,7 +243,7 @@ final class MarginAudit {
     if (numbered || !leads.find()) {
       return;
     }
-    int term = theme.term(Integer.parseInt(leads.group(1)));
+    int term = TermColours.of(run).ink(Integer.parseInt(leads.group(1)), theme);
     for (Mark.Box band : layout.drawing().marks(Mark.Box.class)) {
       boolean beside =
           band.height() == view.ribbon()

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
+import paxoslab.api.SeqArgs;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
+import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -83,7 +87,7 @@ class MarginsTest {
   }
 
   @Test
-  void aDiskDoesNotShowTheWriteOfTheNextEvent() throws IOException {
+  void onlyAtAViolationADiskShowsTheWritesOfTheStepAndSaysSo() throws IOException {
     Trace trace = TraceFile.open(ROOT.resolve("docs/gallery/17-all-crash.jsonl")).trace();
     Timeline whole = new Timeline(trace);
     int write = whole.where(TraceEvent.Disk.class::isInstance).nextSetBit(0);
@@ -93,8 +97,69 @@ class MarginsTest {
     Diagram diagram =
         diagram(new Timeline(new Trace(trace.header(), List.of(), trace.events(), List.of(found))));
 
-    assertThat(LabPictureTest.texts(diagram.draw(FRAME, write - 1))).doesNotContain("writing");
-    assertThat(LabPictureTest.texts(diagram.draw(FRAME, write))).contains("writing");
+    assertThat(LabPictureTest.texts(diagram(whole).draw(FRAME, write - 1)))
+        .doesNotContain("writing");
+    assertThat(LabPictureTest.texts(diagram.draw(FRAME, write - 1)))
+        .contains("writing", "table after event " + whole.event(write + 1).id());
+  }
+
+  @Test
+  void underAMissedDeadlineOfMinTheTableShowsTheEnd() {
+    TraceBuilder b = new TraceBuilder("T", "test", 2);
+    b.start(0, 0, "x");
+    int done = b.done(0, 7);
+    int heard = b.after(1_000).deliver(b.send(1, 0, new SeqArgs(1, 7), b.done(1, 7)));
+    b.after(1_000).number(0, "min", 5);
+    b.number(1, "min", 0);
+    Finding late =
+        Finding.of(Rules.MIN_PROGRESS, "Too low.")
+            .at(heard, 0)
+            .shownBy(List.of(done, heard), null)
+            .with(Facts.NONE.withWaited(10_000_000));
+    Trace trace = b.build();
+    Timeline run =
+        new Timeline(new Trace(trace.header(), List.of(), trace.events(), List.of(late)));
+
+    assertThat(LabPictureTest.texts(diagram(run).draw(FRAME, heard)))
+        .contains("5", "no done from p0", "table at the end of the trace");
+  }
+
+  @Test
+  void theTableIsNotAboutAnInstanceThatWasOnlyAskedFor() {
+    TraceBuilder b = new TraceBuilder("T", "test", 2);
+    int start = b.start(0, 3, "x");
+    b.pending(1, 9, TraceEvent.NONE);
+    int timer = b.after(1_000).timer(0, start);
+
+    assertThat(LabPictureTest.texts(diagram(new Timeline(b.build())).draw(FRAME, timer)))
+        .contains("#3")
+        .doesNotContain("#9");
+  }
+
+  @Test
+  void fiveBallotsInARowHaveFiveColoursAndTermsKeepTheirs() {
+    List<Integer> ballots = List.of(115, 120, 125, 126, 131);
+    TermColours skipping = new TermColours(new TreeSet<>(ballots));
+    List<Integer> terms = List.of(1, 2, 3, 4, 5, 6, 7);
+    TermColours counting = new TermColours(new TreeSet<>(terms));
+
+    assertThat(ballots).map(n -> skipping.ink(n, Theme.LIGHT)).doesNotHaveDuplicates();
+    assertThat(terms).allMatch(n -> counting.ink(n, Theme.LIGHT) == Theme.LIGHT.term(n));
+  }
+
+  @Test
+  void aWallBeginsAtTheTickOfItsTime() {
+    TraceBuilder b = new TraceBuilder("T", "test", 2);
+    b.after(5_000).partition("0 | 1");
+    int start = b.start(0, 0, "x");
+    int lost = b.drop(b.send(0, 1, new PrepareArgs(0, 2), start), TraceEvent.Why.PARTITION);
+
+    DiagramLayout layout = diagram(new Timeline(b.build())).layOut(FRAME, lost, ViewFilter.ALL);
+
+    assertThat(layout.drawing().marks(Mark.Line.class))
+        .filteredOn(line -> line.ink() == Theme.LIGHT.faint(Theme.LIGHT.text(), 0.3))
+        .singleElement()
+        .matches(wall -> Math.abs(wall.from().x() - layout.x(start)) <= 2 * Sizes.DISC);
   }
 
   /** The prepare reaches s0 and s2 at one time, and the proof has only the one to s0. */

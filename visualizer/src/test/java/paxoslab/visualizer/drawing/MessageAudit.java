@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Labels;
@@ -19,6 +20,7 @@ import paxoslab.wire.LabReply;
  */
 final class MessageAudit {
   private static final Pattern QUOTED = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*(?:\"|$)");
+  private static final Pattern OMITTED = Pattern.compile("messages from (\\w+) not shown");
   private static final Pattern NUMBER = Pattern.compile("(?<![\\w#+.-])-?\\d+(?![\\w…]| requests)");
 
   private final Timeline run;
@@ -39,8 +41,23 @@ final class MessageAudit {
       layout.labels().forEach(this::checkLabel);
       cards.stream().filter(card -> card.number() > 0).forEach(this::checkCard);
       checkCrashes();
+      layout.routes().forEach(this::checkStump);
     }
     return problems;
+  }
+
+  /** A message whose arrival isn't drawn ends just before its receiver, unless a wall is nearer. */
+  private void checkStump(Route route) {
+    Arrow arrow = route.arrow();
+    boolean hidden = view.isFolded(arrow.from()) || view.isFolded(arrow.to());
+    if (arrow.end() >= 0 || arrow.loopback() || hidden || Route.isCut(arrow, run)) {
+      return;
+    }
+    double rest = Math.abs(view.y(arrow.to()) - route.end().y());
+    if (rest < 1 || rest >= view.laneHeight()) {
+      String problem = rest < 1 ? "seems to arrive" : "seems to go to a nearer lane";
+      problems.add("stump: event %d %s".formatted(run.event(arrow.start()).id(), problem));
+    }
   }
 
   /** The numbers on an arrow are in its message, and a yes is in a reply that has one. */
@@ -52,6 +69,13 @@ final class MessageAudit {
             .filter(route -> !onLane && route.distance(label.meant()) < 1)
             .map(route -> route.arrow().start())
             .toList();
+    Matcher omitted = OMITTED.matcher(label.text());
+    if (omitted.matches()) {
+      int crash = run.killedAt(run.laneNames().indexOf(omitted.group(1)));
+      if (crash < run.size() && view.shows(crash) && label.box().x() > view.x(crash)) {
+        problems.add("label: '%s' stands after that node's crash".formatted(label.text()));
+      }
+    }
     if (meant.isEmpty()) {
       return;
     }

@@ -105,6 +105,23 @@ class OmissionsTest {
     assertThat(labels(last, -1)).anyMatch(text -> text.contains("no reply"));
   }
 
+  @Test
+  void theLastSendBeforeAnExceptionIsNotSingledOut() {
+    int last = b.send(0, 1, new PrepareArgs(0, 3), b.start(0, 0, "x"));
+    b.finding("exception-escaped", last, 0, "p0 threw", List.of(last));
+
+    assertThat(layOut(last, -1).drawing().marks(Mark.Path.class))
+        .noneMatch(halo -> halo.ink() == FRAME.theme().now());
+  }
+
+  @Test
+  void theLastWriteBeforeAnExceptionIsNotWhatThrows() {
+    int last = b.write(0, "round", 1);
+    b.finding("exception-escaped", last, 0, "p0 threw", List.of(last));
+
+    assertThat(labels(last, -1)).anyMatch(text -> text.endsWith("then throws"));
+  }
+
   private List<String> labels(int present, int omitted) {
     return layOut(present, omitted).labels().stream().map(Labels.Written::text).toList();
   }

@@ -71,13 +71,14 @@ class RouteTest {
   }
 
   @Test
-  void aMessageThatIsInFlightAtTheEndArrivesBeforeNoOther() {
+  void aMessageThatIsInFlightAtTheEndStopsJustBeforeItsReceiver() {
     TraceBuilder b = TraceBuilder.store("T", "test", 3, 1);
     int first = b.send(3, 0, new GetArgs("k", "c0", 1), -1);
     int second = b.after(1_000).send(3, 1, new GetArgs("k", "c0", 1), -1);
-    b.after(1_000).send(3, 2, new GetArgs("k", "c0", 1), -1);
+    b.after(1_000).send(3, 0, new GetArgs("k", "c0", 2), -1);
     b.after(1_000).deliver(first);
     b.after(1_000).deliver(second);
+    b.send(3, 2, new GetArgs("k", "c0", 1), -1);
     Timeline run = new Timeline(b.build());
     DiagramLayout layout =
         new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
@@ -86,9 +87,9 @@ class RouteTest {
                 run.size() - 1,
                 ViewFilter.ALL.keeping(run.where(event -> true)));
 
-    assertThat(run.arrows().stream().filter(arrow -> arrow.end() < 0))
-        .singleElement()
-        .matches(arrow -> Route.of(arrow, layout.view()).end().x() > layout.x(run.size() - 1));
+    assertThat(layout.routes()).filteredOn(route -> route.arrow().end() < 0).hasSize(2);
+    assertThat(new MessageAudit(run, new TraceFacts(run.trace()), layout).problems(List.of()))
+        .isEmpty();
   }
 
   @Test

@@ -32,6 +32,9 @@ public record Theme(
     int fifth,
     int reject,
     int violation) {
+  /** So many terms in a row have different colours. */
+  public static final int TERMS = 5;
+
   public static final Theme DARK =
       new Theme(
           "dark",
@@ -81,7 +84,7 @@ public record Theme(
 
   /** The colour of a view or term: five that follow each other differ. */
   public int term(int number) {
-    return number < 0 ? muted : new int[] {fifth, prepare, accept, decided, fourth}[number % 5];
+    return number < 0 ? muted : new int[] {fifth, prepare, accept, decided, fourth}[number % TERMS];
   }
 
   /** An ink for small letters, which need more contrast. */

@@ -31,6 +31,10 @@ public final class Acceptors {
   private final ChangingValues<Acceptor, AcceptorState> states =
       new ChangingValues<>(AcceptorState.UNKNOWN);
   private final BitSet ofInstances = new BitSet();
+
+  /** Those events, without the results that say "pending". */
+  private final BitSet active = new BitSet();
+
   private final boolean manyInstances;
 
   private record Acceptor(int instance, int peer) {}
@@ -47,6 +51,7 @@ public final class Acceptors {
       TraceEvent event = timeline.event(i);
       book.see(event);
       ofInstances.set(i, instance(i) >= 0);
+      active.set(i, ofInstances.get(i) && !isPending(event));
       Acceptor told = new Acceptor(told(i, book.handling()), timeline.lane(i));
       if (told.instance() >= 0) {
         states.set(i, told, after(states.at(i, told), event, timeline.matter().asked(i)));
@@ -70,9 +75,12 @@ public final class Acceptors {
   public BitSet changes() {
     BitSet changes = states.changes();
     // That nothing is decided yet is no news.
-    changes.andNot(
-        timeline.where(e -> e instanceof TraceEvent.Result r && r.fate() == Fate.PENDING));
+    changes.andNot(timeline.where(Acceptors::isPending));
     return changes;
+  }
+
+  private static boolean isPending(TraceEvent event) {
+    return event instanceof TraceEvent.Result result && result.fate() == Fate.PENDING;
   }
 
   /** The instance of which an event tells something new, or -1. */
@@ -105,9 +113,12 @@ public final class Acceptors {
     return ofNone ? TraceEvent.NONE : timeline.matter().instance(index);
   }
 
-  /** The instance that is spoken of last at or before an event; -1 for none. */
+  /**
+   * The instance that is spoken of last at or before an event; -1 for none. A test also asks for
+   * the status of instances that nobody has started, so an earlier "pending" doesn't count.
+   */
   public int lastInstance(int index) {
-    int last = ofInstances.previousSetBit(index);
+    int last = index >= 0 && ofInstances.get(index) ? index : active.previousSetBit(index);
     return last < 0 ? -1 : instance(last);
   }
 

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Labs;
@@ -225,6 +227,13 @@ public final class Roles {
   /** What the run's servers count: {@code view} or {@code term}; "" if nothing. */
   public String time() {
     return time;
+  }
+
+  /** The views or terms that servers send or write. */
+  public SortedSet<Integer> numbers() {
+    SortedSet<Integer> all = new TreeSet<>();
+    stated.values().forEach(all::addAll);
+    return all;
   }
 
   /** Where the numbers come from, such as {@code as sent or saved}. */

@@ -1,0 +1,48 @@
+package paxoslab.visualizer.drawing;
+
+import java.util.BitSet;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.playback.MissedDeadline;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.Disks;
+import paxoslab.visualizer.playback.state.Holdings;
+
+/**
+ * The moment that the table beside the lanes shows. At a violation it is the one that the cards
+ * speak of, which needn't be the present event.
+ *
+ * @param index of the event after which the state is shown
+ * @param words for the legend; "" for the present event
+ */
+record TableMoment(int index, String words) {
+
+  static TableMoment of(Plan plan, Holdings holdings) {
+    Timeline run = plan.timeline();
+    int now = plan.present();
+    TableMoment present = new TableMoment(now, "");
+    if (plan.look().strip() != null) {
+      return present;
+    }
+    BitSet kept = plan.look().kept();
+    if (holdings.hasBallots() && MissedDeadline.endsAt(now, run) && kept != null) {
+      // The rounds of a missed deadline go on after its proof, so ballots are as drawn. Without
+      // an event of the table's instance, that may have begun after all of these.
+      boolean drawn =
+          kept.stream().anyMatch(i -> Acceptors.of(run).instance(i) == holdings.instance());
+      return drawn ? after(kept.length() - 1, "ballots", plan) : present;
+    }
+    Finding found = plan.focus().filter(one -> run.indexOf(one.at()) == now).orElse(null);
+    if (found == null || plan.look().endsNow() || now == run.size() - 1) {
+      return present;
+    }
+    return holdings.forgetting() && found.facts().waited() > 0
+        ? new TableMoment(run.size() - 1, "table at the end of the trace")
+        : after(Disks.of(run).afterWrites(now), "table", plan);
+  }
+
+  private static TableMoment after(int index, String what, Plan plan) {
+    String words = what + " after event " + plan.timeline().event(index).id();
+    return new TableMoment(index, index == plan.present() ? "" : words);
+  }
+}
