@@ -1,5 +1,6 @@
 package paxoslab.visualizer.drawing;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -154,15 +155,28 @@ final class OperationMarks extends Marks {
     double sign = sketch.px(Sizes.DISC);
     double right =
         asked ? Math.min(box.right(), view.x(now) - sign) : box.right() - (disc ? sign : 0);
-    double room = right - left;
+    double tail =
+        answered ? right : beforeDiscs(one, right, sketch.width(answer, strong) + sketch.px(PAD));
+    double room = tail - left;
     // Of a long answer the end is told; the words have at least half of the bar.
     double rest = room - Math.min(room / 2, sketch.width(words, font)) - sketch.px(2 * PAD);
     // What the picture says of an open one stands there whole or not at all.
     boolean whole = answered || sketch.width(answer, strong) <= rest;
     String told = answer.equals("–") || !whole ? "" : fit(answer, strong, rest);
     double taken = told.isEmpty() ? 0 : sketch.width(told, strong) + sketch.px(2 * PAD);
-    sketch.fitted(left, baseline, room - taken, words, font, theme.text());
-    sketch.words(right - taken + sketch.px(PAD), baseline, told, strong, theme.text());
+    sketch.fitted(
+        left, baseline, told.isEmpty() ? right - left : room - taken, words, font, theme.text());
+    sketch.words(tail - taken + sketch.px(PAD), baseline, told, strong, theme.text());
+  }
+
+  /** The rightmost end, up to a limit, for words of this width that no disc on the bar covers. */
+  private double beforeDiscs(ClientOperation one, double limit, double width) {
+    double disc = sketch.px(Sizes.DISC);
+    return plan.evidence().keySet().stream()
+        .filter(index -> index > one.call() && timeline.lane(index) == one.client())
+        .sorted(Comparator.reverseOrder())
+        .map(view::x)
+        .reduce(limit, (end, x) -> x + disc > end - width ? Math.min(end, x - disc) : end);
   }
 
   /** Of a long value the end tells most, unless it holds something twice. */

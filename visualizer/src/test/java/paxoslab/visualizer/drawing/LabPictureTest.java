@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.api.GetArgs;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.Severity;
@@ -35,6 +36,7 @@ import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.sample.ShardRuns;
+import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.Value;
 import paxoslab.wire.Words;
@@ -332,6 +334,31 @@ class LabPictureTest {
     assertThat(draw(run).marks(Mark.Line.class))
         .filteredOn(line -> line.ink() == THEME.violation())
         .anyMatch(line -> line.from().x() == line.to().x() && line.from().y() < line.to().y());
+  }
+
+  /** Half covered, "12 requests" would read as another number. */
+  @Test
+  void theCountOfRequestsEndsBeforeADiscOnItsBar() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
+    int ask = b.asks(1, "get", 0, "k", null);
+    int last = ask;
+    for (int i = 0; i < 12; i++) {
+      last = b.after(1_000).send(1, 0, new GetArgs("k", "c0", 1), ask);
+      b.after(1_000).deliver(last);
+    }
+    b.finding("kv-progress", last, 1, "Late.", List.of(last), new Finding.Step(last, "c0 asks"));
+    Drawing drawing = draw(new Timeline(b.build()));
+    Mark.Words count =
+        drawing.marks(Mark.Words.class).stream()
+            .filter(words -> words.text().startsWith("12 requests"))
+            .findFirst()
+            .orElseThrow();
+    double end = count.left().x() + count.text().length() * count.font().size() * 0.5;
+
+    assertThat(drawing.marks(Mark.Disc.class))
+        .filteredOn(disc -> Math.abs(disc.centre().y() - count.left().y()) < disc.radius())
+        .isNotEmpty()
+        .allMatch(disc -> disc.centre().x() - disc.radius() >= end);
   }
 
   @Test
