@@ -88,6 +88,10 @@ final class Causes {
           cause(
               breaks(StoreRules.KV_PROGRESS),
               run -> StalledOperation.in(run.events, run.node, run.header())),
+          // A lab's client ignores an ok reply: servers that reject it afterwards may be right.
+          cause(
+              breaks(LabRules.PROGRESS),
+              run -> StalledOperation.acknowledged(run.events, run.node, run.header())),
           // A lab's server refuses an operation, or its client stopped.
           cause(
               breaks(LabRules.PROGRESS),
@@ -140,6 +144,8 @@ final class Causes {
           known(wrongGet(), run -> new StoreMistake(run).unchosen()),
           // It left out a chosen operation, or applied one twice.
           known(wrongGet(), MisappliedOperation::locate),
+          // Only a replay tells such a write from one that was applied after the read.
+          known(by(Cause.READ_TOO_SOON), MisappliedOperation::locate),
           // Its store was right, and the answer came from elsewhere.
           known(wrongGet(), run -> new StoreMistake(run).notFromStore()),
 

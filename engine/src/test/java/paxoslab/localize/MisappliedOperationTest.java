@@ -21,6 +21,7 @@ import paxoslab.host.LonePeer;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
+import paxoslab.rules.StoreRules;
 import paxoslab.sim.RecordedStimulus;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -50,7 +51,24 @@ class MisappliedOperationTest {
     assertThat(locate("a", "a", List.of("a", "a", "aaa", "aaa"))).isEmpty();
   }
 
+  @Test
+  void readThatSeemsTooEarlyIsBlamedOnAWriteThatAReplayShowsToBeWrong() {
+    Finding early =
+        Finding.of(StoreRules.KV_LINEARIZABLE, "c2 read too little.")
+            .because(Cause.READ_TOO_SOON.id());
+
+    Finding found = Causes.explain(run(early, "a", "b", List.of("a", "a", "b", "b")));
+
+    assertThat(found.cause()).isEqualTo(Cause.WRITE_MISAPPLIED.id());
+    assertThat(found.where()).isEqualTo(WRITES);
+  }
+
   private Optional<Finding> locate(String first, String second, List<String> held) {
+    Finding wrong = Finding.of(Rules.LESSON, "c2 read too much.");
+    return MisappliedOperation.locate(run(wrong, first, second, held));
+  }
+
+  private FailedRun run(Finding wrong, String first, String second, List<String> held) {
     call(1, "append", first, new AppendArgs("k", first, "c0", 1));
     call(2, "append", second, new AppendArgs("k", second, "c1", 1));
     int asked = call(3, "get", "", new GetArgs("k", "c2", 1));
@@ -72,9 +90,7 @@ class MisappliedOperationTest {
         new TraceEvent.Result(
             id + 3, 0, 3, "get", 0, null, new Value.Text(value), 0, id + 2, null));
     Trace trace = new Trace(TraceBuilder.peers(4).trace().header(), List.of(), events, List.of());
-    Finding wrong = Finding.of(Rules.LESSON, "c2 read too much.").at(id + 3, 3);
-    return MisappliedOperation.locate(
-        new FailedRun(new Server(heard, held), trace, wrong, new RepairSearch()));
+    return new FailedRun(new Server(heard, held), trace, wrong.at(id + 3, 3), new RepairSearch());
   }
 
   private int call(int client, String op, String text, Request<?> request) {
