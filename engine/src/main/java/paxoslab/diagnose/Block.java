@@ -51,6 +51,7 @@ record Block(Explanation told) {
         + table.text()
         + (told.legend().isEmpty() ? "" : StoryTable.INDENT + "(" + told.legend() + ")\n")
         + paragraph("In detail", told.numbers())
+        + lines("Requests", told.requests().stream().flatMap(Block::wrap))
         + lines("Quorums", told.quorums().stream().flatMap(Block::wrap));
   }
 

@@ -265,6 +265,10 @@ public final class Explanation {
         : "the request of event %d has %s".formatted(finding.at(), String.join(", ", numbers));
   }
 
+  List<String> requests() {
+    return SentRequests.of(finding, index);
+  }
+
   /** The servers that run none of the student's code, or empty. */
   String played() {
     return trace.played().map(note -> note + '.').orElse("");

@@ -130,7 +130,8 @@ public enum Cause {
   WRITE_LOST(
       "What does {p} do with a decision before it calls done, and does a later get see the"
           + " result?"),
-  WRITE_LEFT_OUT("When may {p} skip an operation, and what does it compare to decide that?"),
+  WRITE_LEFT_OUT(
+      "What does {p} do with this operation once it is chosen, and when may it skip one?"),
   WRITE_MISAPPLIED(
       "What does {p} do with the key's value when this operation is chosen, and what does a"
           + " get read?"),
@@ -143,7 +144,7 @@ public enum Cause {
 
   // Why a client's operation does not complete; rule kv-progress. The first that fits is told, down
   // to SERVER_IDLE it is one mistake in whatever lesson.
-  DONE_IGNORED("What does {p} do when a server replies DONE?"),
+  DONE_IGNORED("What does {p} do when a server replies that its operation is done?"),
   SERVER_DONE_EARLY(
       "Has {p} learned and applied an instance's decision before it calls done for that instance?"),
   OPERATION_REPEATED("How does {p} notice that the operation which it proposes has been chosen?"),
