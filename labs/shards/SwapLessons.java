@@ -85,6 +85,9 @@ class SwapLessons {
       store.client(3).ask(c -> c.get("b"));
     }
     store.await();
+    // Six swaps may put every value back, as if none had happened. Seven can't.
+    store.client(0).tell(c -> c.swap("a", "b"));
+    store.await();
     AtOnceLessons.readAll(store);
   }
 
