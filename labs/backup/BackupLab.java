@@ -56,9 +56,11 @@ public final class BackupLab implements Lab {
         CopyReply.class,
         "acknowledged",
         PingReply.class,
-        "current view {view.number}, primary {view.primary} | current view {view.number}, no primary",
+        "current view {view.number}, primary {view.primary}, {view} | current view {view.number}, no primary, {view}",
         ViewReply.class,
-        "view {view.number}, primary {view.primary} | view {view.number}, no primary");
+        "view {view.number}, primary {view.primary}, {view} | view {view.number}, no primary, {view}",
+        View.class, // It ends those two labels, since a label has only one alternative.
+        "backup {backup} | no backup");
   }
 
   @Override

@@ -6,10 +6,12 @@ import backup.api.CopyArgs;
 import backup.api.DepositArgs;
 import backup.api.PingArgs;
 import backup.api.View;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
@@ -179,9 +181,20 @@ final class PrimaryLaws {
     Confirmed confirmed = Confirmed.learnedIn(law);
     Map<String, Moment> refused = new HashMap<>();
     Map<List<Object>, Moment> asked = new HashMap<>();
+    Map<String, Installed> installed = new HashMap<>();
     law.receives(
             DepositArgs.class,
             (now, deposit) -> asked.putIfAbsent(operation(now.node(), deposit), now))
+        .answers(
+            CopyArgs.class,
+            (now, copy, answer) -> {
+              if (answer.ok()) {
+                installed.merge(
+                    now.node(),
+                    new Installed(copy.view(), now),
+                    (old, next) -> next.view() > old.view() ? next : old);
+              }
+            })
         .receivesAnswer(
             CopyArgs.class,
             (now, copy, answer) -> {
@@ -206,27 +219,47 @@ final class PrimaryLaws {
                 .filter(its -> its.view().primary().equals(now.node()))
                 .filter(its -> !its.view().backup().isEmpty())
                 .ifPresent(
-                    its ->
-                        now.cause(
-                                "{p} answers {other}'s %s without an acknowledgement from %s",
-                                request, its.view().backup())
-                            .label("replies without %s", its.view().backup())
-                            .at("new DepositReply")
-                            .breaks(
-                                "%s answered %s's %s %s %s: %5$s is the backup of view %d, so %1$s needs that server's acknowledgement, or must wait for view %d."
-                                    .formatted(
-                                        now.node(),
-                                        now.other(),
-                                        request,
-                                        rejecter.equals(its.view().backup())
-                                            ? "despite a rejection by its backup"
-                                            : "without an acknowledgement from its backup",
-                                        its.view().backup(),
-                                        its.view().number(),
-                                        its.view().number() + 1),
-                                its.told()));
+                    its -> answersAlone(now, request, rejecter, its, installed.get(now.node())));
           }
         });
+  }
+
+  /** The state transfer of the highest view that a server has acknowledged. */
+  private record Installed(int view, Moment moment) {}
+
+  private static void answersAlone(
+      Moment now, String request, String rejecter, Views.Known known, @Nullable Installed state) {
+    View view = known.view();
+    List<Moment> proof = new ArrayList<>(List.of(known.told()));
+    String reason =
+        "%s is the backup of view %d, so %s needs that server's acknowledgement, or must wait for view %d"
+            .formatted(view.backup(), view.number(), now.node(), view.number() + 1);
+    if (state != null && state.view() > view.number() && now.follows(state.moment())) {
+      reason =
+          "%s is the backup of view %d, and %s had even acknowledged %s's state transfer of the later view %d"
+              .formatted(
+                  view.backup(), view.number(), now.node(), state.moment().other(), state.view());
+      proof.add(
+          state
+              .moment()
+              .step("{p} acknowledges {other}'s state transfer of view %d", state.view())
+              .label("hears of view %d", state.view()));
+    }
+    now.cause("{p} answers {other}'s %s without an acknowledgement from %s", request, view.backup())
+        .label("replies without %s", view.backup())
+        .at("new DepositReply")
+        .breaks(
+            "%s answered %s's %s %s %s: %s."
+                .formatted(
+                    now.node(),
+                    now.other(),
+                    request,
+                    rejecter.equals(view.backup())
+                        ? "despite a rejection by its backup"
+                        : "without an acknowledgement from its backup",
+                    view.backup(),
+                    reason),
+            proof);
   }
 
   /** It matters when the backup takes over, and only if it lacks something then. */

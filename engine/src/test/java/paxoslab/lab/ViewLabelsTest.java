@@ -21,12 +21,12 @@ class ViewLabelsTest {
   @TempDir private Path folder;
 
   @Test
-  void theRowOfAPingTellsViewsWithDifferentPrimariesApart() throws IOException {
+  void theRowOfAPingNamesBothServersOfTheView() throws IOException {
     String with = firstReply("return new PingReply(new View(1, \"b0\", \"\"));");
     String without = firstReply("return new PingReply(new View(1, \"\", \"b0\"));");
 
-    assertThat(with).contains("b0");
-    assertThat(without).doesNotContain("b0");
+    assertThat(with).contains("primary \"b0\"", "no backup");
+    assertThat(without).contains("no primary", "backup \"b0\"");
   }
 
   private String firstReply(String code) throws IOException {

@@ -23,6 +23,7 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /** A diagram shows a role from when it begins, and a failure with the request that led to it. */
@@ -70,6 +71,26 @@ class MomentOfEventsTest {
         .extracting(Point::x)
         .isNotEmpty()
         .allMatch(x -> x > start + 10);
+  }
+
+  @Test
+  void aServerIsInTheViewOfAStateOnlyIfItAcknowledgesIt(@TempDir Path folder) throws IOException {
+    String text =
+        Files.readAllLines(recorded("backup", "one-deposit")).get(0)
+            + """
+
+            {"id":0,"t":0,"kind":"send","rpc":0,"from":2,"to":1,\
+            "msg":{"type":"CopyArgs","fields":{"view":{"type":"int","value":4}}}}
+            {"id":1,"t":1000,"kind":"deliver","rpc":0,"from":2,"to":1,"send":0}
+            {"id":2,"t":1000,"kind":"reply","rpc":0,"from":1,"to":2,"cause":1,\
+            "msg":{"type":"CopyReply","fields":{"ok":%b}}}
+            """;
+    for (boolean ok : new boolean[] {true, false}) {
+      Path file = Files.writeString(folder.resolve("run.jsonl"), text.formatted(ok));
+      Timeline run = new Timeline(TraceFile.open(file).trace());
+
+      assertThat(Roles.of(run).at(2, 1).number()).isEqualTo(ok ? 4 : -1);
+    }
   }
 
   @Test

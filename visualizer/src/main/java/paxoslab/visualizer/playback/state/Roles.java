@@ -167,15 +167,17 @@ public final class Roles {
 
   /**
    * True if the step that receives a number sends or writes it. If servers save no number, it is
-   * enough to be told who is in charge, as by a view service, and not to contradict that.
+   * enough to acknowledge it, or to be told who is in charge, as by a view service, and not to
+   * contradict that.
    */
   private boolean adopts(Timeline timeline, int arrival, int number) {
     Set<Integer> own = stated.get(arrival);
-    return own != null
-        ? own.contains(number)
-        : saved == null
-            && charge.namesLeader(timeline.carries(timeline.sent(arrival)))
-            && !Replies.isRejected(arrival, timeline);
+    if (own != null || saved != null) {
+      return own != null && own.contains(number);
+    }
+    return charge.namesLeader(timeline.carries(timeline.sent(arrival)))
+        ? !Replies.isRejected(arrival, timeline)
+        : timeline.answer(arrival).filter(reply -> Replies.isPlainYes(reply.msg())).isPresent();
   }
 
   /** The numbers that servers write, by index; a step's first one is at the step's beginning. */
