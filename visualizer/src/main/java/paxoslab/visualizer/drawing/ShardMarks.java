@@ -110,7 +110,7 @@ final class ShardMarks extends Marks {
       owner = bend.move().to();
       double from = height.applyAsDouble(bend.move().from());
       double to =
-          hasArrived(bend.move())
+          hasArrived(bend.move()) || bend.move().from() == owner
               ? height.applyAsDouble(bend.move().to())
               : outside(bend.move(), from);
       for (int i = 0; i <= PIECES; i++) {
@@ -274,10 +274,18 @@ final class ShardMarks extends Marks {
             .isPresent();
   }
 
+  /** A group that ends up rejecting the object may have lost what it reported before. */
   private boolean isReported(String object, Held one) {
     int until = plan.isHidden(one.until()) ? plan.present() + 1 : one.until();
-    return ReportedValues.of(timeline, parts)
-        .confirm(object, one.value(), its -> parts.groupOf(its) == one.group(), one.from(), until);
+    boolean rejected =
+        plan.findings().stream()
+            .flatMapToInt(parts::refusals)
+            .filter(i -> i >= one.from() && i < until && parts.object(i).equals(object))
+            .anyMatch(i -> parts.groupOf(timeline.lane(i)) == one.group());
+    return !rejected
+        && ReportedValues.of(timeline, parts)
+            .confirm(
+                object, one.value(), its -> parts.groupOf(its) == one.group(), one.from(), until);
   }
 
   // ---- operations ----
@@ -347,13 +355,26 @@ final class ShardMarks extends Marks {
     boolean topic = move.parts().stream().anyMatch(parts::isTopic);
     Font font = sketch.font(15, topic);
     double left = view.clamp(view.x(move.leaves()));
+    String unconfirmed = hasArrived(move) ? "" : " (unconfirmed)";
+    Optional<String> own =
+        parts.objects().stream()
+            .filter(its -> move.from() == move.to() && move.parts().contains(parts.part(its)))
+            .findFirst();
+    if (own.isPresent()) {
+      // No bend shows where this hand-over is.
+      Point edge = new Point(left, rows.y(own.get(), move.to()) + rows.wide() / 2);
+      int ink = past(move.leaves(), theme.text());
+      sketch.add(new Mark.Disc(edge, sketch.px(5), ink));
+      ShardProofMarks.below(
+          plan, edge.plus(0, sketch.px(5)), move.words() + unconfirmed, font, ink);
+      return;
+    }
     double y = rows.box(move.from()).bottom() - font.size();
     double below = rows.box(move.to()).bottom() - 0.8 * font.size();
     boolean differs = difference.filter(its -> its.index() == move.leaves()).isPresent();
     boolean told = differs || !plan.inShort(move.leaves()).isEmpty();
     String words = topic && !told ? new ShardCaptions(timeline, parts).lost(move) : "";
-    String text =
-        words.isEmpty() ? move.words() + (hasArrived(move) ? "" : " (unconfirmed)") : words;
+    String text = words.isEmpty() ? move.words() + unconfirmed : words;
     double wide = sketch.width(text, font) / 2;
     Point before = new Point(left - wide - sketch.px(10), y);
     Point after = new Point(view.x(move.arrives()) + wide + sketch.px(10), below);

@@ -155,6 +155,26 @@ class ShardValuesTest {
     assertThat(ShardHistory.of(run).orElseThrow().moves()).isEmpty();
   }
 
+  @Test
+  void aShardThatAGroupHandsToItselfIsDrawnAndThenInDoubt(@TempDir Path folder) throws IOException {
+    ShardRuns.readAndHandedOver("1", "1", folder);
+    edited(folder, "(\"from\"|\"to\"):6", "$1:4");
+    Timeline run = edited(folder, "(\"to\":\\{[^}]*)2", "$11");
+
+    assertThat(LabPictureTest.texts(draw(run))).contains("g1 hands shard 0 to g1");
+    assertThat(values(run)).containsExactly("\"1\"", "\"1\"?");
+  }
+
+  @Test
+  void aValueIsInDoubtWhereItsGroupRejectsTheKeyForGood(@TempDir Path folder) throws IOException {
+    ShardRuns.readAndHandedOver("1", "1", folder);
+    edited(folder, "true,\"value\":\"1\"", "false,\"value\":\"\"");
+    edited(folder, "\\[3,14]", "[3,9,14]");
+    Timeline run = edited(folder, "\"hard\"", "\"bound\"");
+
+    assertThat(values(run)).containsExactly("\"1\"?", "\"1\"?");
+  }
+
   /** A run that ends at a wrong result leaves other operations open, too. */
   @ParameterizedTest
   @CsvSource({"hard, 0", "bound, 1"})

@@ -59,7 +59,7 @@ public final class ShardHistory {
   private record Offer(int index, @Nullable Value told, LabRequest request) {}
 
   /**
-   * Parts that change their owner.
+   * Parts that change their owner, or that a group hands to itself.
    *
    * @param parts their numbers
    * @param from the number of the group that sends them, which need not be their last owner
@@ -186,16 +186,16 @@ public final class ShardHistory {
 
   private void move(Handover target, Offer offer, int arrives) {
     offers.remove(target);
-    Predicate<Integer> changesOwner = part -> part < owners.length && owners[part] != target.to();
+    int from = Math.max(0, groupOf(timeline.lane(offer.index())));
+    int to = target.to();
+    Predicate<Integer> goes = part -> part < owners.length && (owners[part] != to || from == to);
     Predicate<Integer> isNew = part -> arrived.add(List.of(part, target.numbers()));
-    List<Integer> moved = target.parts().stream().filter(changesOwner.and(isNew)).toList();
+    List<Integer> moved = target.parts().stream().filter(goes.and(isNew)).toList();
     Set<RequestedOperation.Id> finished = new HashSet<>();
     Records.within(offer.told(), Value.Struct.class)
         .forEach(its -> RequestedOperation.id(its).ifPresent(finished::add));
     String words = Words.of(offer.request().body()).orElse("");
     Map<String, String> carried = topic.valuesIn(offer.told(), this::part);
-    int from = Math.max(0, groupOf(timeline.lane(offer.index())));
-    int to = target.to();
     if (moved.isEmpty()) {
       // The next owner has or had them already: a message came twice.
       int sent = offer.index();
