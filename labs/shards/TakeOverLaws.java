@@ -63,7 +63,7 @@ final class TakeOverLaws {
   private final Set<String> uncertain = new HashSet<>();
 
   List<Law> all() {
-    return List.of(group(), keys(), again());
+    return List.of(ShardStatus.addedTo(group()), keys(), again());
   }
 
   private Law group() {

@@ -130,7 +130,7 @@ public record InstalledLab(
    */
   public Consumer<TraceEvent> checks(Header header, Consumer<Finding> sink) {
     List<TraceEvent> run = new ArrayList<>();
-    LawChecks messages = laws(header, run, sink);
+    LawChecks messages = checksOf(declaration.laws(), header, run, sink);
     ServiceChecks answers = new ServiceChecks(header, new RunIndex(run), model, sink);
     List<Consumer<TraceEvent>> groups =
         below == null
@@ -156,7 +156,7 @@ public record InstalledLab(
       boolean votes = group.contains(nodes.size());
       nodes.add(votes ? node : new Node(node.name(), Node.CLIENT));
     }
-    LawChecks laws = laws(header.with(nodes), run, sink);
+    LawChecks laws = checksOf(declaration.laws(), header.with(nodes), run, sink);
     return event -> {
       if (group.contains(event.peer())) {
         laws.on(event);
@@ -173,17 +173,22 @@ public record InstalledLab(
       return findings;
     }
     List<TraceEvent> seen = new ArrayList<>();
-    LawChecks messages = laws(header, seen, finding -> {});
+    List<Law> laws = declaration.laws();
+    LawChecks messages = checksOf(laws, header, seen, finding -> {});
     for (TraceEvent event : run) {
       seen.add(event);
       messages.on(event);
     }
-    return findings.stream().map(messages::explained).toList();
+    return findings.stream()
+        .map(messages::explained)
+        .map(finding -> RejectionContext.addedTo(finding, laws, header, run))
+        .toList();
   }
 
-  private LawChecks laws(Header header, List<TraceEvent> run, Consumer<Finding> sink) {
+  private LawChecks checksOf(
+      List<Law> laws, Header header, List<TraceEvent> run, Consumer<Finding> sink) {
     Decoder decoder = new Decoder(client.getClassLoader(), kit.apiPackage());
-    return new LawChecks(header, declaration.laws(), decoder, kit.needsPeers(), run, sink);
+    return new LawChecks(header, laws, decoder, kit.needsPeers(), run, sink);
   }
 
   /**

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -80,6 +81,7 @@ public final class Law {
   final List<Clause> clauses = new ArrayList<>();
   final List<Consumer<Moment>> restarts = new ArrayList<>();
   final List<Consumer<Moment>> stalls = new ArrayList<>();
+  final List<Function<String, Optional<RejectionContext>>> contexts = new ArrayList<>();
   private RuleEntry rule;
 
   /** The name of a lab that continues this one; "" for this one. */
@@ -208,6 +210,15 @@ public final class Law {
    */
   public Law stalls(Consumer<Moment> judge) {
     stalls.add(judge);
+    return this;
+  }
+
+  /**
+   * Adds facts to the report of an operation that servers keep rejecting, if no law explains that.
+   * The function gets the client's name when the run is over. It changes neither rule nor points.
+   */
+  public Law describesRejections(Function<String, Optional<RejectionContext>> context) {
+    contexts.add(context);
     return this;
   }
 

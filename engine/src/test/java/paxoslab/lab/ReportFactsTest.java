@@ -278,6 +278,39 @@ class ReportFactsTest {
 
   @Nightly
   @Test
+  void swapThatDoesNothingFailsTheTestWithMigrations() throws IOException {
+    SeedRun run = mutated("shards", "ShardClient.java", "!key.equals(other)", "false", "W16");
+
+    assertThat(run.failure()).isPresent();
+  }
+
+  @Nightly
+  @Test
+  void rejectedOperationIsShownWithTheLastHandOverOfItsShard() throws IOException {
+    SeedRun run = mutated("shards", "ShardServer.java", "next != group && ", "", "W06");
+    Finding failure = run.failure().orElseThrow();
+    RunIndex index = new RunIndex(run.trace().events());
+
+    assertThat(failure.rule()).isEqualTo("progress");
+    assertThat(failure.text()).contains("1 by g1", "2 by g2", "g2 to itself");
+    assertThat(index.event(failure.evidence().get(0)).orElseThrow())
+        .isInstanceOf(TraceEvent.Send.class);
+  }
+
+  @Nightly
+  @Test
+  void primaryThatAcknowledgedALaterViewIsNotToldToWaitForOne() throws IOException {
+    String rejects = "      return new DepositReply(false, 0);";
+    SeedRun run =
+        mutated("backup", "BankServer.java", rejects, rejects.replace("false", "true"), "V09");
+
+    assertThat(run.failure().orElseThrow().text())
+        .contains("state transfer")
+        .doesNotContain("wait");
+  }
+
+  @Nightly
+  @Test
   void masterIsNotBlamedForAMoveThatTheClientNeverSent() throws IOException {
     String sends = "change(new MoveArgs(me, ++operations, shard, group));";
     SeedRun run = mutated("shards", "ShardClient.java", sends, "{}", "W02");

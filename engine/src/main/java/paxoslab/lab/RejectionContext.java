@@ -1,0 +1,51 @@
+package paxoslab.lab;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import paxoslab.rules.Cause;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
+
+/**
+ * What a run's messages show about an operation that servers keep rejecting. It blames nobody.
+ *
+ * @param text whole sentences
+ * @param evidence the moments that get a row in the report
+ */
+public record RejectionContext(String text, List<Moment> evidence) {
+  public RejectionContext {
+    evidence = List.copyOf(evidence);
+  }
+
+  /** The finding with what the laws add, if it only counts rejections; they have seen the run. */
+  static Finding addedTo(Finding finding, List<Law> laws, Header header, List<TraceEvent> run) {
+    if (finding.kind() != Finding.Kind.PROGRESS
+        || !Cause.SERVER_REFUSES.id().equals(finding.cause())) {
+      return finding;
+    }
+    Optional<String> client =
+        RunIndex.all(run, TraceEvent.Call.class)
+            .filter(call -> finding.evidence().contains(call.id()))
+            .findFirst()
+            .map(call -> header.nodes().get(call.peer()).name());
+    return laws.stream()
+        .flatMap(law -> law.contexts.stream())
+        .flatMap(context -> client.flatMap(context).stream())
+        .findFirst()
+        .map(context -> context.addedTo(finding))
+        .orElse(finding);
+  }
+
+  private Finding addedTo(Finding finding) {
+    List<Integer> proof =
+        Stream.concat(finding.evidence().stream(), evidence.stream().map(one -> one.event().id()))
+            .sorted()
+            .distinct()
+            .toList();
+    String before = finding.text().endsWith(".") ? finding.text() : finding.text() + ".";
+    return finding.saying(before + " " + text, finding.steps()).shownBy(proof, finding.where());
+  }
+}
