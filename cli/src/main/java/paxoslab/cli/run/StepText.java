@@ -3,9 +3,12 @@ package paxoslab.cli.run;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,45 +39,32 @@ record StepText(Map<String, List<String>> sources, boolean all) {
   private static final int MOST_LEVELS = 4;
   private static final int MOST_INDENTS = 5;
 
-  /** So many of a line's first executions are shown, besides its last and those with changes. */
+  /** So many of a line's first executions are shown, besides its last and those with news. */
   private static final int MOST_REPEATS = 3;
 
   /** A step that is too long keeps so many of its first lines: its end matters more. */
   private static final int FIRST_LINES = 5;
 
   private static final int NAME = 20;
+  private static final String GAP = "     …\n";
 
-  /** A line, and where its method went on; null if it didn't. */
-  private record Row(Line line, @Nullable Place next, boolean followsGap) {}
+  /**
+   * A line that is shown.
+   *
+   * @param next where its method went on; null if it didn't
+   * @param hidden the lines since the row before
+   */
+  private record Row(Line line, @Nullable Place next, List<Line> hidden) {}
 
   /** The lines of a step in the order of execution, each with its local values and changes. */
   String lines(Step step) {
     List<Line> lines = Stream.concat(step.earlier().stream(), step.lines().stream()).toList();
-    Map<Place, Integer> times = new HashMap<>();
-    Map<Place, Long> total =
-        lines.stream().collect(Collectors.groupingBy(Line::place, Collectors.counting()));
-    List<Row> rows = new ArrayList<>();
-    boolean gap = false;
-    int repeats = 0;
-    for (int i = 0; i < lines.size(); i++) {
-      Line line = lines.get(i);
-      int time = times.merge(line.place(), 1, Integer::sum);
-      boolean changes = !line.changes().isEmpty();
-      if (!changes && line.locals().isEmpty() && code(line.place()).matches("[\\s});]*")) {
-        continue;
-      } else if (!all
-          && time > MOST_REPEATS
-          && time < total.getOrDefault(line.place(), 0L)
-          && !changes) {
-        repeats++;
-        gap = true;
-        continue;
-      }
-      var next =
-          lines.subList(i + 1, lines.size()).stream().filter(one -> one.depth() <= line.depth());
-      rows.add(new Row(line, next.findFirst().map(Line::place).orElse(null), gap));
-      gap = false;
+    List<Row> rows = folded(lines, local -> true);
+    if (!all && rows.size() > MOST_LINES) {
+      // A long loop has new values in every round, and would crowd out the lines around it.
+      rows = folded(lines, Local::isOutcome);
     }
+    int repeats = rows.stream().mapToInt(row -> row.hidden.size()).sum();
     int more = all ? 0 : rows.size() - MOST_LINES;
     String shown =
         more <= 1
@@ -85,7 +75,7 @@ record StepText(Map<String, List<String>> sources, boolean all) {
     String hidden =
         repeats == 0
             ? ""
-            : "  (… hides repeated lines, %d in all; ./lab vars --all shows them)\n"
+            : "  (… hides further executions, %d in all; ./lab vars --all shows them)\n"
                 .formatted(repeats);
     List<Change> unplaced =
         step.changes().stream().filter(change -> change.place() == null).toList();
@@ -102,14 +92,51 @@ record StepText(Map<String, List<String>> sources, boolean all) {
     return shown + hidden + others + notices(step.notices());
   }
 
+  /** Hides a line's further executions, unless one has new values among those that count. */
+  private List<Row> folded(List<Line> lines, Predicate<Local> counts) {
+    Map<Place, Integer> times = new HashMap<>();
+    Map<Place, Long> total =
+        lines.stream().collect(Collectors.groupingBy(Line::place, Collectors.counting()));
+    Set<List<?>> seen = new HashSet<>();
+    List<Row> rows = new ArrayList<>();
+    List<Line> hidden = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      Line line = lines.get(i);
+      int time = times.merge(line.place(), 1, Integer::sum);
+      boolean changes = !line.changes().isEmpty();
+      boolean isNew =
+          seen.add(List.of(line.place(), line.locals().stream().filter(counts).toList()));
+      if (!changes && line.locals().isEmpty() && code(line.place()).matches("[\\s});]*")) {
+        continue;
+      } else if (!all
+          && time > MOST_REPEATS
+          && time < total.getOrDefault(line.place(), 0L)
+          && !changes
+          && !isNew) {
+        hidden.add(line);
+        continue;
+      }
+      var next =
+          lines.subList(i + 1, lines.size()).stream().filter(one -> one.depth() <= line.depth());
+      rows.add(new Row(line, next.findFirst().map(Line::place).orElse(null), hidden));
+      hidden = new ArrayList<>();
+    }
+    return rows;
+  }
+
   /** Rows that rely on no earlier ones for their file and their values. */
   private String rows(List<Row> rows, Step step) {
     StringBuilder out = new StringBuilder();
     Map<String, String> known = new HashMap<>();
     Line before = null;
     for (Row row : rows) {
-      out.append(row.followsGap ? "     …\n" : "")
+      // The first lines of an event are missing below its heading, not above it.
+      int event = row.line.event();
+      boolean begins = before == null || before.event() != event;
+      long below = begins ? row.hidden.stream().filter(one -> one.event() == event).count() : 0;
+      out.append(row.hidden.size() > below ? GAP : "")
           .append(heading(before, row.line, step))
+          .append(below > 0 ? GAP : "")
           .append(line(row, notes(row.line, known)));
       row.line.locals().forEach(local -> known.put(local.name(), local.text()));
       before = row.line;

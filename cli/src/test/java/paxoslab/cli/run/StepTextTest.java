@@ -75,4 +75,51 @@ class StepTextTest {
 
     assertThat(text.lines(step)).containsSubsequence("event 4", "130 more lines", "event 23");
   }
+
+  private static Line call(int event, Local value) {
+    return new Line(new Place("A.java", 5), "a", 0, event, false, List.of(value), List.of());
+  }
+
+  private static String listing(List<Line> earlier, List<Line> lines) {
+    Step step = new Step(9, List.of(9), earlier, lines, List.of(), List.of());
+    return new StepText(Map.of("A.java", SOURCE), false).lines(step);
+  }
+
+  @Test
+  void executionWithOtherValuesIsNotFoldedWhileThereIsRoom() {
+    List<Line> lines =
+        IntStream.range(0, 8).mapToObj(n -> call(9, new Local("i", n == 5 ? "7" : "1"))).toList();
+
+    assertThat(listing(List.of(), lines)).contains("i = 7", "…");
+  }
+
+  @Test
+  void longLoopIsFoldedExceptWhereItsResultDiffers() {
+    List<Line> lines =
+        IntStream.range(0, 600)
+            .mapToObj(
+                n ->
+                    n % 2 == 0
+                        ? new Line(
+                            new Place("A.java", 1),
+                            "a",
+                            0,
+                            9,
+                            false,
+                            List.of(new Local("i", "" + n)),
+                            List.of())
+                        : call(9, new Local("return", "" + (n == 301))))
+            .toList();
+
+    assertThat(listing(List.of(), lines)).contains("returns true").doesNotContain("more lines");
+  }
+
+  @Test
+  void hiddenFirstLineOfAStepIsMarkedBelowItsHeading() {
+    Local value = new Local("i", "1");
+
+    assertThat(
+            listing(Collections.nCopies(3, call(4, value)), Collections.nCopies(2, call(9, value))))
+        .containsSubsequence("event 9", "…\n", "go();");
+  }
 }
