@@ -8,8 +8,10 @@ import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.requests;
 
+import java.util.ArrayList;
 import java.util.List;
 import multipaxos.api.AcceptArgs;
+import multipaxos.api.AcceptReply;
 import multipaxos.api.Appender;
 import multipaxos.api.Command;
 import multipaxos.api.Entry;
@@ -75,11 +77,20 @@ class LeaderChangeLessons {
     paxos.play(3 - first, other::answer);
     paxos.play(3, request -> null);
     paxos.play(4, request -> null);
-    paxos.say(4, 0, new AcceptArgs(9, List.of(new Entry(4, proposal(4, 9, "g").command()))));
+    List<Record> replies = new ArrayList<>();
+    Entry entry = new Entry(4, proposal(4, 9, "g").command());
+    paxos.say(4, 0, new AcceptArgs(9, List.of(entry)), replies::add);
     paxos.rule(requests(PrepareArgs.class).to(2).late(millis(20)));
     leader(paxos);
+    boolean announced =
+        runUntil(paxos, seconds(5), () -> Math.min(one.executed(), other.executed()) >= 6);
+    // The majority needs s0's own vote, so this would explain the failure.
     paxos.expect(
-        runUntil(paxos, seconds(5), () -> Math.min(one.executed(), other.executed()) >= 6),
+        announced || !replies.contains(new AcceptReply(false, 9)),
+        "s0 rejected an accept of ballot 9, although its reply names no higher ballot",
+        ScriptedLeaders.WHEN_ACCEPTED);
+    paxos.expect(
+        announced,
         "5 s after its first heartbeat, s0 has not announced all of slots 1 to 6 as chosen to both s1 and s2",
         "What must a new leader propose before it receives any client request, and when does it announce a slot as chosen?");
   }

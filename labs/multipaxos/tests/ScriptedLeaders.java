@@ -32,6 +32,9 @@ final class ScriptedLeaders {
   private static final Duration CALL_TIMEOUT = millis(500);
   private static final int NO_REPLY = Integer.MIN_VALUE;
 
+  static final String WHEN_ACCEPTED =
+      "Which ballots may an acceptor accept, and what does it reply then?";
+
   private final Service<Appender> paxos;
   private final Set<Record> scripted = new HashSet<>();
   private int highest;
@@ -111,7 +114,8 @@ final class ScriptedLeaders {
     paxos.expect(
         reply.filter(AcceptReply::ok).isPresent(),
         "s0 rejected an accept of ballot %d, which it had promised; its reply names ballot %d"
-            .formatted(ballot, reply.map(AcceptReply::ballot).orElse(0)));
+            .formatted(ballot, reply.map(AcceptReply::ballot).orElse(0)),
+        WHEN_ACCEPTED);
   }
 
   /** The scripted servers choose entries without s0. */
@@ -134,11 +138,11 @@ final class ScriptedLeaders {
             .formatted(ballot, first.map(HeartbeatReply::ballot).orElse(0)));
     paxos.expect(
         executed == expected,
-        "s0 reports %d as its last executed slot, but it was told that %s chosen, and not that slot %d is"
+        "s0 reports %d as its last executed slot, but it was told that %s chosen%s"
             .formatted(
                 executed,
                 expected == 1 ? "slot 1 is" : "slots 1 to " + expected + " are",
-                expected + 1),
+                executed > expected ? ", and not that slot %d is".formatted(expected + 1) : ""),
         "When does a replica execute a chosen command, and what does it do with a command or a snapshot that arrives out of order?");
   }
 

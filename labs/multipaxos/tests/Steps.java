@@ -38,6 +38,10 @@ final class Steps {
         runUntil(paxos, ELECTION, () -> ballot(paxos) >= 0),
         "no server sent a heartbeat within 10 s",
         "Which task starts phase 1, how many promises does it wait for, and what then starts the heartbeats?");
+    paxos.expect(
+        runUntil(paxos, ELECTION, () -> paxos.remoteCalls(HeartbeatArgs.class) > 0),
+        "10 s after the first heartbeat, no server has sent one to another server",
+        "To which addresses does a leader send its heartbeats?");
     int ballot = ballot(paxos);
     String named =
         paxos

@@ -23,12 +23,11 @@ import paxoslab.sim.Completion;
 import paxoslab.trace.DiskRecords;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.SentRecords;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Decoder;
-import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
-import paxoslab.wire.Value;
 
 /**
  * A lesson's servers and clients, on their network, in any lab. Clients' operations run while time
@@ -210,15 +209,6 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     return disks.of(server, type).stream().map(decoder::record).map(type::cast).toList();
   }
 
-  private static Value.@Nullable Struct body(TraceEvent event) {
-    if (event instanceof TraceEvent.Send send && send.msg() instanceof LabRequest request) {
-      return request.body();
-    }
-    return event instanceof TraceEvent.Reply reply && reply.msg() instanceof LabReply answer
-        ? answer.body()
-        : null;
-  }
-
   /** The number of requests so far, among servers and by clients, whether they arrived or not. */
   public long requests() {
     return supervisor.events().stream().filter(TraceEvent.Send.class::isInstance).count();
@@ -227,6 +217,17 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   /** The number of requests that servers have sent to other servers so far. */
   public long remoteCalls() {
     return world.remoteCalls();
+  }
+
+  /** The same for requests of one of the lab's types. */
+  public long remoteCalls(Class<? extends Record> type) {
+    return RunIndex.all(supervisor.events(), TraceEvent.Send.class)
+        .filter(send -> send.from() < servers() && send.to() < servers())
+        .filter(send -> send.from() != send.to())
+        .filter(
+            send ->
+                send.msg() instanceof LabRequest lab && lab.body().type().equals(type.getName()))
+        .count();
   }
 
   /** Expects at most this many requests between servers since an earlier {@link #remoteCalls}. */

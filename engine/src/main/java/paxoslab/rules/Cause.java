@@ -172,8 +172,10 @@ public enum Cause {
       "Which condition makes {p} reject this request? Should that change, or should the client ask"
           + " another server?"),
   SERVER_SILENT(
-      "What does {p} wait for before it replies? What should bring that about, even if a message is"
-          + " lost?"),
+      "What does {p} wait for before it replies, and which code should end that wait? Does that"
+          + " code run, and if not, why not?"),
+  SERVER_REJECTED(
+      "Why are {p}'s requests rejected, and should they be? If so, what should {p} do then?"),
   DONE_UNSAVED("What must be on {p}'s disk before {p} calls done for an instance?"),
   REQUESTS_LOST("Which servers could {p} ask, and when does it try another one?"),
 
@@ -195,7 +197,7 @@ public enum Cause {
   TIMEOUT("What should {p} do if this wait times out?"),
   CHANGED_IN_LOOP(
       "What changes the collection during the loop, perhaps in a callback or during a wait?"),
-  BAD_INDEX("Where does this index come from, and what may have changed since it was computed?"),
+  BAD_INDEX("Which range must this index lie in, and where do the index and that range come from?"),
   NO_HANDLER("Which node handles this type of request, and which address does its sender use?"),
   NULL_REPLY("In which case does this handler return null, and what should it reply then?"),
   NULL_STATUS("What should {p}'s status return for an instance that it knows nothing about?"),

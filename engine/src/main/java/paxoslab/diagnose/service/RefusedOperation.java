@@ -111,19 +111,19 @@ public final class RefusedOperation {
   public static Optional<Diagnosis> ignored(List<TraceEvent> events, int client, Header header) {
     Reachability network = Reachability.after(events, header.peers());
     return StalledOperation.callOf(events, client)
-        .flatMap(open -> new RefusedOperation(open, events, header).unanswered())
+        .flatMap(open -> new RefusedOperation(open, events, header).unanswered(events))
         .filter(why -> network.alone(why.peer()).isEmpty());
   }
 
-  private Optional<Diagnosis> unanswered() {
+  private Optional<Diagnosis> unanswered(List<TraceEvent> events) {
     return pending.values().stream()
         .map(calls -> calls.values().stream().sorted(Comparator.comparingInt(Deliver::id)).toList())
         .filter(calls -> calls.size() > MOST_PENDING && isRecent(calls.get(calls.size() - 1)))
         .max(Comparator.comparingInt(List::size))
-        .map(this::unanswered);
+        .map(calls -> unanswered(calls, events));
   }
 
-  private Diagnosis unanswered(List<Deliver> calls) {
+  private Diagnosis unanswered(List<Deliver> calls, List<TraceEvent> events) {
     Deliver last = calls.get(calls.size() - 1);
     String server = name(last.to());
     String client = name(call.peer());
@@ -131,8 +131,18 @@ public final class RefusedOperation {
         "since %s, %s has received %d of %s's requests and replied to none"
             .formatted(VirtualTime.of(calls.get(0).t()), server, calls.size(), client);
     Stream<TraceEvent> proof = Stream.of(call, requests.get(last.rpc()), last);
-    return Diagnosis.of(Cause.SERVER_SILENT, text, last.to(), null, proof)
-        .headed("%s doesn't reply to %s's %s".formatted(server, client, call.op()));
+    RejectedRequests own = RejectedRequests.of(events, last.to(), this::isRecent).orElse(null);
+    Diagnosis why =
+        own == null
+            ? Diagnosis.of(Cause.SERVER_SILENT, text, last.to(), null, proof)
+            : Diagnosis.of(
+                    Cause.SERVER_REJECTED,
+                    text,
+                    last.to(),
+                    null,
+                    Stream.concat(proof, own.before(last).stream()))
+                .and(own.text(server));
+    return why.headed("%s doesn't reply to %s's %s".formatted(server, client, call.op()));
   }
 
   private boolean isRecent(TraceEvent event) {

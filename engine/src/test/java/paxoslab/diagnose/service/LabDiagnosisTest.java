@@ -376,4 +376,24 @@ class LabDiagnosisTest {
     assertThat(RefusedOperation.ignored(events, CLIENT, HEADER)).isEmpty();
     assertThat(RefusedOperation.in(events, CLIENT, HEADER)).isPresent();
   }
+
+  @Test
+  void silentServerIsShownWithTheRejectionsOfItsOwnRequests() {
+    calls(CLIENT, "get", 0);
+    for (int round = 0; round < 17; round++) {
+      asks(CLIENT, 1, 0, round == 3);
+      int rpc = next();
+      sends(1, rpc);
+      events.add(new TraceEvent.Deliver(next(), next(), rpc, CLIENT, 1, rpc));
+    }
+    Diagnosis why = RefusedOperation.ignored(events, CLIENT, HEADER).orElseThrow();
+
+    assertThat(why.text()).contains(" 13 ");
+    assertThat(why.evidence()).contains(next() - 3).endsWith(next() - 1);
+
+    asks(CLIENT, 1, 1, true);
+    assertThat(RefusedOperation.ignored(events, CLIENT, HEADER).orElseThrow().cause())
+        .isEqualTo(Cause.SERVER_SILENT)
+        .isNotEqualTo(why.cause());
+  }
 }
