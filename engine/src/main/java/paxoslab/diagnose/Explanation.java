@@ -211,8 +211,14 @@ public final class Explanation {
     for (Step step : story) {
       TraceEvent event = index.event(step.id()).orElse(null);
       Send request = event == null ? null : index.request(event).orElse(null);
-      if (request == null || drawn.add(request.id())) {
+      if (request == null) {
         steps.add(step);
+      } else if (drawn.add(request.id())) {
+        String own = "%s (request sent at event %d)".formatted(step.outcome(), request.id());
+        steps.add(
+            step.id() != request.id() && followsLike(request, step, steps)
+                ? step.saying(own)
+                : step);
       } else if (event instanceof Reply reply) {
         steps.add(step.replying(reply, request, words));
       } else {
@@ -225,13 +231,25 @@ public final class Explanation {
     return steps;
   }
 
+  /** True if the row would pass for the outcome of an earlier request with the same words. */
+  private boolean followsLike(Send request, Step row, List<Step> above) {
+    return above.stream()
+        .filter(step -> step.what().equals(row.what()))
+        .flatMap(step -> index.event(step.id()).stream())
+        .filter(
+            event ->
+                index
+                    .request(event)
+                    .filter(other -> other.from() == request.from() && other.to() == request.to())
+                    .isPresent())
+        .reduce((earlier, later) -> later)
+        .filter(last -> last instanceof Send || last instanceof TraceEvent.Deliver)
+        .isPresent();
+  }
+
   /** The heading of the rows, unless they are the whole run. */
   String keyEvents() {
-    long omitted = KeyEvents.omittedCrashes(finding, evidence, trace);
-    return omitted == 0
-        ? "Key events"
-        : "Key events (without at least %d more crash%s)"
-            .formatted(omitted, omitted == 1 ? "" : "es");
+    return KeyEvents.heading(finding, evidence, trace);
   }
 
   /** Explains the numbers behind clients' requests, if a row has one; else empty. */

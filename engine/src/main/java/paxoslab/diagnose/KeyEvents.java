@@ -1,5 +1,6 @@
 package paxoslab.diagnose;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -56,14 +57,23 @@ final class KeyEvents {
         .limit(MOST_EVIDENCE);
   }
 
-  /** The number of crashes amid the evidence that get no row. */
-  static long omittedCrashes(Finding finding, List<TraceEvent> evidence, Trace trace) {
+  /** The heading of the rows. It counts the evidence, and the crashes amid it, that get no row. */
+  static String heading(Finding finding, List<TraceEvent> evidence, Trace trace) {
     List<TraceEvent> shown = of(finding, evidence, trace);
-    return isThrown(finding)
-        ? 0
-        : allCrashes(finding, evidence, trace).stream()
-            .filter(event -> event instanceof TraceEvent.Kill && !shown.contains(event))
+    long others = evidence.stream().filter(event -> !shown.contains(event)).distinct().count();
+    long crashes =
+        allCrashes(finding, evidence, trace).stream()
+            .filter(event -> event instanceof TraceEvent.Kill && !isThrown(finding))
+            .filter(event -> !shown.contains(event) && !evidence.contains(event))
             .count();
+    List<String> omitted = new ArrayList<>();
+    if (others > 0) {
+      omitted.add("%d other%s".formatted(others, others == 1 ? "" : "s"));
+    }
+    if (crashes > 0) {
+      omitted.add("at least %d more crash%s".formatted(crashes, crashes == 1 ? "" : "es"));
+    }
+    return "Key events" + (omitted.isEmpty() ? "" : " (without " + Names.listed(omitted) + ")");
   }
 
   private static boolean isThrown(Finding finding) {

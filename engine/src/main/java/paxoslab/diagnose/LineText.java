@@ -21,7 +21,7 @@ record LineText(Finding finding, TraceIndex index) {
     RAN(" (event %d)"),
     LEADS(" (leading to event %d)"),
     /** The line concerns the event, but it is unknown when it ran. */
-    CONCERNS(" (see event %d; it may not have run then)");
+    CONCERNS(" (see also event %d)");
 
     final String words;
 
@@ -87,10 +87,15 @@ record LineText(Finding finding, TraceIndex index) {
   private String dated(Anchor anchor) {
     if (anchor.event != finding.at()) {
       return anchor.link.words.formatted(anchor.event) + shows();
-    } else if (anchor.link == Link.CONCERNS || !isEvidence()) {
+    } else if (anchor.link == Link.CONCERNS || !isEvidence() || failsAfterOutput()) {
       return undated();
     }
     return (anchor.link == Link.RAN ? ", at event " : ", leading to event ") + finding.at();
+  }
+
+  /** The line may have sent a message in one round of a loop, and failed in the next. */
+  private boolean failsAfterOutput() {
+    return LineLabel.isOfTask(finding) && isOutput(finding.at());
   }
 
   private String undated() {
@@ -98,7 +103,7 @@ record LineText(Finding finding, TraceIndex index) {
       // The tasks are counted at the end, whichever event explains them.
       return ", after event " + last();
     } else if (LineLabel.isOfTask(finding)) {
-      // A task fails at no event of its own, so the violation has the run's latest one.
+      // A task fails at no event of its own, so the violation has an earlier one.
       boolean thrown = finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
       boolean handling = thrown && isEvidence() && !isElsewhere() && !isOutput(finding.at());
       return (handling ? ", at event " : ", after event ") + finding.at();

@@ -76,12 +76,15 @@ public record Step(int id, String who, String what, String outcome, String line,
       String way = index.name(send.from()) + arrow + index.name(send.to());
       // The student's line answered or, before there is an answer, asked.
       String line = index.reply(event).map(TraceEvent::at).orElse(send.at());
+      // At an arrival, that line would pass for one that the receiver ran.
+      boolean arrives =
+          event instanceof TraceEvent.Deliver || event instanceof TraceEvent.DeliverReply;
       return new Step(
           event.id(),
           way,
           label(send, words),
           outcome(event, words),
-          line == null || line.equals(TraceEvent.PLAYED) ? "" : line);
+          arrives || line == null || line.equals(TraceEvent.PLAYED) ? "" : line);
     } else if (event instanceof TraceEvent.Call c) {
       return new Step(c.id(), index.name(c.peer()), words.call(c), "", "");
     } else if (event instanceof TraceEvent.Result r) {

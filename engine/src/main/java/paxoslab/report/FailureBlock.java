@@ -1,15 +1,18 @@
 package paxoslab.report;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.Hints;
+import paxoslab.diagnose.Names;
 import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
+import paxoslab.sim.Choices;
 import paxoslab.sim.Losses;
 import paxoslab.trace.Trace;
 
@@ -71,7 +74,7 @@ record FailureBlock(RunAgain again, Hints hints) {
           : "";
     }
     return result.shortest() != null
-        ? Explanation.length(mistake.told(), events, seeds) + addedLosses(mistake.told())
+        ? Explanation.length(mistake.told(), events, seeds) + shortening(mistake.told())
         : "%s (the original run%s)%s"
             .formatted(
                 PricedMistake.counted(events, "event"),
@@ -88,11 +91,16 @@ record FailureBlock(RunAgain again, Hints hints) {
         : "";
   }
 
-  /** Without this, a student looks for the losses in a test that may have none. */
-  private static String addedLosses(Trace shortened) {
+  /** Without this, a student looks for the run in a test that has other losses and steps. */
+  private static String shortening(Trace shortened) {
     int forced = Losses.forced(shortened.events(), shortened.choices());
-    return forced == 0
-        ? ""
-        : "; the simulator dropped " + PricedMistake.counted(forced, "message") + " to shorten it";
+    List<String> changes = new ArrayList<>();
+    if (forced > 0) {
+      changes.add("dropped " + PricedMistake.counted(forced, "message"));
+    }
+    if (shortened.choices().stream().anyMatch(one -> one.key().startsWith(Choices.OMIT + '/'))) {
+      changes.add("skipped part of the test");
+    }
+    return changes.isEmpty() ? "" : "; the simulator " + Names.listed(changes) + " to shorten it";
   }
 }

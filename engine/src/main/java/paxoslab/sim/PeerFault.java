@@ -3,14 +3,24 @@ package paxoslab.sim;
 import java.util.List;
 import paxoslab.host.Effect;
 import paxoslab.rules.HostRules;
+import paxoslab.trace.TraceEvent;
 
 /**
  * A fault of a peer's code, which ends the run.
  *
  * @param peer its index
- * @param at the id of the latest event, or -1
+ * @param at the id of the event at or after which it happened, or -1
  */
 public record PeerFault(int peer, Effect.Fault fault, int at) {
+  /**
+   * An exception belongs to the event that began its turn, because whatever the peer sent or wrote
+   * since then has succeeded.
+   */
+  static PeerFault inTurn(int peer, Effect.Fault fault, int began, int latest) {
+    boolean thrown = fault.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
+    return new PeerFault(peer, fault, thrown && began != TraceEvent.NONE ? began : latest);
+  }
+
   /** A peer keeps running, and no virtual time passes. */
   static PeerFault timeStandsStill(int peer, int at) {
     String text =

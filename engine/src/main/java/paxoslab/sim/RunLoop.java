@@ -233,7 +233,7 @@ final class RunLoop implements Conductor {
     } else if (effect instanceof Effect.Completed c) {
       world.clients.completed(who, c, why);
     } else if (effect instanceof Effect.Fault f && fault == null) {
-      fault = new PeerFault(who, f, world.journal.latest());
+      fault = PeerFault.inTurn(who, f, why, world.journal.latest());
       stopped = true;
     } else {
       world.journal.write(who, effect, why);

@@ -341,7 +341,7 @@ class ExplanationTest {
     assertThat(Explanation.of(replaced, trace, A07).where()).doesNotContain(", at event", "(event");
     assertThat(Explanation.of(unsearched, trace, A07).where())
         .doesNotContain("(event")
-        .contains("may not have run");
+        .contains("see also");
   }
 
   @Test

@@ -278,4 +278,54 @@ class ReportRowsTest {
         .contains(6, 7, 8, 9)
         .hasSizeLessThan(events.size());
   }
+
+  @Test
+  void exceptionIsNotDatedToASendThatSucceededAtItsLine() {
+    run.sendPrepare(1, 0, 4);
+    int sent = run.last();
+    String line = new RunIndex(run.trace().events()).event(sent).orElseThrow().at();
+    Finding thrown =
+        Finding.of(HostRules.EXCEPTION_ESCAPED, "Thrown.").at(sent, 1).shownBy(List.of(sent), line);
+
+    assertThat(Explanation.of(thrown, run.trace(), HEADING).where())
+        .endsWith("after event " + sent);
+  }
+
+  @Test
+  void arrivalDoesNotShowTheLineOfItsSender() {
+    int prepare = run.sendPrepare(0, 1, 3);
+    int request = run.deliver(prepare).last();
+    int reply = run.promise(prepare, -1, null).last();
+    int arrival = run.receive(prepare).last();
+
+    assertThat(explained(Rules.LESSON, "Broken.", List.of(request, reply, arrival)).story())
+        .filteredOn(row -> !row.line().isEmpty())
+        .extracting(Step::id)
+        .containsExactly(reply);
+  }
+
+  @Test
+  void evidenceWithoutARowIsCounted() {
+    List<Integer> starts = new ArrayList<>();
+    for (int start = 0; start < 19; start++) {
+      starts.add(run.start(1, "a").last());
+    }
+    Explanation told = explained(Rules.LESSON, "Broken.", starts);
+
+    assertThat(told.keyEvents()).contains(" " + (starts.size() - told.story().size()) + " ");
+  }
+
+  @Test
+  void replyToARetryIsNotTakenForThatOfTheRequestAbove() {
+    run.sendPrepare(0, 1, 3);
+    int first = run.last();
+    int retry = run.sendPrepare(0, 1, 3);
+    int sent = run.last();
+    int arrival = run.deliver(retry).promise(retry, -1, null).receive(retry).last();
+
+    assertThat(explained(Rules.LESSON, "Broken.", List.of(first, arrival)).story().get(1).outcome())
+        .endsWith(" " + sent + ")");
+    assertThat(explained(Rules.LESSON, "Broken.", List.of(first, sent, arrival)).story())
+        .noneMatch(row -> row.outcome().endsWith(")"));
+  }
 }

@@ -145,6 +145,24 @@ class ReportFactsTest {
     assertThat(failure.ruleInWords().orElseThrow().question()).doesNotContain("replies");
   }
 
+  @Nightly
+  @Test
+  void heartbeatToItselfMakesNoLeader() throws IOException {
+    String beat = "followers.forEach(this::sendHeartbeat);";
+    SeedRun run = mutated("multipaxos", "Leader.java", beat, "sendHeartbeat(me);", "H04");
+
+    assertThat(run.failure().orElseThrow().text()).contains("heartbeat");
+  }
+
+  @Nightly
+  @Test
+  void takeOverNamesARejectedAcceptBeforeItsConsequence() throws IOException {
+    String ok = "return new AcceptReply(true, args.ballot());";
+    SeedRun run = mutated("multipaxos", "Acceptor.java", ok, ok.replace("true", "false"), "H10");
+
+    assertThat(run.failure().orElseThrow().text()).contains("rejected");
+  }
+
   @Test
   void lostMessageIsNoEvidenceOfAnException() throws IOException {
     String waits = "env.sleep(HEARTBEAT);";
@@ -154,7 +172,8 @@ class ReportFactsTest {
     Finding failure = run.failure().orElseThrow();
     RunIndex index = new RunIndex(run.trace().events());
 
-    assertThat(index.event(failure.at())).containsInstanceOf(TraceEvent.Drop.class);
+    assertThat(index.event(failure.at())).containsInstanceOf(TraceEvent.Timer.class);
+    assertThat(run.trace().events()).last().isInstanceOf(TraceEvent.Drop.class);
     assertThat(failure.evidence())
         .singleElement()
         .matches(id -> index.event(id).orElseThrow().peer() == failure.peer());
