@@ -1,6 +1,7 @@
 package multipaxos.tests;
 
 import static multipaxos.tests.Steps.ballot;
+import static multipaxos.tests.Steps.expectWithHeartbeats;
 import static multipaxos.tests.Steps.leader;
 import static multipaxos.tests.Steps.runUntil;
 import static paxoslab.graded.Durations.seconds;
@@ -21,7 +22,8 @@ class ElectionLessons {
     paxos.run(seconds(2));
     var before = paxos.latest(PrepareArgs.class);
     paxos.run(seconds(3));
-    paxos.expect(
+    expectWithHeartbeats(
+        paxos,
         before.equals(paxos.latest(PrepareArgs.class)),
         "a server started phase 1 although the leader was alive and no message was lost",
         "What resets the election timer, and does the leader's own timer still run?");

@@ -2,6 +2,7 @@ package multipaxos.tests;
 
 import static multipaxos.tests.Steps.append;
 import static multipaxos.tests.Steps.complete;
+import static multipaxos.tests.Steps.expectWithHeartbeats;
 import static multipaxos.tests.Steps.leader;
 import static multipaxos.tests.Steps.runUntil;
 import static paxoslab.graded.Durations.millis;
@@ -89,7 +90,8 @@ class LeaderChangeLessons {
         announced || !replies.contains(new AcceptReply(false, 9)),
         "s0 rejected an accept of ballot 9, although its reply names no higher ballot",
         ScriptedLeaders.WHEN_ACCEPTED);
-    paxos.expect(
+    expectWithHeartbeats(
+        paxos,
         announced,
         "5 s after its first heartbeat, s0 has not announced all of slots 1 to 6 as chosen to both s1 and s2",
         "What must a new leader propose before it receives any client request, and when does it announce a slot as chosen?");

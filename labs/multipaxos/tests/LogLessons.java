@@ -2,6 +2,7 @@ package multipaxos.tests;
 
 import static multipaxos.tests.Steps.append;
 import static multipaxos.tests.Steps.complete;
+import static multipaxos.tests.Steps.expectWithHeartbeats;
 import static multipaxos.tests.Steps.leader;
 import static multipaxos.tests.Steps.runUntil;
 import static paxoslab.graded.Durations.millis;
@@ -33,12 +34,9 @@ class LogLessons {
     }
     append(paxos, 0, "");
     paxos.await();
-    boolean executed = runUntil(paxos, seconds(2), () -> followerHasExecuted(paxos, 6));
-    if (!executed) {
-      leader(paxos); // without any heartbeat, that is the failure
-    }
-    paxos.expect(
-        executed,
+    expectWithHeartbeats(
+        paxos,
+        runUntil(paxos, seconds(2), () -> followerHasExecuted(paxos, 6)),
         "2 s after six appends, no reply to a heartbeat says that six slots are executed",
         "How do followers learn what was chosen?");
   }
@@ -58,7 +56,8 @@ class LogLessons {
     Duration start = paxos.now();
     complete(paxos, 0, commands);
     long took = paxos.now().minus(start).toMillis();
-    paxos.expect(
+    expectWithHeartbeats(
+        paxos,
         prepare.equals(paxos.latest(PrepareArgs.class)),
         "a server ran phase 1 although there was a leader, no server failed and no message was lost",
         "For which slots does a promise hold?");

@@ -38,10 +38,6 @@ final class Steps {
         runUntil(paxos, ELECTION, () -> ballot(paxos) >= 0),
         "no server sent a heartbeat within 10 s",
         "Which task starts phase 1, how many promises does it wait for, and what then starts the heartbeats?");
-    paxos.expect(
-        runUntil(paxos, ELECTION, () -> paxos.remoteCalls(HeartbeatArgs.class) > 0),
-        "10 s after the first heartbeat, no server has sent one to another server",
-        "To which addresses does a leader send its heartbeats?");
     int ballot = ballot(paxos);
     String named =
         paxos
@@ -57,6 +53,19 @@ final class Steps {
         "a heartbeat names \"%s\" as its leader, which is not a server's address".formatted(named),
         "Which element of the list of servers is this server's own address?");
     return leader.orElse(0);
+  }
+
+  /** Expects something that needs heartbeats. If it fails without any, the report says that. */
+  static void expectWithHeartbeats(
+      Service<Appender> paxos, boolean holds, String otherwise, String question) {
+    if (!holds) {
+      leader(paxos);
+      paxos.expect(
+          paxos.remoteCalls(HeartbeatArgs.class) > 0,
+          "no server has sent a heartbeat to another server",
+          "To which addresses does a leader send its heartbeats?");
+    }
+    paxos.expect(holds, otherwise, question);
   }
 
   /** The highest ballot of any heartbeat, or -1. */

@@ -132,17 +132,14 @@ public final class RefusedOperation {
             .formatted(VirtualTime.of(calls.get(0).t()), server, calls.size(), client);
     Stream<TraceEvent> proof = Stream.of(call, requests.get(last.rpc()), last);
     RejectedRequests own = RejectedRequests.of(events, last.to(), this::isRecent).orElse(null);
-    Diagnosis why =
-        own == null
-            ? Diagnosis.of(Cause.SERVER_SILENT, text, last.to(), null, proof)
-            : Diagnosis.of(
-                    Cause.SERVER_REJECTED,
-                    text,
-                    last.to(),
-                    null,
-                    Stream.concat(proof, own.before(last).stream()))
-                .and(own.text(server));
-    return why.headed("%s doesn't reply to %s's %s".formatted(server, client, call.op()));
+    if (own == null) {
+      return Diagnosis.of(Cause.SERVER_SILENT, text, last.to(), null, proof)
+          .headed("%s doesn't reply to %s's %s".formatted(server, client, call.op()));
+    }
+    Stream<TraceEvent> withRejection = Stream.concat(proof, own.before(last).stream());
+    return Diagnosis.of(Cause.SERVER_REJECTED, text, last.to(), null, withRejection)
+        .and(own.text(server))
+        .headed("%s's %s requests keep being rejected".formatted(server, own.type()));
   }
 
   private boolean isRecent(TraceEvent event) {
