@@ -87,7 +87,7 @@ class VarsCommandTest {
     write(
         SolutionFinder.SKELETON_SOURCES,
         """
-        for (int i = 9; i >= 0; i--) {
+        for (int i = 99; i >= 0; i--) {
           int share = 90 / i;
           // Nothing runs here.
         }
@@ -96,7 +96,7 @@ class VarsCommandTest {
 
     assertThat(lab.run("vars", TRACE)).isZero();
     assertThat(lab.out())
-        .containsSubsequence("i = 9", "…", "i = 0", "90 / i", "THROWS ArithmeticException")
+        .containsSubsequence("i = 99", "…", "i = 0", "90 / i", "THROWS ArithmeticException")
         .doesNotContain("i = 4");
     assertThat(lab.run("vars", TRACE, "PaxosPeer.java:13")).isZero();
     assertThat(lab.out()).contains("Nothing runs here", "no code");
