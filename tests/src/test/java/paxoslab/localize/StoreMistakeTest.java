@@ -2,9 +2,11 @@ package paxoslab.localize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.junit.Nightly;
+import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 
 /** A store's wrong answer is often given by innocent code; the line that led to it is named. */
@@ -17,7 +19,7 @@ class StoreMistakeTest {
           """
           client-takes-retry-for-an-answer      | M01 | if (reply.isPresent()) {
           client-remembers-what-it-read         | K01 | return known.computeIfAbsent(
-          client-operations-not-numbered        | K02 | ask(new AppendArgs
+          client-operations-not-numbered        | K02 | ask(new GetArgs
           store-answers-when-proposed           | K01 | state.answer(op).orElse("")
           store-takes-any-decision-for-its-own  | K05 | state.answer(op).orElse("")
           store-duplicates-known-by-content     | K01 | written.add(
@@ -36,5 +38,13 @@ class StoreMistakeTest {
     Finding finding = WrongConditionTest.failure(fault, id);
 
     assertThat(WrongConditionTest.line(fault, finding)).as(finding.text()).contains(code);
+  }
+
+  @Nightly
+  @Test
+  void earlyReadOfACorrectStoreIsNotBlamedOnAWrite() {
+    Finding finding = WrongConditionTest.failure("store-get-reads-when-asked", "L05");
+
+    assertThat(finding.cause()).as(finding.text()).isEqualTo(Cause.READ_TOO_SOON.id());
   }
 }

@@ -264,7 +264,10 @@ final class ClientRequests {
     Send first = latest.get(latest.size() - 1);
     TraceEvent partition = operation.network.partition();
     String alone = operation.alone(last.to());
-    if (partition == null || alone.isEmpty() || isRecent(first, operation.call.t())) {
+    if (partition == null
+        || alone.isEmpty()
+        || operation.network.isDead(last.to())
+        || isRecent(first, operation.call.t())) {
       return Optional.empty();
     }
     String asks = latest.size() == asked.size() ? "asks only" : "keeps asking";

@@ -205,6 +205,17 @@ class LabDiagnosisTest {
   }
 
   @Test
+  void serverThatHasJustCrashedIsNotSaidToReachItself() {
+    calls(CLIENT, "get", 0);
+    events.add(new TraceEvent.Partition(next(), 1_000, "0 | 1"));
+    sends(0, 2_000);
+    sends(0, 5_000_000);
+    events.add(new Kill(next(), 5_000_000, 0));
+
+    assertThat(byClient(5_000_000)).isEmpty();
+  }
+
+  @Test
   void serverThatReachesItsOwnGroupIsNotCutOff() {
     Header groups =
         new Header(
