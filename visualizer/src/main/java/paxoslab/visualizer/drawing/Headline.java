@@ -2,8 +2,10 @@ package paxoslab.visualizer.drawing;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.Header;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -51,7 +53,7 @@ final class Headline extends Marks {
     double left = sketch.px(Sizes.INSET);
     Font small = sketch.font(14, false);
     // A reader must not conclude that what isn't drawn didn't happen.
-    boolean omits = !look.isForClass() && plan.routes().size() < timeline.arrows().size();
+    boolean omits = !look.isForClass() && omitsMessagesOrTimers();
     String place =
         Stream.of(omits ? "selected events only" : "", place())
             .filter(part -> !part.isEmpty())
@@ -74,6 +76,13 @@ final class Headline extends Marks {
     for (int i = 0; i < slide.boxes().size(); i++) {
       box(slide, i);
     }
+  }
+
+  private boolean omitsMessagesOrTimers() {
+    return plan.routes().size() < timeline.arrows().size()
+        || IntStream.range(0, timeline.size())
+            .filter(i -> timeline.event(i) instanceof TraceEvent.Timer)
+            .anyMatch(i -> !plan.isInKeptStep(i) || !view.shows(i));
   }
 
   private String place() {

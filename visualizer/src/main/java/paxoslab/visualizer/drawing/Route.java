@@ -260,7 +260,8 @@ record Route(Arrow arrow, List<Point> points) {
 
   private boolean meetsOthers(Plan plan, double room) {
     Timeline timeline = plan.timeline();
-    return IntStream.range(arrow.start() + 1, arrow.end())
+    int until = arrow.end() < 0 ? plan.view().firstAt(end().x()) : arrow.end();
+    return IntStream.range(arrow.start() + 1, until)
         .filter(i -> plan.isKept(i) && timeline.lane(i) >= 0)
         .filter(i -> timeline.lane(i) != arrow.from() && timeline.lane(i) != arrow.to())
         .filter(i -> !plan.view().isFolded(timeline.lane(i)))

@@ -18,6 +18,7 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -137,6 +138,31 @@ class LeaderFramesTest {
     assertThat(boxes)
         .filteredOn(box -> box.ink() == Theme.DARK.ground() && box.y() == last.y())
         .anyMatch(gap -> Math.abs(gap.x() + gap.width() - last.x()) < 1);
+  }
+
+  @Test
+  void aBallotThatLastsBetweenTwoDrawnStepsHasItsRibbon() {
+    int first = send(2, 1, "PrepareArgs", 1);
+    promise(0, 2, 1);
+    int later = events.size();
+    events.add(new TraceEvent.Timer(later, 500_000, 0, TraceEvent.NONE));
+    var prepare = new LabRequest(new Value.Struct("PrepareArgs", List.of(field("ballot", 2))));
+    events.add(new TraceEvent.Send(later + 1, 500_000, later, 0, 1, prepare, later, null));
+    int last = later + 2;
+    events.add(new TraceEvent.Timer(last, 600_000, 1, TraceEvent.NONE));
+    Timeline run = run();
+
+    DiagramLayout layout =
+        new Diagram(run, (text, font) -> text.length() * font.size() * 0.5)
+            .layOut(
+                DrawingOptions.of(1600, 900, Theme.DARK),
+                last,
+                ViewFilter.ALL.keeping(run.where(e -> e.id() == first || e.id() == last)));
+
+    assertThat(layout.drawing().marks(Mark.Box.class))
+        .filteredOn(box -> Math.abs(box.y() + box.height() / 2 - layout.view().y(0)) < 1)
+        .extracting(Mark.Box::ink)
+        .contains(Theme.DARK.faint(Theme.DARK.term(1), LaneMarks.SHADE));
   }
 
   @Test

@@ -111,8 +111,20 @@ final class MarginAudit {
     }
     boolean framed =
         layout.drawing().marks(Mark.Path.class).stream()
-            .anyMatch(p -> p.ink() == theme.violation() && p.points().get(0).x() < layout.left());
-    require(framed == isExplained("red frame"), "legend: a red frame and its entry don't agree");
+            .anyMatch(
+                p ->
+                    p.width() == 2.5 && p.points().stream().allMatch(at -> at.x() < layout.left()));
+    boolean holes =
+        layout.drawing().marks(Mark.Path.class).stream()
+            .anyMatch(
+                p ->
+                    p.dash() > 0
+                        && p.points().stream().allMatch(at -> at.x() < layout.left() - 10)
+                        && p.points().size() == 5);
+    require(holes == isExplained("dashed box"), "legend: a dashed box and its entry don't agree");
+    require(
+        framed == isExplained("entry in a thick frame"),
+        "legend: an entry's frame is not as explained");
   }
 
   private boolean isExplained(String sign) {

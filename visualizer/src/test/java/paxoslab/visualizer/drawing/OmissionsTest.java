@@ -59,6 +59,17 @@ class OmissionsTest {
   }
 
   @Test
+  void theHeadlineAdmitsTimersThatAreLeftOut() {
+    int last = -1;
+    for (int i = 0; i < 50; i++) {
+      last = b.timer(0, last);
+    }
+
+    assertThat(diagram(new Timeline(b.build())).draw(FRAME, last).marks(Mark.Words.class))
+        .anyMatch(words -> words.text().contains("selected events only"));
+  }
+
+  @Test
   void messagesThatTakeNoTimeMakeNoOtherSlow() {
     int start = b.start(0, 0, "x");
     b.deliver(b.send(0, 0, new PrepareArgs(0, 3), start));

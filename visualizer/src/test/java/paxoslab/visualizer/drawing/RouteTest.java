@@ -109,6 +109,28 @@ class RouteTest {
   }
 
   @Test
+  void aMessageInFlightKeepsClearOfSuchASquareToo() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    b.send(0, 2, new PrepareArgs(0, 0), b.start(0, 0, "x"));
+    int second = b.start(1, 0, "y");
+    int own = b.send(1, 1, new PrepareArgs(0, 1), second);
+    int last = b.after(1_000).start(2, 0, "z");
+    b.deliver(own);
+    Timeline run = new Timeline(b.build());
+    DiagramLayout layout =
+        new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
+            .layOut(
+                DrawingOptions.of(1600, 900, Theme.DARK),
+                last,
+                ViewFilter.ALL.keeping(run.where(event -> true)));
+
+    assertThat(layout.routes())
+        .filteredOn(route -> route.arrow().from() == 0)
+        .singleElement()
+        .matches(route -> route.distance(layout.view().at(second, 1)) > 6);
+  }
+
+  @Test
   void theLegendExplainsOnlyWhatIsDrawn() throws IOException {
     assertThat(lastStop("09-forgetting", 1920, 1080).marks(Mark.Words.class))
         .extracting(Mark.Words::text)

@@ -112,6 +112,10 @@ public record MessageLabel(
     Record sent = Objects.requireNonNull(run.carries(arrow.start()));
     MessageLabel label = of(ShownMessage.of(run.event(arrow.start()), run.run()).orElse(sent), run);
     if (run.event(arrow.start()) instanceof TraceEvent.Reply reply) {
+      if (reply.msg() instanceof PrepareReply p && p.ok() && p.n() != ballot(reply, run)) {
+        // What it promises is the ballot of the request.
+        return promise("promise with n = " + p.n(), p, label.value);
+      }
       boolean outbid =
           arrow.rejected()
               && Replies.isOfAcceptor(reply.msg())
@@ -152,15 +156,14 @@ public record MessageLabel(
     } else if (message instanceof SeqArgs s) {
       return plain(Kind.DONE, "done " + s.seq());
     } else if (message instanceof PrepareReply p) {
-      return promise(p, words.apply(p.va()));
+      return promise("promise " + p.n(), p, words.apply(p.va()));
     }
     return message instanceof AcceptReply
         ? plain(Kind.ACCEPTED, "accepted")
         : plain(Kind.ACK, "ok");
   }
 
-  private static MessageLabel promise(PrepareReply promise, String value) {
-    String name = "promise " + promise.n();
+  private static MessageLabel promise(String name, PrepareReply promise, String value) {
     if (promise.na() < 0) {
       return paxos(Kind.PROMISE, name, "", promise.n());
     }

@@ -58,7 +58,9 @@ public record Holdings(Timeline timeline, int instance, boolean forgetting) {
     if (forgetting) {
       return "highest done() called, last min() returned";
     } else if (timeline.isPaxos()) {
-      return areVotes(timeline) ? "ballots as in replies" : "computed from the chosen operations";
+      return areVotes(timeline)
+          ? "ballots implied by replies"
+          : "computed from the chosen operations";
     }
     Roles roles = Roles.of(timeline);
     return roles.time().isEmpty() ? "as last sent" : roles.source();

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import paxoslab.api.PrepareArgs;
+import paxoslab.api.PrepareReply;
 import paxoslab.visualizer.playback.Replies;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
@@ -27,6 +31,20 @@ class MessageLabelTest {
     LabRequest request = new LabRequest(new Value.Struct("LabelTestSlots", List.of(next)));
 
     assertThat(MessageLabel.of(request).text()).endsWith("28, …");
+  }
+
+  @Test
+  void aPromiseThatNamesAnotherBallotIsNoPromiseOfThatOne() {
+    TraceBuilder b = new TraceBuilder("T", "test", 2);
+    int got = b.deliver(b.send(0, 1, new PrepareArgs(0, 3), b.start(0, 0, "x")));
+    int reply = b.reply(got, new PrepareReply(true, -1, -1, null));
+    Timeline run = new Timeline(b.build());
+
+    assertThat(run.arrows().leaving(reply).map(arrow -> MessageLabel.of(arrow, run).text()))
+        .singleElement()
+        .asString()
+        .contains("-1")
+        .doesNotContain("promise -1");
   }
 
   @Test
