@@ -289,7 +289,7 @@ public final class StalledOperation {
       return diagnosis(Cause.SERVER_FORGOT, text, server, start, gone);
     } else if (known != null) {
       String text = "%s's peer had learned the decision of %s by %s";
-      text = text.formatted(who, last, VirtualTime.of(known.t()));
+      text = text.formatted(who, last, VirtualTime.precise(known.t()));
       return wentOn
           ? Optional.empty()
           : diagnosis(Cause.SERVER_STOPPED, text, server, start, known);

@@ -79,7 +79,7 @@ final class UnansweredOperation {
     String text =
         ("by %2$s, %1$s's peer had learned all decisions up to instance %3$d, which chose the"
                 + " operation, but %1$s ")
-            .formatted(operation.name(server), VirtualTime.of(since.t()), chosenIn);
+            .formatted(operation.name(server), VirtualTime.precise(since.t()), chosenIn);
     return Retries.since(since, server, operation)
         .map(
             retries ->

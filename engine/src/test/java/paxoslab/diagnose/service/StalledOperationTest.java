@@ -319,7 +319,7 @@ class StalledOperationTest {
     asks(0);
     start(0, 0, "append k a c0 1");
     start(1, 1, "append k b c1 7");
-    after(20);
+    after(3_166); // Rounded up, it might lie after some of the later requests.
     chosen(0, 0, "append k a c0 1");
     for (int i = 0; i < 3; i++) {
       after(1_500);
@@ -328,7 +328,7 @@ class StalledOperationTest {
 
     expect(
         Cause.ANSWERED_RETRY,
-        "by 20 ms, s0's peer had learned all decisions up to instance 0, which chose the operation, but s0 has replied RETRY 3"
+        "by 3.166 s, s0's peer had learned all decisions up to instance 0, which chose the operation, but s0 has replied RETRY 3"
             + " times to later requests, without delay");
     assertThat(diagnosis())
         .hasValueSatisfying(why -> assertThat(why.where()).isEqualTo("KvServer.java:80"));
