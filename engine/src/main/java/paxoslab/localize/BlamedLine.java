@@ -76,6 +76,9 @@ final class BlamedLine {
     // What a task did before it waited is farther from what it does now.
     Stream<Integer> backwards = turns.stream().sorted(Comparator.reverseOrder());
     Optional<String> condition = clue.decides() ? condition() : Optional.empty();
+    if (clue.decides() && event instanceof TraceEvent.Reply && turns.size() == 1) {
+      return condition; // All conditions were tried, and the others don't change this reply.
+    }
     return condition.or(() -> named(backwards.flatMap(node::eachLine)));
   }
 

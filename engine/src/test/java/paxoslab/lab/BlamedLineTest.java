@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
+import paxoslab.junit.Nightly;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
@@ -37,14 +38,19 @@ class BlamedLineTest {
     InstalledLab lab = Labs.find("raft", root);
     Sources correct =
         lab.sources(root.resolve("engine/src/test/labs/raft/" + style).toString(), root);
+    return blamed(lab, correct, FILE, lesson, right, wrong);
+  }
+
+  private String blamed(
+      InstalledLab lab, Sources correct, String file, String lesson, String right, String wrong) {
     Map<String, String> files = new HashMap<>(correct.files());
-    assertThat(files.get(FILE)).containsOnlyOnce(right);
-    files.put(FILE, files.get(FILE).replace(right, wrong));
+    assertThat(files.get(file)).containsOnlyOnce(right);
+    files.put(file, files.get(file).replace(right, wrong));
     LessonMethod method = FaultyRun.lesson(lab, lesson);
 
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner =
-          new LessonRunner(SolutionCompiler.compile(correct.with(style, files)), pool);
+          new LessonRunner(SolutionCompiler.compile(correct.with("wrong", files)), pool);
       SeedRun run =
           LongStream.rangeClosed(1, 20)
               .mapToObj(seed -> runner.run(method, seed))
@@ -55,7 +61,7 @@ class BlamedLineTest {
       searched = runner.replay(method, run.trace()).failure().orElseThrow();
     }
     int number = Integer.parseInt(searched.line().replaceFirst(".*:", ""));
-    return files.get(FILE).lines().toList().get(number - 1);
+    return files.get(file).lines().toList().get(number - 1);
   }
 
   @ParameterizedTest
@@ -93,6 +99,18 @@ class BlamedLineTest {
     }
 
     assertThat(names).isNotEmpty().allMatch(name -> name.matches("\"(new \\w+|\\.?\\w+\\(\\))\""));
+  }
+
+  @Nightly
+  @Test
+  void aConditionThatDoesNotChangeTheReplyIsNotNamed() {
+    Path root = ProjectRoot.ofProcess();
+    InstalledLab lab = Labs.find("backup", root);
+    String right = "      return new DepositReply(false, 0);";
+    String wrong = right.replace("false", "true");
+
+    assertThat(blamed(lab, lab.referenceAsStudents(root), "BankServer.java", "V11", right, wrong))
+        .isEqualTo(wrong);
   }
 
   @Test
