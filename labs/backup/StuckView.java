@@ -45,13 +45,16 @@ final class StuckView {
   /** The former backup's last ping before this view, if the view removed it too soon after. */
   private @Nullable Moment removed;
 
+  /** The first of the latest replies to pings that all name no primary. */
+  private @Nullable Moment vacant;
+
   private StuckView() {}
 
   static Law law() {
     StuckView all = new StuckView();
     return Law.of(
             "view-ends",
-            "A primary reports that it is ready for its view. After that, the view service starts a new view if the primary or the backup stops pinging, or if there is no backup and a server is idle.")
+            "The first server that pings becomes the primary. A primary reports that it is ready for its view. After that, the view service starts a new view if the primary or the backup stops pinging, or if there is no backup and a server is idle.")
         .from("handout, \"Views\"")
         .asks(
             "What must happen before {p} puts the view's number into its pings, and which server must do that?")
@@ -72,6 +75,7 @@ final class StuckView {
       removed = alone && last != null && now.millisSince(last) < SILENCE ? last : null;
     }
     told = now;
+    vacant = !answer.primary().isEmpty() ? null : vacant == null ? now : vacant;
     heard.put(ping.server(), now);
     if (ping.server().equals(view.primary())) {
       if (ready == null && ping.ready() == view.number()) {
@@ -87,7 +91,9 @@ final class StuckView {
   }
 
   private void stalled() {
-    if (begun == null || told == null) {
+    if (vacant != null && told != null && told.millisSince(vacant) > OVERDUE) {
+      lacksPrimary(vacant, told);
+    } else if (begun == null || told == null) {
       return;
     } else if (removed != null && told.millisSince(begun) <= IDLE) {
       removedEarly(begun, removed);
@@ -124,6 +130,16 @@ final class StuckView {
                       told.millisSince(last)),
               last.step("{p} answers a ping from {other} for the last time"));
     }
+  }
+
+  private static void lacksPrimary(Moment first, Moment last) {
+    last.step("%d ms later, {p} still names no primary", last.millisSince(first))
+        .label("still no primary")
+        .asks("When does {p} start a view, and which server does it make the primary?")
+        .breaks(
+            "{p} named no primary in its replies to pings for %d ms."
+                .formatted(last.millisSince(first)),
+            first.step("{p} answers a ping from {other} without a primary").label("no primary"));
   }
 
   /** The primary has hardly had time to get a new backup, so it is not to blame. */

@@ -60,6 +60,17 @@ class StuckViewTest {
 
   @Nightly
   @Test
+  void aViewServiceThatNamesNoPrimaryIsBlamedInsteadOfTheClient(@TempDir Path folder)
+      throws IOException {
+    SeedRun run =
+        FaultyRun.mutated(
+            folder, "backup", "ViewServer.java", "view.number() == 0", "false", "V01");
+
+    assertThat(run.failure().orElseThrow().peer()).as("the view service").isZero();
+  }
+
+  @Nightly
+  @Test
   void aReadyPingThatTheViewServiceIgnoresIsPartOfTheProof(@TempDir Path folder)
       throws IOException {
     String ignores =
