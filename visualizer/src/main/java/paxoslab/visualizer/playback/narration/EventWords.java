@@ -44,7 +44,8 @@ public final class EventWords {
     if (event instanceof TraceEvent.Reply reply && timeline.trace().failure().isPresent()) {
       return told.isEmpty() && !Replies.isOk(reply.msg()) ? "rejects" : told;
     } else if (event instanceof TraceEvent.Disk disk) {
-      String does = told.isEmpty() && disk.op() == TraceEvent.DiskOp.WRITE ? "writes" : told;
+      String does =
+          told.isEmpty() && disk.op() == TraceEvent.DiskOp.WRITE ? "writes to disk" : told;
       return Disks.of(timeline).isUndone(event) ? "not on disk yet" : does;
     }
     if (event instanceof TraceEvent.Kill) {
