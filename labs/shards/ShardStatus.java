@@ -141,7 +141,7 @@ final class ShardStatus {
   private String words(Sent last) {
     HandOver its = last.handOver();
     String outcome = acknowledged.contains(its) ? " and acknowledged" : " but not acknowledged";
-    return "The newest hand-over of shard %d, for configuration %d, was sent from %s to %s%s."
+    return "Shard %d's highest-numbered hand-over, for configuration %d, was sent from %s to %s%s."
         .formatted(
             its.shard(),
             its.config(),

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import paxoslab.rules.Cause;
+import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
@@ -22,7 +23,9 @@ public record RejectionContext(String text, List<Moment> evidence) {
 
   /** The finding with what the laws add, if it only counts rejections; they have seen the run. */
   static Finding addedTo(Finding finding, List<Law> laws, Header header, List<TraceEvent> run) {
-    if (finding.kind() != Finding.Kind.PROGRESS
+    // After a warning the run went on, so its end says nothing about that operation.
+    if (finding.severity() == Severity.ADVICE
+        || finding.kind() != Finding.Kind.PROGRESS
         || !Cause.SERVER_REFUSES.id().equals(finding.cause())) {
       return finding;
     }
