@@ -121,12 +121,14 @@ class OneProposerLessons {
       cluster.run(millis(100));
     }
     long often = cluster.remoteCalls() - before - once;
+    long allowed = 4 * once;
     cluster.expect(
-        often <= 4 * once,
+        often <= allowed,
         Rules.RPC_BUDGET.id(),
         ("the peers made %d calls to each other in the 5 s after p0 had started instance 2, and %d"
-                + " in the next 5 s, in which start was called for that instance 50 more times")
-            .formatted(once, often));
+                + " (at most %d are allowed) in the next 5 s, in which start was called for that"
+                + " instance 50 more times")
+            .formatted(once, often, allowed));
     cluster.heal();
     cluster.awaitDecided(2, 3);
   }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.Names;
 import paxoslab.rules.Cause;
+import paxoslab.trace.Finding.Step;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
@@ -29,7 +30,7 @@ import paxoslab.wire.Messages;
  * So the sentence gives the observation, and several proposers only as its likely reading.
  */
 public final class RivalProposers {
-  /** The requests for votes that descend from one start. */
+  /** The requests for the votes of other peers that descend from one start. */
   private record Proposer(Call start, List<Send> requests) {
     Send first() {
       return requests.get(0);
@@ -73,6 +74,7 @@ public final class RivalProposers {
       starts.put(List.of(turn, call.seq()), call);
     } else if (event instanceof Send send
         && send.from() == peer
+        && send.to() != peer
         && Messages.ballot(send.msg()) >= 0) {
       asked(send);
     }
@@ -123,6 +125,7 @@ public final class RivalProposers {
   }
 
   private static Diagnosis diagnosis(List<Proposer> together, String name) {
+    Proposer earliest = together.get(0);
     Proposer latest = together.get(together.size() - 1);
     List<String> lines =
         together.stream()
@@ -130,19 +133,27 @@ public final class RivalProposers {
             .distinct()
             .toList();
     String text =
-        ("%s seems to run several proposers for instance %3$d: the requests that follow from %2$d"
-                + " calls of start%4$s overlap in time")
+        ("%s seems to run several proposers for instance %3$d: the requests that follow from at"
+                + " least %2$d calls of start%4$s overlap in time")
             .formatted(
                 name,
                 together.size(),
                 latest.start.seq(),
                 lines.isEmpty() ? "" : " at " + Names.listed(lines));
+    String start = "start(%d) is called at %s".formatted(latest.start.seq(), name);
+    String overlap =
+        "The requests that follow from at least %d such calls overlap in time"
+            .formatted(together.size());
     return Diagnosis.of(
-        Cause.RIVAL_PROPOSERS,
-        text,
-        latest.start.peer(),
-        latest.start.at() == null ? latest.first().at() : latest.start.at(),
-        Stream.concat(
-            together.stream().map(proposer -> proposer.start), Stream.of(latest.first())));
+            Cause.RIVAL_PROPOSERS,
+            text,
+            latest.start.peer(),
+            latest.start.at() == null ? latest.first().at() : latest.start.at(),
+            Stream.concat(
+                together.stream().map(proposer -> proposer.start), Stream.of(latest.first())))
+        .with(
+            new Step(earliest.start.id(), start),
+            new Step(latest.start.id(), start),
+            new Step(latest.first().id(), overlap));
   }
 }

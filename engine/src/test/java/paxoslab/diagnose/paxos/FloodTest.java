@@ -10,6 +10,7 @@ import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.rules.Cause;
+import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
@@ -88,8 +89,8 @@ class FloodTest {
     Diagnosis why = Flood.in(events, 0, send -> true, peer -> "s" + peer).orElseThrow();
     assertThat(why.text())
         .isEqualTo(
-            "s0 seems to run several proposers for instance 4: the requests that follow from 3"
-                + " calls of start at KvServer.java:77 overlap in time");
+            "s0 seems to run several proposers for instance 4: the requests that follow from at"
+                + " least 3 calls of start at KvServer.java:77 overlap in time");
     assertThat(why.cause()).isEqualTo(Cause.RIVAL_PROPOSERS);
     assertThat(why.where()).isEqualTo("KvServer.java:77");
   }
@@ -109,7 +110,22 @@ class FloodTest {
     }
 
     assertThat(Flood.in(events, 0, send -> true, peer -> "s" + peer).orElseThrow().text())
-        .contains("follow from 2 calls of start");
+        .contains("follow from at least 2 calls of start");
+  }
+
+  @Test
+  void rivalsAreShownByTwoStartsAndARequestToAnotherPeer() {
+    for (int turn : List.of(0, 3)) {
+      events.add(start(4, TraceEvent.NONE, null));
+      PrepareArgs prepare = new PrepareArgs(4, turn);
+      events.add(new TraceEvent.Send(turn + 1, 0, turn + 1, 0, 0, prepare, turn, null));
+      send(0, prepare, turn);
+    }
+    send(0, new PrepareArgs(4, 6), 0);
+
+    Diagnosis why = Flood.in(events, 0, send -> true, peer -> "s" + peer).orElseThrow();
+    assertThat(why.evidence()).containsExactly(0, 3, 5);
+    assertThat(why.steps()).extracting(Finding.Step::event).containsExactly(0, 3, 5);
   }
 
   private TraceEvent disk(TraceEvent.DiskOp op, int cause) {
