@@ -44,6 +44,7 @@ record RecordReader(FailedRun run) {
     }
     Stimulus.Restart back = (Stimulus.Restart) peer.heard(restart).stimulus();
     return evidence(Disk.class, restart)
+        .filter(write -> write.op() == TraceEvent.DiskOp.WRITE)
         .flatMap(write -> Stream.ofNullable(write.name()))
         .findFirst()
         .filter(name -> back.disk().containsKey(name) && holdsLost(back.disk().get(name), restart))

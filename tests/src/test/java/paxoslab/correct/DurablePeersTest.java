@@ -96,7 +96,7 @@ class DurablePeersTest {
       Finding failure = run.failure().orElseThrow();
       assertThat(failure.rule()).isEqualTo("promise-honest");
       assertThat(failure.text())
-          .contains("In between, p1 crashed. It had not written to its disk between");
+          .containsPattern("p1 crashed at event \\d+\\. It had not written to its disk between");
       assertThat(failure.where()).startsWith("PaxosPeer.java:");
     }
   }

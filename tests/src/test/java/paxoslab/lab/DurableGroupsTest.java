@@ -51,7 +51,7 @@ class DurableGroupsTest {
       LessonRunner runner = new LessonRunner(SolutionCompiler.compile(servers), pool);
       SeedRun run = runner.run(crashes, RunOptions.defaults()).firstFailure().orElseThrow();
       Finding finding = run.failure().orElseThrow();
-      assertThat(finding.text()).contains("crashed, and its disk lost the write of \"peer/");
+      assertThat(finding.text()).contains("and its disk lost the write of \"peer/");
       assertThat(finding.where()).contains("Acceptor.java:");
     }
   }

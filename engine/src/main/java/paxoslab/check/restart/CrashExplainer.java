@@ -102,12 +102,27 @@ public final class CrashExplainer {
       return byDisk(finding, who, said, back);
     }
     int crash = disks.crashBefore(forgot.back());
-    Finding explained =
-        forgot
-            .savedBy(disks)
-            .map(write -> kept(finding, who, forgot.rose(), write, crash, forgot.back()))
-            .orElseGet(() -> byDisk(finding, who, said, back));
-    return forgot.addTo(explained, who);
+    Disk saved = forgot.savedBy(disks).orElse(null);
+    if (saved == null) {
+      return forgot.addTo(byDisk(finding, who, said, back), who);
+    }
+    Finding kept = kept(finding, who, forgot.rose(), saved, crash, forgot.back());
+    Finding fell = forgot.addTo(kept, who);
+    // The peer may delete what it has forgotten, so that is a part of the story, not its cause.
+    return disks
+        .deletion(said, disks.writes(said.peer(), said.cause(), forgot.back()))
+        .map(gone -> withDeletion(fell, who, gone))
+        .orElse(fell);
+  }
+
+  private static Finding withDeletion(Finding finding, String who, Disk gone) {
+    String text = " It had deleted %s from its disk.".formatted(gone.name());
+    return with(
+        finding,
+        text,
+        List.of(new Step(gone.id(), who + " deleted " + gone.name(), "deletes")),
+        null,
+        gone.id());
   }
 
   private Finding byDisk(Finding finding, String who, TraceEvent said, Restart back) {
@@ -163,7 +178,7 @@ public final class CrashExplainer {
               ? "not written to its disk between receiving the request and replying at event "
                   + said.id()
               : spoke(said) + " without a new write to its disk";
-      String text = " %s, %s crashed. It had %s.".formatted(when(finding, crash), who, deed);
+      String text = " %s %s. It had %s.".formatted(who, crashed(crash), deed);
       Finding unwritten = finding.because(Cause.UNWRITTEN.id());
       List<Step> steps =
           List.of(
@@ -213,11 +228,11 @@ public final class CrashExplainer {
             causeFirst
                 ? "%s, and a crash undid the %s \"%s\". %s"
                     .formatted(early, what, write.name(), sentence)
-                : "%s %s, %s crashed, and its disk lost the %s \"%s\": %3$s had %s before %s."
+                : "%s %s %s, and its disk lost the %s \"%s\": %2$s had %s before %s."
                     .formatted(
                         sentence,
-                        when(finding, crash),
                         who,
+                        crashed(crash),
                         what,
                         write.name(),
                         spoke(said),
@@ -230,9 +245,9 @@ public final class CrashExplainer {
     return causeFirst ? explained.headed(early) : explained;
   }
 
-  /** A missed deadline shows at its last evidence, which may come before the crash. */
-  private static String when(Finding finding, int event) {
-    return event < finding.at() ? "In between" : "Later";
+  /** The finding may have mentioned this crash already, and a peer may crash several times. */
+  private static String crashed(int event) {
+    return "crashed at event " + event;
   }
 
   private static String spoke(TraceEvent said) {
@@ -244,7 +259,7 @@ public final class CrashExplainer {
 
   private Finding deleted(
       Finding finding, String who, TraceEvent said, Disk deletion, List<Disk> since) {
-    String text = " %s, %s deleted %s from its disk, and crashed%s.";
+    String text = " %s deleted %s from its disk, and %s%s.";
     Optional<Disk> late =
         since.stream()
             .filter(write -> write.id() > deletion.id() && disks.isLost(write))
@@ -254,7 +269,7 @@ public final class CrashExplainer {
     String more = late.map(w -> ", losing its later write of " + w.name()).orElse("");
     return with(
         finding.because(Cause.DELETED_EARLY.id()),
-        text.formatted(when(finding, deletion.id()), who, deletion.name(), more),
+        text.formatted(who, deletion.name(), crashed(disks.crashBefore(back)), more),
         List.of(
             new Step(deletion.id(), who + " deleted " + deletion.name()),
             new Step(disks.crashBefore(back), who + " crashed" + more)),
@@ -274,12 +289,12 @@ public final class CrashExplainer {
                 + (reply.to() == reply.from() ? "itself" : header.nodes().get(reply.to()).name())
             : spoke(said);
     String text =
-        " %s, %s crashed. Before it %s, it had written to %s (%s)."
+        " %s %s. Before it %s, it had written %s (%s)."
             .formatted(
-                when(finding, crash),
                 who,
+                crashed(crash),
                 spoke,
-                disks.isOnlyRecord(last) ? "its disk" : last.name(),
+                disks.isOnlyRecord(last) ? "to its disk" : "the record " + last.name(),
                 Brief.allParts(last.value()));
     // The restart reads the record's last version, which may lack what the first one held.
     Optional<Disk> newer =

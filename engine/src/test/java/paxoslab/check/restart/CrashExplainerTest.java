@@ -50,8 +50,9 @@ class CrashExplainerTest {
 
     assertThat(found.text())
         .endsWith(
-            "In between, p1 deleted vote/0 from its disk, and crashed, losing its later write of"
-                + " vote/0.");
+            ("p1 deleted vote/0 from its disk, and crashed at event %d, losing its later write of"
+                    + " vote/0.")
+                .formatted(write + 1));
     assertThat(found.cause()).isEqualTo(Cause.DELETED_EARLY.id());
   }
 
@@ -154,9 +155,7 @@ class CrashExplainerTest {
     Finding found = forgotten(run);
 
     assertThat(found.text())
-        .endsWith(
-            "In between, p1 crashed. Before it replied to p0, it had written to vote/0"
-                + " (\"record\").");
+        .endsWith("Before it replied to p0, it had written the record vote/0 (\"record\").");
   }
 
   @Test
@@ -190,7 +189,7 @@ class CrashExplainerTest {
   }
 
   @Test
-  void minThatFellLeadsToTheWriteWithWhichItRoseAndNotToTheDeletion() {
+  void minThatFellIsExplainedByTheWriteWithWhichItRoseAndShowsTheDeletion() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     int accept = run.sendAccept(0, 1, 3, "a");
     run.disk(1, DiskOp.WRITE, "vote/0", run.deliver(accept).last()).accepted(accept);
@@ -206,7 +205,7 @@ class CrashExplainerTest {
 
     Finding found = CrashExplainer.explain(broken, trace.header(), trace.events());
 
-    assertThat(found.evidence()).contains(write, rose, fell).doesNotContain(deletion);
+    assertThat(found.evidence()).contains(write, deletion, rose, fell);
     assertThat(found.cause()).isEqualTo(Cause.WRITTEN_WRONG.id());
   }
 
@@ -221,13 +220,14 @@ class CrashExplainerTest {
   }
 
   @Test
-  void crashAfterTheLastEvidenceIsNotInBetween() {
+  void crashIsNamedByItsEvent() {
     TraceBuilder run = TraceBuilder.peers(3).updateDone(0, 1, 4);
     Finding late = new Finding("min-progress", Severity.BOUND, 1, 1, "Late.", List.of(1), null);
-    Trace trace = run.kill(1).restart(1).trace();
+    int crash = run.kill(1).last();
+    Trace trace = run.restart(1).kill(1).restart(1).trace();
 
     assertThat(CrashExplainer.explain(late, trace.header(), trace.events()).text())
-        .startsWith("Late. Later, p1 crashed.");
+        .startsWith("Late. p1 crashed at event " + crash + ".");
   }
 
   @Test
@@ -251,8 +251,7 @@ class CrashExplainerTest {
 
     Finding found = forgotten(run);
 
-    assertThat(found.text())
-        .contains("In between, p1 crashed. It had not written to its disk between");
+    assertThat(found.text()).contains("It had not written to its disk between");
     assertThat(found.cause()).isEqualTo(Cause.UNWRITTEN.id());
   }
 
