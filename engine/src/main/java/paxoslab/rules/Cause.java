@@ -52,8 +52,8 @@ public enum Cause {
       "What must {p} still know after a crash? Is that on its disk before it replies, and read back"
           + " when it restarts?"),
   WRITTEN_WRONG(
-      "Does that write hold everything that {p} must remember, and does {p} read all of it"
-          + " back when it restarts?"),
+      "Does that write hold everything that {p} must remember, and how does {p} rebuild its"
+          + " state from it when it restarts?"),
   HALF_WRITTEN(
       "Is {p}'s disk consistent after this write alone, or only together with the next write?"),
   DELETED_EARLY("What remains on {p}'s disk if it crashes right after this deletion?"),
@@ -189,7 +189,7 @@ public enum Cause {
   MADE_UP("What does {p} do until a server acknowledges its operation?"),
 
   // Mistakes in a peer's code.
-  NULL_VALUE("Which variable was still null, and what should have set it before?"),
+  NULL_VALUE("Which variable was null? Should it have been set by then, or was it used too early?"),
   FORGOTTEN_VALUE("What may {p} still send for an instance below its min()?"),
   NO_REPLY(
       "What should {p} do if no reply comes? In that case, waiting for a call throws an exception,"
