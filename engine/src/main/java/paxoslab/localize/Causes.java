@@ -186,8 +186,8 @@ final class Causes {
           // A late vote was taken for one of the present round.
           line(by(Cause.MISCOUNTED, Cause.LEFT_OVER), run -> new WrongTurn(run).lineOfVote()),
           // Old news of done was taken for the latest.
-          proved(by(Cause.DONE_OVERWRITTEN), run -> new WrongTurn(run).lineOfNews()),
-          line(by(Cause.DONE_UNUSED), run -> new WrongTurn(run).lineOfNews()),
+          known(by(Cause.DONE_OVERWRITTEN), run -> new WrongTurn(run).overwritten()),
+          known(by(Cause.DONE_UNUSED), run -> new WrongTurn(run).unused()),
           // A ballot that the peer may not use, or that nobody promised.
           line(
               breaks(Rules.BALLOT_UNIQUE, Rules.BALLOT_FRESH, Rules.QUORUM_BEFORE_ACCEPT)

@@ -10,7 +10,6 @@ import paxoslab.api.ChooseArgs;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
-import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DeliverReply;
@@ -24,12 +23,14 @@ import paxoslab.wire.Messages;
  * <p>The peer is played alone without the message. If it does right then, the message was to blame.
  */
 final class WrongTurn {
+  private final FailedRun run;
   private final Finding finding;
   private final TraceIndex index;
   private final PeerReplay peer;
   private final TraceEvent shows;
 
   WrongTurn(FailedRun run) {
+    this.run = run;
     this.finding = run.finding;
     this.index = run.index;
     this.peer = run.peer();
@@ -95,22 +96,33 @@ final class WrongTurn {
 
   // ---- news of done ----
 
-  /** The line at which older news took the place of the latest, or else that which set min last. */
-  Optional<String> lineOfNews() {
+  /** The line at which older news took the place of the latest. */
+  Optional<Finding> overwritten() {
+    int last = peer.turns() - 1;
+    int min = latest(mins(peer.effects(peer.upTo(last))));
+    int turn = peer.turn(finding.at());
+    IntPredicate staysLow = most -> latest(mins(peer.effects(peer.upTo(last, turn, most)))) <= min;
+    return turn < 0 || staysLow.test(0)
+        ? Optional.empty()
+        : Optional.ofNullable(peer.lineThatChanges(turn, staysLow))
+            .map(line -> run.provedAt(line).lineRanAt(finding.at()));
+  }
+
+  /** The line that set min last; if it never rose, that at which the last done number came in. */
+  Optional<Finding> unused() {
     int last = peer.turns() - 1;
     List<Integer> mins = mins(peer.effects(peer.upTo(last)));
     int min = mins.get(last);
-    if (Cause.DONE_OVERWRITTEN.id().equals(finding.cause())) {
-      int turn = peer.turn(finding.evidence().get(finding.evidence().size() - 1));
-      IntPredicate staysLow =
-          most -> latest(mins(peer.effects(peer.upTo(last, turn, most)))) <= min;
-      return turn < 0 || staysLow.test(0)
-          ? Optional.empty()
-          : Optional.ofNullable(peer.lineThatChanges(turn, staysLow));
-    }
+    int heard = finding.evidence().contains(finding.at()) ? peer.turn(finding.at()) : -1;
     int set = IntStream.rangeClosed(1, last).filter(t -> mins.get(t - 1) < min).max().orElse(-1);
+    int turn = set < 0 ? heard : set;
+    if (turn < 0) {
+      return Optional.empty();
+    }
     IntPredicate isSet = most -> latest(mins(peer.effects(peer.upTo(set, most)))) >= min;
-    return set < 0 ? Optional.empty() : Optional.ofNullable(peer.lineThatChanges(set, isSet));
+    return Optional.ofNullable(set < 0 ? peer.firstLine(turn) : peer.lineThatChanges(turn, isSet))
+        .map(run::at)
+        .map(found -> turn == heard ? found.lineRanAt(finding.at()) : found);
   }
 
   private static int latest(List<Integer> mins) {

@@ -240,7 +240,7 @@ class ClusterTest {
     assertThat(failure.text())
         .matches(
             "min\\(\\) is 0, not 2, at every peer after 10 s of virtual time: p1 never"
-                + " reported its done\\(1\\) to p0");
+                + " reported its done\\(1\\) to any other peer");
     assertThat(failure.peer()).isEqualTo(1);
     assertThat(failure.evidence()).containsExactly(failure.at());
   }
@@ -260,10 +260,13 @@ class ClusterTest {
 
   @Test
   void whoWasToldOfEveryDoneAndLeavesMinIsNamedWithItsLine() {
-    Finding failure = failure("forget", GoodPeer.but("learnDone(args.sender(), args.seq());", ""));
+    Finding failure =
+        failure("forget", GoodPeer.but("done[peer] = Math", "if (peer == me) done[peer] = Math"));
     assertThat(failure.cause()).isEqualTo(Cause.DONE_UNUSED.id());
     assertThat(failure.evidence()).hasSize(2);
-    assertThat(failure.where()).startsWith("PaxosPeer.java:");
+    int line = Integer.parseInt(String.valueOf(failure.where()).replace("PaxosPeer.java:", ""));
+    assertThat(GoodPeer.source().lines().toList().get(line - 1)).contains("learnDone(args");
+    assertThat(failure.origin().event()).isEqualTo(failure.at());
   }
 
   @Test

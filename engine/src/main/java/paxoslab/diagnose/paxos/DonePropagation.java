@@ -44,7 +44,11 @@ public final class DonePropagation {
   }
 
   /** News that arrived. */
-  private record Heard(Deliver event, News news) {}
+  private record Heard(Deliver event, News news) {
+    int number() {
+      return news.told.seq();
+    }
+  }
 
   private final List<TraceEvent> events;
   private final List<String> names;
@@ -76,7 +80,8 @@ public final class DonePropagation {
     if (own == null) {
       return uncalled(peer, seq);
     }
-    return olderAfter(peer, seq).orElseGet(() -> unused(peer, seq, heard, own));
+    int complete = heard.stream().mapToInt(Deliver::id).reduce(own.id(), Math::max);
+    return olderAfter(peer, seq, complete).orElseGet(() -> unused(peer, seq, heard, own));
   }
 
   private Stream<Heard> heard(int peer) {
@@ -112,22 +117,20 @@ public final class DonePropagation {
         Cause.DONE_UNUSED, text, peer, own.at(), Stream.concat(heard.stream(), Stream.of(own)));
   }
 
-  /** True if a peer's min() later shows that it has not taken this number for the highest. */
-  private boolean risesBeyond(int peer, Heard older) {
-    return TraceIndex.all(events, TraceEvent.Result.class)
-        .filter(min -> min.peer() == peer && min.op().equals("min"))
-        .anyMatch(min -> min.id() > older.event.id() && min.number() > older.news.told.seq() + 1);
-  }
-
-  /** Older news came after the newer: a peer that lets the last count has lost the newer. */
-  private Optional<Diagnosis> olderAfter(int peer, int seq) {
+  /**
+   * Older news came after the newer: a peer that lets the last count has lost the newer.
+   *
+   * @param complete the event since which the peer has had every number that it needs
+   */
+  private Optional<Diagnosis> olderAfter(int peer, int seq, int complete) {
+    List<Heard> all = heard(peer).toList();
     Map<Integer, Heard> newer = new HashMap<>();
-    for (Heard one : heard(peer).toList()) {
-      SeqArgs told = one.news.told;
-      Heard before = newer.get(told.sender());
-      if (told.seq() >= seq) {
-        newer.put(told.sender(), one);
-      } else if (before != null && !risesBeyond(peer, one)) {
+    all.stream()
+        .filter(one -> one.number() >= seq)
+        .forEach(one -> newer.put(one.news.told.sender(), one));
+    for (Heard one : all) {
+      Heard before = newer.get(one.news.told.sender());
+      if (before != null && before.event.id() < one.event.id() && mayHoldBack(one, seq, complete)) {
         String text =
             "%1$s received %3$s's done number %4$d at event %2$d, and then the lower number %5$d at"
                 + " event %6$d";
@@ -135,9 +138,9 @@ public final class DonePropagation {
             text.formatted(
                 names.get(peer),
                 before.event.id(),
-                names.get(told.sender()),
-                before.news.told.seq(),
-                told.seq(),
+                names.get(one.news.told.sender()),
+                before.number(),
+                one.number(),
                 one.event.id());
         return Optional.of(
             Diagnosis.of(
@@ -149,6 +152,24 @@ public final class DonePropagation {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * True if min() wasn't too low already when an older number arrived, and ends as if the peer had
+   * kept that number: just above it, or unchanged if it was higher than that.
+   */
+  private boolean mayHoldBack(Heard older, int seq, int complete) {
+    int before = minBefore(older.event.to(), older.event.id());
+    int last = minBefore(older.event.to(), Integer.MAX_VALUE);
+    boolean wasRight = older.event.id() < complete || before > seq;
+    return wasRight && (last == older.number() + 1 || (last == before && last > older.number()));
+  }
+
+  private int minBefore(int peer, int event) {
+    return TraceIndex.all(events, TraceEvent.Result.class)
+        .filter(min -> min.peer() == peer && min.op().equals("min") && min.id() < event)
+        .mapToInt(TraceEvent.Result::number)
+        .reduce(0, (earlier, later) -> later);
   }
 
   /** Nobody told it, or what was sent did not arrive. */
@@ -166,9 +187,9 @@ public final class DonePropagation {
     if (called == null) {
       return uncalled(other, seq);
     }
+    String whom = all.isEmpty() ? "any other peer" : names.get(peer);
     String text =
-        "%s never reported its done(%d) to %s"
-            .formatted(names.get(other), called.seq(), names.get(peer));
+        "%s never reported its done(%d) to %s".formatted(names.get(other), called.seq(), whom);
     List<News> vain = toldInVain(all);
     if (vain.isEmpty()) {
       return Diagnosis.of(Cause.DONE_UNSENT, text, other, null, Stream.of(called));

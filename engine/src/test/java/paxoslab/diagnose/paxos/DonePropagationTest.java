@@ -130,23 +130,80 @@ class DonePropagationTest {
 
   @Test
   void olderNewsThatCameAfterTheNewerIsNamed() {
-    done(0, 4);
     arrive(0, 4);
     arrive(0, 1);
+    done(0, 4);
+    min(2);
 
     assertThat(missing(9_000_000))
         .isEqualTo(
-            "p0 received p1's done number 4 at event 2, and then the lower number 1 at event 4");
+            "p0 received p1's done number 4 at event 1, and then the lower number 1 at event 3");
+  }
+
+  @Test
+  void olderNewsIsNotBlamedIfMinWasTooLowBeforeIt() {
+    done(0, 4);
+    arrive(0, 4);
+    min(4);
+    arrive(0, 1);
+
+    assertThat(cause()).isEqualTo(Cause.DONE_UNUSED);
+  }
+
+  @Test
+  void olderNewsIsBlamedIfMinFellAfterIt() {
+    done(0, 4);
+    arrive(0, 4);
+    min(5);
+    arrive(0, 1);
+    min(2);
+
+    assertThat(cause()).isEqualTo(Cause.DONE_OVERWRITTEN);
+  }
+
+  @Test
+  void olderNewsIsNotBlamedIfMinStaysEvenBelowIt() {
+    arrive(0, 4);
+    arrive(0, 1);
+    done(0, 4);
+
+    assertThat(cause()).isEqualTo(Cause.DONE_UNUSED);
+  }
+
+  @Test
+  void olderNewsIsNotBlamedIfTheNewerArrivesAgain() {
+    arrive(0, 4);
+    arrive(0, 1);
+    arrive(0, 4);
+    done(0, 4);
+    min(2);
+
+    assertThat(cause()).isEqualTo(Cause.DONE_UNUSED);
+  }
+
+  @Test
+  void peerThatReportsToNobodyIsNotSaidToSkipJustOne() {
+    done(1, 4);
+
+    assertThat(missing(9_000_000)).doesNotContain("p0");
   }
 
   @Test
   void olderNewsIsNotBlamedIfMinRisesBeyondItAfterwards() {
-    done(0, 4);
     arrive(0, 4);
     arrive(0, 1);
-    events.add(TraceEvent.Result.number(events.size(), 0, 0, "min", 4, TraceEvent.NONE));
+    done(0, 4);
+    min(4);
 
-    assertThat(missing(9_000_000)).doesNotContain("lower number");
+    assertThat(cause()).isEqualTo(Cause.DONE_UNUSED);
+  }
+
+  private void min(int min) {
+    events.add(TraceEvent.Result.number(events.size(), 0, 0, "min", min, TraceEvent.NONE));
+  }
+
+  private Cause cause() {
+    return new DonePropagation(events, List.of("p0", "p1"), 9_000_000).missingAt(0, 4).cause();
   }
 
   private void done(int peer, int seq) {
