@@ -55,7 +55,7 @@ public final class LabRules {
 
   public static final RuleEntry MEMORY_RELEASED =
       rule(HARD, "", "memory-released", "Discarded values are released")
-          .says("Once a server has discarded a value, nothing in its memory refers to it.")
+          .says("Once a server should have discarded a value, nothing in its memory refers to it.")
           .from("required by the test")
           .asks("What still refers to this value, and which code should have removed it?");
 

@@ -139,7 +139,7 @@ public final class RefusedOperation {
     Stream<TraceEvent> withRejection = Stream.concat(proof, own.before(last).stream());
     return Diagnosis.of(Cause.SERVER_REJECTED, text, last.to(), null, withRejection)
         .and(own.text(server))
-        .headed("%s's %s requests keep being rejected".formatted(server, own.type()));
+        .headed(own.headline(server));
   }
 
   private boolean isRecent(TraceEvent event) {

@@ -58,6 +58,15 @@ record RejectedRequests(String type, List<Reply> replies) {
         type);
   }
 
+  String headline(String server) {
+    return String.format(
+        Locale.ROOT,
+        "%s's %s requests were rejected %,d times in a row",
+        server,
+        type,
+        replies.size());
+  }
+
   /** The last rejection before an event. */
   Optional<Reply> before(TraceEvent event) {
     return replies.stream()
