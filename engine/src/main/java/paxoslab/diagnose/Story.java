@@ -253,7 +253,7 @@ final class Story {
     if (line == null) {
       add(Step.of(event, words), event);
     } else if (lastAt.getOrDefault(event.to(), -1) > line
-        || (isCited(event) && line < steps.size() - 1)) {
+        || (isCited(event) && (line < steps.size() - 1 || LineLabel.isOfTask(finding)))) {
       markInFlight(line, event);
       add(Step.of(event, words), event);
     } else {

@@ -328,4 +328,12 @@ class ReportRowsTest {
     assertThat(explained(Rules.LESSON, "Broken.", List.of(first, sent, arrival)).story())
         .noneMatch(row -> row.outcome().endsWith(")"));
   }
+
+  @Test
+  void arrivalAtWhichATaskFailsHasItsOwnRow() {
+    int arrival = run.prepare(1, 0, 4).last();
+    Explanation told = explained(HostRules.EXCEPTION_ESCAPED, "Thrown.", List.of(arrival));
+
+    assertThat(told.withWholeStory().story()).extracting(Step::id).endsWith(arrival);
+  }
 }
