@@ -68,7 +68,7 @@ final class SwapLaws {
   private final List<Forgotten> forgotten = new ArrayList<>();
 
   List<Law> all() {
-    return List.of(atOnce(), heldKeys());
+    return List.of(atOnce(), SwapStatus.addedTo(heldKeys()));
   }
 
   private static List<Integer> id(Operation operation) {

@@ -318,6 +318,15 @@ class ReportFactsTest {
 
   @Nightly
   @Test
+  void rejectedSwapIsShownWithItsAcknowledgedCommit() throws IOException {
+    String own = "swap.clientId() == part.clientId()";
+    SeedRun run = mutated("shards", "OwnShard.java", own, "false", "W13");
+
+    assertThat(run.failure().orElseThrow().text()).contains("COMMIT");
+  }
+
+  @Nightly
+  @Test
   void primaryThatAcknowledgedALaterViewIsNotToldToWaitForOne() throws IOException {
     String rejects = "      return new DepositReply(false, 0);";
     SeedRun run =
