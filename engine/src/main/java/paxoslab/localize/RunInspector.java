@@ -57,6 +57,11 @@ public final class RunInspector {
     return Causes.tooLong(state, BusiestNode.in(state.events()));
   }
 
+  /** The violation of a run in which too many tasks wait, with the node that caused them. */
+  public Finding tooManyTasks(Finding full) {
+    return TaskLimit.explain(full, state);
+  }
+
   /** A handler that waits for a future that nobody will complete. */
   public Optional<Finding> deadlock() {
     return state.stuck().filter(stuck -> stuck.rule().equals(HostRules.HANDLER_DEADLOCK.id()));

@@ -31,11 +31,11 @@ enum SameMistake {
   /** One line breaks several rules for one cause, or one rule in several ways. */
   SAME_LINE((a, b) -> haveOneLine(a, b) && (haveOneCause(a, b) || a.rule().equals(b.rule()))),
 
-  /** A loop that takes no time fills the run first if several nodes run it. */
+  /** One loop reaches one limit or another, depending on the nodes that run and answer it. */
   SAME_LOOP(
       (a, b) ->
           haveOneLine(a, b)
-              && a.rule().equals(HostRules.BUSY_LOOP.id())
+              && (a.rule().equals(HostRules.BUSY_LOOP.id()) || is(a, Cause.TOO_MANY_WAIT))
               && b.rule().equals(HostRules.RUN_LIMITS.id())),
 
   /** One invariant of a lab, wherever its violation showed. */

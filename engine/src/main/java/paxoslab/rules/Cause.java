@@ -212,7 +212,9 @@ public enum Cause {
   NEVER_WAITS(
       "What would have to change for this loop or call to end, and which code could change it?"),
   VALUE_TOO_LONG("Which part of this value does the receiver still need?"),
-  TOO_MANY_WAIT("Which of the waiting tasks at {p} could end, or never be started?"),
+  TOO_MANY_WAIT(
+      "Which code starts these tasks or sends the requests that they handle, and what makes it"
+          + " stop? When does each task end?"),
   MEMORY_FILLED(
       "Does a node keep data that it no longer needs, or send so many messages that their record"
           + " fills the memory?"),

@@ -24,6 +24,7 @@ import paxoslab.host.Host;
 import paxoslab.host.WaitingTask;
 import paxoslab.lab.InstalledLab;
 import paxoslab.localize.RunInspector;
+import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
@@ -200,12 +201,13 @@ public final class Supervisor implements Consumer<TraceEvent> {
     PeerFault fault = world().fault();
     if (fault != null && !faultReported) {
       faultReported = true;
-
-      findings.add(
+      Finding failed =
           finding(fault.fault().rule(), fault.fault().text())
               .at(fault.at(), fault.peer())
               .shownBy(evidence(fault), where(fault))
-              .because(fault.fault().cause()));
+              .because(fault.fault().cause());
+      boolean full = Cause.TOO_MANY_WAIT.id().equals(failed.cause());
+      findings.add(full ? inspector().tooManyTasks(failed) : failed);
     }
     for (Finding finding : findings) {
       if (finding.severity() != Severity.ADVICE) {

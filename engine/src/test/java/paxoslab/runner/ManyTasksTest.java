@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.PeerSource;
+import paxoslab.junit.Nightly;
 import paxoslab.rules.HostRules;
+import paxoslab.trace.Finding;
 
 /** Each waiting task costs a thread, so a peer that spawns thousands is stopped early, and once. */
 class ManyTasksTest {
@@ -55,5 +57,57 @@ class ManyTasksTest {
       modest.run(OneStart.LESSON, 2);
       assertThat(pool.idle()).isLessThan(110);
     }
+  }
+
+  private static Finding failure(String code) {
+    try (CarrierPool pool = new CarrierPool()) {
+      return new LessonRunner(PeerSource.peer(code), pool)
+          .run(OneStart.LESSON, 1)
+          .failure()
+          .orElseThrow();
+    }
+  }
+
+  @Nightly
+  @Test
+  void handlersThatPileUpAreLaidOnTheSenderThatFloodsThem() {
+    Finding full =
+        failure(
+            """
+            public void start(int seq, Object value) {
+              for (int i = 0; i < 12_000; i++) env.call(peers.get(1), new PrepareArgs(0, 0));
+              super.start(seq, value);
+            }
+            public PrepareReply prepare(PrepareArgs args) {
+              max = 0;
+              env.sleep(Duration.ofMillis(2));
+              return super.prepare(args);
+            }
+            """);
+
+    assertThat(full.rule()).isEqualTo(HostRules.TASK_LEAK.id());
+    assertThat(full.peer()).isZero();
+    assertThat(full.where()).endsWith("PaxosPeer.java:4");
+  }
+
+  @Nightly
+  @Test
+  void peerThatOnlyReachesTheLimitIsNotBlamedForAnotherPeersTasks() {
+    Finding full =
+        failure(
+            """
+            public void start(int seq, Object value) {
+              for (int i = 0; i < 1_800; i++) env.spawn(() -> env.sleep(Duration.ofDays(1)));
+              ask(1, 0);
+            }
+            public PrepareReply prepare(PrepareArgs args) {
+              for (int i = 0; i < 900; i++) env.spawn(() -> env.sleep(Duration.ofDays(1)));
+              return super.prepare(args);
+            }
+            """);
+
+    assertThat(full.rule()).isEqualTo(HostRules.TASK_LEAK.id());
+    assertThat(full.peer()).isZero();
+    assertThat(full.where()).endsWith("PaxosPeer.java:4");
   }
 }
