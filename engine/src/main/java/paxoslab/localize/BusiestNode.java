@@ -19,6 +19,8 @@ final class BusiestNode {
 
   private int woken;
   private @Nullable String sentAt;
+  private int lastSend = TraceEvent.NONE;
+  private int lastTimer = TraceEvent.NONE;
 
   private BusiestNode(int node) {
     this.node = node;
@@ -32,8 +34,11 @@ final class BusiestNode {
         BusiestNode sender = nodes.computeIfAbsent(send.from(), BusiestNode::new);
         sender.sent++;
         sender.sentAt = send.at();
+        sender.lastSend = send.id();
       } else if (event instanceof Timer timer) {
-        nodes.computeIfAbsent(timer.peer(), BusiestNode::new).woken++;
+        BusiestNode sleeper = nodes.computeIfAbsent(timer.peer(), BusiestNode::new);
+        sleeper.woken++;
+        sleeper.lastTimer = timer.id();
       }
     }
     return nodes.values().stream()
@@ -53,6 +58,11 @@ final class BusiestNode {
   /** True if messages fill the run: a node that sleeps between them wakes as often. */
   boolean sends() {
     return 4 * sent >= woken;
+  }
+
+  /** The event of the latest such action; the given one if the node did neither. */
+  int latestOr(int event) {
+    return deeds() == 0 ? event : sends() ? lastSend : lastTimer;
   }
 
   /**

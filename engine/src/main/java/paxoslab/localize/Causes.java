@@ -253,16 +253,16 @@ final class Causes {
 
   /** The finding of a run with too many events, most of which are this node's. */
   static Finding tooLong(RunState run, BusiestNode busiest) {
-    String text =
-        busiest
-            .over(run.events())
-            .text(run.name(busiest.node), run.world().length(), run.world().now());
+    BusiestNode whole = busiest.over(run.events());
+    String text = whole.text(run.name(busiest.node), run.world().length(), run.world().now());
     String where = busiest.at(run.hosts().get(busiest.node).waiting());
-    Finding finding = run.finding(HostRules.RUN_LIMITS, text, busiest.node, where);
+    Finding finding =
+        run.finding(HostRules.RUN_LIMITS, text, busiest.node, where)
+            .at(whole.latestOr(run.world().latestEvent()), busiest.node);
     Finding explained =
         explain(new StoppedRun(finding, run, TraceEvent.NONE, TraceEvent.NONE, TraceEvent.NONE));
 
-    return explained.equals(finding) ? finding.saying(text + run.loop(busiest)) : explained;
+    return explained.equals(finding) ? run.withLoop(finding, busiest) : explained;
   }
 
   private static <R> Finding first(List<Known<R>> ranked, Finding finding, R run) {

@@ -57,16 +57,20 @@ record RunState(
         .orElse(null);
   }
 
-  /** The request that a busy node repeats without a pause, as a further clause; or "". */
-  String loop(BusiestNode crowd) {
+  /** A finding about a busy node, at the request that it repeats without a pause, if any. */
+  Finding withLoop(Finding finding, BusiestNode crowd) {
     return world
         .loops
         .running(crowd.node)
         .filter(send -> crowd.sends())
         .map(
             send ->
-                "; it repeats the same %s although %s has replied"
-                    .formatted(Messages.name(send.msg()), name(send.to())))
-        .orElse("");
+                finding
+                    .saying(
+                        "%s; it repeats the same %s although %s has replied"
+                            .formatted(finding.text(), Messages.name(send.msg()), name(send.to())))
+                    .at(send.id(), crowd.node)
+                    .shownBy(List.of(), send.at()))
+        .orElse(finding);
   }
 }

@@ -1,5 +1,6 @@
 package paxoslab.trace;
 
+import java.util.Comparator;
 import java.util.List;
 import paxoslab.rules.HostRules;
 import paxoslab.wire.Messages;
@@ -10,6 +11,10 @@ import paxoslab.wire.Messages;
  */
 public final class TruncatedTrace {
   private static final int MOST_EVENTS = 10_000;
+
+  /** The last step is stored to its end, unless it needs more events than this. */
+  private static final int MOST_OF_A_STEP = 100;
+
   private static final int MOST_LETTERS = 200_000;
 
   private TruncatedTrace() {}
@@ -20,8 +25,8 @@ public final class TruncatedTrace {
       return trace;
     }
     List<TraceEvent> events = trace.events().subList(0, length(trace.events()));
-    int last = events.isEmpty() ? TraceEvent.NONE : events.get(events.size() - 1).id();
-    List<Finding> findings = trace.findings().stream().map(f -> upTo(last, f)).toList();
+    RunIndex whole = new RunIndex(trace.events());
+    List<Finding> findings = trace.findings().stream().map(f -> within(events, whole, f)).toList();
     return new Trace(trace.header(), trace.choices(), List.copyOf(events), findings);
   }
 
@@ -29,7 +34,7 @@ public final class TruncatedTrace {
   public static boolean isTruncated(Trace trace) {
     List<TraceEvent> events = trace.events();
     return reachedLimit(trace)
-        && (events.size() == MOST_EVENTS
+        && (events.size() >= MOST_EVENTS
             || events.stream().mapToLong(TruncatedTrace::letters).sum() > MOST_LETTERS);
   }
 
@@ -40,11 +45,23 @@ public final class TruncatedTrace {
   private static int length(List<TraceEvent> events) {
     long letters = 0;
     int length = 0;
-    while (length < Math.min(events.size(), MOST_EVENTS) && letters <= MOST_LETTERS) {
+    while (length < Math.min(events.size(), MOST_EVENTS + MOST_OF_A_STEP)
+        && (length < MOST_EVENTS || continuesStep(events.get(length)))
+        && letters <= MOST_LETTERS) {
       letters += letters(events.get(length));
       length++;
     }
     return length;
+  }
+
+  /** Without its drop, a message would seem to be in flight. */
+  private static boolean continuesStep(TraceEvent event) {
+    return event instanceof TraceEvent.Drop
+        || event instanceof TraceEvent.Duplicate
+        || event instanceof TraceEvent.Send
+        || event instanceof TraceEvent.Reply
+        || event instanceof TraceEvent.Log
+        || (event instanceof TraceEvent.Disk disk && disk.op() != TraceEvent.DiskOp.SYNCED);
   }
 
   private static long letters(TraceEvent event) {
@@ -56,9 +73,34 @@ public final class TruncatedTrace {
     return event instanceof TraceEvent.Reply reply ? Messages.letters(reply.msg()) : 0;
   }
 
-  private static Finding upTo(int last, Finding finding) {
+  /** A finding beyond the stored events moves to the last of those that are most like its own. */
+  private static Finding within(List<TraceEvent> stored, RunIndex whole, Finding finding) {
+    int last = stored.isEmpty() ? TraceEvent.NONE : stored.get(stored.size() - 1).id();
+    int at =
+        whole
+            .event(finding.at())
+            .filter(own -> own.id() > last)
+            .flatMap(
+                own ->
+                    stored.stream()
+                        .max(
+                            Comparator.comparingInt((TraceEvent other) -> likeness(own, other))
+                                .thenComparingInt(TraceEvent::id)))
+            .map(TraceEvent::id)
+            .orElse(Math.min(finding.at(), last));
     return finding
-        .at(Math.min(finding.at(), last), finding.peer())
+        .at(at, finding.peer())
         .shownBy(finding.evidence().stream().filter(id -> id <= last).toList(), finding.where());
+  }
+
+  private static int likeness(TraceEvent own, TraceEvent other) {
+    if (own.getClass() != other.getClass() || own.peer() != other.peer()) {
+      return 0;
+    } else if (own instanceof TraceEvent.Send one
+        && other instanceof TraceEvent.Send two
+        && one.to() == two.to()) {
+      return one.msg().equals(two.msg()) ? 3 : 2;
+    }
+    return 1;
   }
 }

@@ -2,12 +2,17 @@ package paxoslab.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import paxoslab.check.TraceBuilder;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.PeerSource;
 import paxoslab.rules.Cause;
+import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TruncatedTrace;
 
 /** A run that reached a limit leaves a small trace. */
 class TruncatedTraceTest {
@@ -41,5 +46,27 @@ class TruncatedTraceTest {
       assertThat(failure.rule()).isEqualTo("run-limits");
       assertThat(failure.cause()).isEqualTo(Cause.MEMORY_FILLED.id());
     }
+  }
+
+  @Test
+  void cutKeepsItsLastStepWholeAndMarksARequestLikeTheFindingsOwn() {
+    TraceBuilder run = TraceBuilder.peers(4);
+    while (run.last() < 10_200) {
+      run.tick(0).sendPrepare(0, 1, 4);
+      run.sendPrepare(0, 2, 4);
+      run.duplicate(run.sendPrepare(0, 3, 4));
+      run.sendPrepare(0, 3, 8);
+    }
+    run.sendPrepare(0, 1, 4);
+    Trace whole = run.trace();
+    Finding limit = Finding.of(HostRules.RUN_LIMITS, "too many").at(run.last(), 0);
+
+    Trace cut =
+        TruncatedTrace.of(new Trace(whole.header(), List.of(), whole.events(), List.of(limit)));
+
+    assertThat(TruncatedTrace.isTruncated(cut)).isTrue();
+    assertThat(whole.events().get(cut.events().size())).isInstanceOf(TraceEvent.Timer.class);
+    assertThat(cut.events().get(cut.failure().orElseThrow().at()))
+        .isInstanceOfSatisfying(TraceEvent.Send.class, send -> assertThat(send.to()).isEqualTo(1));
   }
 }
