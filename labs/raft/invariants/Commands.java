@@ -55,6 +55,6 @@ final class Commands {
 
   /** A label for the end of a log, as a vote request describes it. */
   static String claims(Place last) {
-    return last.index() == 0 ? "claims no entry" : "claims " + last;
+    return last.index() == 0 ? "reports an empty log" : "claims " + last;
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
@@ -165,15 +166,22 @@ final class CommitLaws {
             });
   }
 
-  /** The answers that make a majority for an old entry. */
+  /** The answers for an old entry. The leader may have committed it at any that has a majority. */
   private static List<Moment> counted(Moment now, List<Moment> answers, String word, int term) {
-    List<Moment> proof = new ArrayList<>(answers.stream().limit(now.majority() - 1).toList());
-    Moment last = proof.isEmpty() ? now : proof.get(proof.size() - 1);
-    proof.add(
-        last.cause(
-                "In term %d, {p} knows of %d of %d replicas of %s, its own included",
-                term, proof.size() + 1, now.servers(), word)
-            .label("has a majority for %s", word));
+    List<Moment> proof = new ArrayList<>();
+    Set<String> from = new TreeSet<>();
+    for (Moment answer : answers) {
+      from.add(answer.other());
+      proof.add(
+          from.size() + 1 < now.majority()
+              ? answer
+              : answer
+                  .cause(
+                      "In term %d, {p} has acknowledgements of %s from %s: with {p}, that is %d of %d servers",
+                      term, word, String.join(", ", from), from.size() + 1, now.servers())
+                  .label("has a majority for %s", word)
+                  .at(".ok()", ".leaderCommit()"));
+    }
     return proof;
   }
 

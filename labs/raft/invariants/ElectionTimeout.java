@@ -30,7 +30,8 @@ final class ElectionTimeout {
             "election-timeout",
             "A server starts an election at least 300 ms after it last heard from its leader, granted a vote or started an election.")
         .from("Raft, figure 2, Followers rule 2 and Candidates rule 1")
-        .asks("What resets {p}'s election timer, and how long does the timer then run?")
+        .asks(
+            "What resets {p}'s election timer, how long does it then run, and what does {p} check when it fires?")
         .answers(
             EntriesArgs.class,
             (now, args, reply) -> {
@@ -75,8 +76,10 @@ final class ElectionTimeout {
                 "%s asked for votes only %d ms after it had %s: it must wait at least %d ms."
                     .formatted(now.node(), waited.toMillis(), its.reason(), SHORTEST.toMillis()),
                 its.since()
-                    .cause("{p} has %s, so it must reset its election timer", its.reason())
-                    .label("must reset its timer"));
+                    .cause(
+                        "{p} has %s, so its next election must wait %d ms",
+                        its.reason(), SHORTEST.toMillis())
+                    .label("must now wait %d ms", SHORTEST.toMillis()));
       }
     }
     calms(now, "requested votes for term " + vote.term());

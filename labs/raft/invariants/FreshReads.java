@@ -25,7 +25,7 @@ final class FreshReads {
   /** A word whose client has its answer. */
   private record Done(Place place, String word, Moment since) {}
 
-  /** A server's latest term as a leader, and its first message in it. */
+  /** A leader's term, and the first message that showed it. */
   private record Led(int term, Moment since) {}
 
   private final ServerLogs<List<Integer>> logs;
@@ -41,6 +41,12 @@ final class FreshReads {
   private final Map<List<Object>, Integer> knownThen = new HashMap<>();
 
   private final Map<String, Led> led = new HashMap<>();
+
+  /** By leader, term and receiver: its first request. */
+  private final Map<List<Object>, Moment> announced = new HashMap<>();
+
+  /** By server: the first reply that showed it a later term than the last that it led. */
+  private final Map<String, Led> overtaken = new HashMap<>();
 
   /** Servers, each with a read for which it has another server's answer. */
   private final Set<List<Object>> passedOn = new HashSet<>();
@@ -63,6 +69,10 @@ final class FreshReads {
         .receivesAnswer(
             EntriesArgs.class,
             (now, args, reply) -> {
+              Led own = all.led.get(now.node());
+              if (own != null && reply.term() > own.term()) {
+                all.overtaken.putIfAbsent(now.node(), new Led(reply.term(), now));
+              }
               if (reply.ok() && args.prevLogIndex() + args.entries().size() > all.knownBy(now)) {
                 all.known.merge(now.node(), logs.committedIn(now, args.term()), Math::max);
               }
@@ -100,6 +110,8 @@ final class FreshReads {
   }
 
   private void leads(Moment now, EntriesArgs args) {
+    announced.putIfAbsent(List.of(now.node(), args.term(), now.other()), now);
+    overtaken.computeIfPresent(now.node(), (node, its) -> its.term() > args.term() ? its : null);
     led.merge(
         now.node(), new Led(args.term(), now), (old, its) -> its.term() > old.term() ? its : old);
   }
@@ -147,7 +159,11 @@ final class FreshReads {
         word.since().step("{p} gets {other}'s ok for the %s", Commands.write(word.word()));
     Moment leads =
         replaced
-            ? other.since().step("{p} leads term %d", other.term()).label("takes over")
+            ? announced
+                .getOrDefault(
+                    List.of(other.since().node(), other.term(), now.node()), other.since())
+                .step("{p} leads term %d", other.term())
+                .label("leads term %d", other.term())
             : own.since()
                 .step("{p} begins to lead term %d", own.term())
                 .label("begins term %d", own.term());
@@ -156,7 +172,20 @@ final class FreshReads {
         now.cause("{p} answers {other}'s later read %s", how)
             .label("replies %s", how)
             .at("new WriteReply");
-    if (knownBy(now) < word.place().index()) {
+    Led heard = overtaken.get(now.node());
+    if (knownBy(now) < word.place().index() && replaced && heard != null) {
+      stale
+          .asks(
+              "What does {p} do with the term of a reply, and which replies confirm that it is still the leader?")
+          .breaks(
+              text,
+              done,
+              leads,
+              heard
+                  .since()
+                  .step("{p} gets {other}'s reply with the later term %d", heard.term())
+                  .label("hears of term %d", heard.term()));
+    } else if (knownBy(now) < word.place().index()) {
       stale
           .asks(
               replaced

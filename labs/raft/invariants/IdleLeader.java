@@ -37,9 +37,6 @@ final class IdleLeader {
     }
   }
 
-  /** The first reply that acknowledged a follower's last entry. */
-  private record Confirmed(int index, Moment since) {}
-
   /** When a client first and last asked for an operation. */
   private record Asked(Moment first, Moment last) {}
 
@@ -52,7 +49,10 @@ final class IdleLeader {
   private int committed;
   private final List<Moment> entries = new ArrayList<>();
   private final Map<String, Stuck> followers = new TreeMap<>();
-  private final Map<String, Confirmed> confirmed = new TreeMap<>();
+
+  /** By follower and last index: each reply that acknowledged more than all before it. */
+  private final Map<String, TreeMap<Integer, Moment>> confirmed = new TreeMap<>();
+
   private final Map<WriteArgs, Asked> open = new LinkedHashMap<>();
 
   private IdleLeader(ServerLogs<List<Integer>> logs) {
@@ -124,10 +124,11 @@ final class IdleLeader {
                   ? new Stuck(old.ok(), old.index(), old.first(), now)
                   : its);
       if (reply.ok()) {
-        confirmed.merge(
-            now.other(),
-            new Confirmed(index, now),
-            (old, its) -> its.index() > old.index() ? its : old);
+        TreeMap<Integer, Moment> its =
+            confirmed.computeIfAbsent(now.other(), any -> new TreeMap<>());
+        if (its.ceilingKey(index) == null) {
+          its.put(index, now);
+        }
       }
     }
   }
@@ -176,8 +177,9 @@ final class IdleLeader {
     int index = held.get().index();
     List<Moment> acknowledgements =
         confirmed.values().stream()
-            .filter(its -> its.index() >= index)
-            .map(its -> its.since().cause("{p} gets {other}'s acknowledgement of entry %d", index))
+            .flatMap(its -> its.tailMap(index).values().stream().limit(1))
+            .sorted(Comparator.comparing(Moment::time))
+            .map(first -> first.cause("{p} gets {other}'s acknowledgement of entry %d", index))
             .toList();
     Moment sent = requireNonNull(all.get(held.get()));
     if (index <= committed) {

@@ -117,7 +117,7 @@ final class LogLaws {
                   Moment first = logs.evidence(args.term(), previous.index()).get(0);
                   cuts(now, its, entry, cut.since(), first.follows(cut.since().sent()));
                 } else {
-                  denies(now, its, entry, "rejected prevLogIndex " + previous.index());
+                  denies(now, its, entries, previous, "rejected prevLogIndex " + previous.index());
                 }
               }
             })
@@ -127,7 +127,6 @@ final class LogLaws {
               Held its = logs.heldBy(now.node());
               if (its != null && its.leaderTerm() < vote.term() && end(vote).isBehind(its.last())) {
                 String log = Commands.end(end(vote));
-                String entry = entries.name(its.last());
                 if (keptOwn(now, logs, entries, its)) {
                   return;
                 } else if (vote.lastLogIndex() > its.last().index()) {
@@ -144,7 +143,7 @@ final class LogLaws {
                               .formatted(now.node(), log, its.last()),
                           its.since().step("{p} %s", Commands.shown(its)));
                 } else {
-                  denies(now, its, entry, "said in RequestVote that its log " + log);
+                  denies(now, its, entries, its.last(), "said in RequestVote that its log " + log);
                 }
               }
             });
@@ -181,14 +180,38 @@ final class LogLaws {
   }
 
   /** A server denies an entry that it had. It may have lost it, or compare or report wrongly. */
-  private static void denies(Moment now, Held its, String entry, String then) {
+  private static void denies(Moment now, Held its, SentEntries entries, Place place, String then) {
+    String entry = entries.name(place);
     String when = now.crashedSince(its.since()) ? "after a crash" : "later";
     now.step("{p} %s", then)
         .label("seems to lack %s", entry)
         .breaks(
             "%s acts as if it lacked %s: %1$s had %s, but %s %s."
                 .formatted(now.node(), entry, Commands.shown(its), when, then),
-            had(its, entry));
+            sinceHeld(now, its, entries, place));
+  }
+
+  /**
+   * If the disk lacks the entry too, the cause is the step that should have stored it, or a later
+   * one that changed the log. A crash has its own explanation.
+   */
+  private static List<Moment> sinceHeld(Moment now, Held its, SentEntries entries, Place place) {
+    Moment had = had(its, entries.name(place));
+    if (now.crashedSince(its.since()) || !its.isAcknowledged() || !entries.has(place)) {
+      return List.of(had);
+    }
+    SavedLog saved = SavedLog.of(now, entries).orElse(null);
+    if (saved != null && saved.lacks(place) && !its.since().follows(saved.changed())) {
+      return List.of(had, saved.cause());
+    }
+    // Its leader runs the same code, so that disk shows whether the solution saves such records.
+    boolean unsaved =
+        saved != null
+            ? saved.lacks(place)
+            : now.onDisk(Entry.class).isEmpty()
+                && place.index() > SnapshotLaws.onDisk(now).lastIncludedIndex()
+                && entries.isOnDisk(entries.first(place), place);
+    return List.of(unsaved ? had.cause("{p} %s", Commands.shown(its)) : had);
   }
 
   private static Moment had(Held its, String entry) {

@@ -37,6 +37,10 @@ final class SentEntries {
     return all.containsKey(place);
   }
 
+  boolean has(Entry entry) {
+    return all.values().stream().anyMatch(sent -> sent.entry().equals(entry));
+  }
+
   /** Null if no request has carried it. */
   @Nullable Entry find(Place place) {
     Sent sent = all.get(place);

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.lab.Law;
@@ -44,7 +45,7 @@ final class SnapshotLaws {
             newerStays(),
             SnapshotContents.state(logs, entries),
             SnapshotContents.restored(),
-            covers(),
+            covers(entries),
             onDiskFirst(logs),
             keepsRest(logs),
             ConfirmedSnapshots.law())
@@ -150,7 +151,7 @@ final class SnapshotLaws {
         kept);
   }
 
-  private static Law covers() {
+  private static Law covers(SentEntries entries) {
     Map<String, Kept> kept = new HashMap<>();
     return follows(
         Law.of(
@@ -198,13 +199,18 @@ final class SnapshotLaws {
                             ? now.asks(
                                 "Which entries does {p} keep after a snapshot that it installs, and how does it find the term of its last entry?")
                             : now;
-                    says.cause("{p}'s RequestVote says that its log ends with %s", end)
-                        .label("claims %s", end)
+                    String words = "{p}'s RequestVote says that its log ends with %s";
+                    Optional<Moment> write =
+                        SavedLog.of(now, entries)
+                            .filter(log -> log.endsWith(end))
+                            .map(SavedLog::cause);
+                    (write.isPresent() ? says.step(words, end) : says.cause(words, end))
+                        .label(Commands.claims(end))
                         .at("new VoteArgs")
                         .breaks(
                             "%s's RequestVote says that its log ends with %s, although the snapshot on its disk ends with %s."
                                 .formatted(now.node(), end, its.last()),
-                            its.step());
+                            Stream.concat(Stream.of(its.step()), write.stream()).toList());
                   }
                 })
             .sends(

@@ -1,5 +1,6 @@
 package raft.invariants;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -159,19 +160,30 @@ final class UnseenEntries {
         "%s's RequestVote says that its log ends with %s, although %s.%s"
             .formatted(now.node(), end, instead(now, end), copies(now));
     Held held = logs.heldBy(now.node());
-    if (held == null
-        || !held.isAcknowledged()
-        || end.index() <= logs.latestSeenBy(now.node()).index()) {
-      culprit(now).breaksByItself(sentence);
-      return;
+    List<Moment> proof = new ArrayList<>();
+    if (held != null
+        && held.isAcknowledged()
+        && end.index() > logs.latestSeenBy(now.node()).index()) {
+      proof.add(
+          held.since()
+              .step("{p} acknowledges %s", held.last())
+              .label(Commands.shows(held, held.last())));
     }
-    culprit(now)
-        .step("{p}'s RequestVote says that its log ends with %s", end)
-        .label(Commands.claims(end))
-        .breaks(
-            sentence,
-            held.since()
-                .step("{p} acknowledges %s", held.last())
-                .label(Commands.shows(held, held.last())));
+    Moment claim =
+        culprit(now)
+            .step("{p}'s RequestVote says that its log ends with %s", end)
+            .label(Commands.claims(end));
+    SavedLog saved = SavedLog.of(now, entries).filter(log -> log.endsWith(end)).orElse(null);
+    if (saved != null) {
+      proof.add(saved.cause());
+      claim
+          .asks(
+              "At which indexes does {p} store the entries of a request, and how does it compute lastLogIndex from its log?")
+          .breaks(sentence + (copies(now).isEmpty() ? saved.sentence() : ""), proof);
+    } else if (proof.isEmpty()) {
+      culprit(now).breaksByItself(sentence);
+    } else {
+      claim.breaks(sentence, proof);
+    }
   }
 }

@@ -1,7 +1,9 @@
 package raft.invariants;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,7 +21,10 @@ final class WonElections {
   /** The latest election of a server. */
   private static final class Election {
     private final int term;
-    private final Set<String> votes = new HashSet<>();
+
+    /** By other server: the arrival of its vote. */
+    private final Map<String, Moment> votes = new TreeMap<>();
+
     private final Set<String> followers = new HashSet<>();
     private @Nullable Moment won;
     private @Nullable Moment toItself;
@@ -85,9 +90,10 @@ final class WonElections {
               all.learns(now, reply.term());
               Election its = all.elections.get(now.node());
               if (its != null && reply.ok() && vote.term() == its.term) {
-                its.votes.add(now.other());
-                its.votes.add(now.node());
-                its.won = its.won == null && its.votes.size() >= now.majority() ? now : its.won;
+                if (!now.other().equals(now.node())) {
+                  its.votes.putIfAbsent(now.other(), now);
+                }
+                its.won = its.won == null && its.votes.size() + 1 >= now.majority() ? now : its.won;
               } else if (its != null && vote.term() == its.term && now.other().equals(now.node())) {
                 its.rejectedItself = now;
               }
@@ -129,15 +135,17 @@ final class WonElections {
       return;
     }
     Moment began = won.sent().step("{p} asks {other} for its vote in term %d", its.term);
-    if (its.rejectedItself != null && its.votes.size() == won.majority()) {
-      won.step("{p} lacks only its own vote, and sends no heartbeat in term %d", its.term)
+    if (its.rejectedItself != null && its.votes.size() + 1 == won.majority()) {
+      List<Moment> proof = new ArrayList<>(its.votes.values());
+      proof.add(began);
+      proof.add(its.rejectedItself.step("{p} gets its own rejection").label("rejected by itself"));
+      won.step("{p} lacks only its own yes, and sends no heartbeat in term %d", its.term)
           .label("lacks its own yes")
           .asks("What makes {p} reject a vote request, and can that hold for its own?")
           .breaks(
               "%s rejected its own vote request in term %d: with that vote it would have had a majority, but it sent no heartbeat."
                   .formatted(won.node(), its.term),
-              began,
-              its.rejectedItself.step("{p} gets its own rejection").label("rejected by itself"));
+              proof);
       return;
     }
     won.cause(

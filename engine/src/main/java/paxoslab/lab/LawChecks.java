@@ -225,6 +225,10 @@ final class LawChecks {
     return disks.of(node, type).stream().map(decoder::record).map(type::cast).toList();
   }
 
+  Optional<Moment> lastChange(Law law, int node, Class<?> type) {
+    return disks.lastChange(node, type).map(write -> moment(law, write));
+  }
+
   OptionalInt chosenAt(int node, Record record) {
     return chosen.instance(node, Encoder.encode(record).unqualified());
   }

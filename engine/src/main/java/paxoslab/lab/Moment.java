@@ -83,6 +83,10 @@ public final class Moment {
   /**
    * The same for the step at which the mistake is made, if a later one only shows it. Reports then
    * name this step's line; for an answer that arrives, that is the line of its call.
+   *
+   * <p>A request may have several answers as possible causes. If their {@linkplain #at clue} names
+   * its wrong field, as {@code .leaderCommit()} does, a replay keeps the first answer after which
+   * the node sends that value.
    */
   public Moment cause(String words, Object... values) {
     return told(true, words, values);
@@ -230,6 +234,14 @@ public final class Moment {
   /** All records of a type of the lab's that the node's disk has, alone or in other ones. */
   public <R extends Record> List<R> onDisk(Class<R> type) {
     return at.checks.onDisk(at.node, type);
+  }
+
+  /**
+   * The write that last changed those records; empty if there is none, or if a crash has undone any
+   * of the node's writes since.
+   */
+  public Optional<Moment> lastChange(Class<? extends Record> type) {
+    return at.checks.lastChange(law, at.node, type);
   }
 
   /** True if the node has crashed since an earlier moment. */

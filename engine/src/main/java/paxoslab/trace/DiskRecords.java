@@ -3,10 +3,12 @@ package paxoslab.trace;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,9 @@ public final class DiskRecords {
 
   /** By node and name: the writes and deletions that no crash has undone, the latest first. */
   private final Map<Integer, Map<String, Deque<Disk>>> writes = new HashMap<>();
+
+  /** By node: the latest event at which a crash undid a write. */
+  private final Map<Integer, Integer> lastLoss = new HashMap<>();
 
   private int read;
 
@@ -62,6 +67,30 @@ public final class DiskRecords {
     return found;
   }
 
+  /**
+   * The latest write or deletion that changed a node's records of a type; empty if there is none,
+   * or if a crash has undone any of the node's writes since.
+   */
+  public Optional<Disk> lastChange(int node, Class<?> type) {
+    return disk(node).values().stream()
+        .flatMap(name -> lastChange(List.copyOf(name), type).stream())
+        .max(Comparator.comparingInt(Disk::id))
+        .filter(write -> write.id() > lastLoss.getOrDefault(node, TraceEvent.NONE));
+  }
+
+  private static Optional<Disk> lastChange(List<Disk> latestFirst, Class<?> type) {
+    for (int i = 0; i < latestFirst.size(); i++) {
+      List<Value.Struct> after = new ArrayList<>();
+      List<Value.Struct> before = new ArrayList<>();
+      collect(latestFirst.get(i).value(), type, after);
+      collect(i + 1 < latestFirst.size() ? latestFirst.get(i + 1).value() : null, type, before);
+      if (!after.equals(before)) {
+        return Optional.of(latestFirst.get(i));
+      }
+    }
+    return Optional.empty();
+  }
+
   private Map<String, Deque<Disk>> disk(int node) {
     for (; read < run.size(); read++) {
       if (run.get(read) instanceof Disk its && its.name() != null) {
@@ -71,6 +100,7 @@ public final class DiskRecords {
                 .computeIfAbsent(its.name(), any -> new ArrayDeque<>());
         if (its.op() == DiskOp.LOST) {
           name.removeIf(write -> write.id() == its.cause());
+          lastLoss.put(its.peer(), its.id());
         } else {
           name.push(its);
         }
