@@ -138,9 +138,9 @@ final class EventMarks extends Marks {
         continue;
       }
       String time = VirtualTime.precise(timeline.time(i));
-      double left = view.x(i) - sketch.px(10);
-      double right = left + sketch.width(time, font);
-      if (!time.equals(before) && right <= view.area().right()) {
+      double width = sketch.width(time, font);
+      double left = Math.min(view.x(i) - sketch.px(10), view.area().right() - width);
+      if (!time.equals(before) && left >= free - sketch.px(24)) {
         // If the text had no room at the first event of its time, a line leads from there.
         Point foot = new Point(view.x(firstAtTimeOf(i, time)), bottom + sketch.px(7));
         sketch.line(foot.plus(0, -sketch.px(5)), foot, 1, theme.muted());
@@ -148,7 +148,7 @@ final class EventMarks extends Marks {
           sketch.line(foot, new Point(view.x(i), foot.y()), 1, theme.muted());
         }
         sketch.words(left, bottom + sketch.px(22), time, font, theme.muted());
-        free = right + sketch.px(34);
+        free = left + width + sketch.px(34);
         before = time;
       }
     }

@@ -109,6 +109,10 @@ final class MarginAudit {
           words.stream().anyMatch(w -> w.text().equals(sign) && w.left().x() < layout.left());
       require(drawn == isExplained(sign), "legend: '%s' and its entry don't go together", sign);
     }
+    boolean values =
+        run.isPaxos()
+            && words.stream().anyMatch(w -> w.text().equals("log") && w.left().x() < layout.left());
+    require(!values || isExplained("log"), "legend: a store's values are not called computed");
     boolean framed =
         layout.drawing().marks(Mark.Path.class).stream()
             .anyMatch(
@@ -136,14 +140,15 @@ final class MarginAudit {
    * is later than its loss.
    */
   private void checkTick(Mark.Words tick) {
+    // A time is written right after its tick is drawn.
     double x =
-        layout.drawing().marks(Mark.Line.class).stream()
-            .filter(line -> line.from().x() == line.to().x())
-            .filter(line -> line.to().y() > view.area().bottom() && line.to().y() < tick.left().y())
-            .mapToDouble(line -> line.from().x())
-            .filter(at -> at <= tick.left().x() + 11 * view.scale())
-            .max()
-            .orElse(tick.left().x());
+        layout.drawing().marks().stream()
+            .takeWhile(mark -> !mark.equals(tick))
+            .flatMap(mark -> mark instanceof Mark.Line line ? Stream.of(line) : Stream.empty())
+            .reduce((earlier, later) -> later)
+            .orElseThrow()
+            .from()
+            .x();
     for (Route route : layout.routes()) {
       int sent = route.arrow().start();
       require(

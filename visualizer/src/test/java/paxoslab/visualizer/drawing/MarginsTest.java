@@ -148,6 +148,21 @@ class MarginsTest {
   }
 
   @Test
+  void theLastEventHasItsTimeAlsoNearTheRightEdge() {
+    TraceBuilder b = new TraceBuilder("T", "test", 2);
+    int last = -1;
+    for (int i = 1; i <= 20; i++) {
+      last = b.after(i < 20 ? 0 : 1_000).start(i % 2, i, "x");
+    }
+    Timeline run = new Timeline(b.build());
+    Diagram wide = new Diagram(run, (text, font) -> text.length() * font.size() * 1.2);
+
+    assertThat(wide.drawLanes(FRAME, last, ViewFilter.ALL).marks(Mark.Words.class))
+        .extracting(Mark.Words::text)
+        .contains("1 ms");
+  }
+
+  @Test
   void aWallBeginsAtTheTickOfItsTime() {
     TraceBuilder b = new TraceBuilder("T", "test", 2);
     b.after(5_000).partition("0 | 1");
