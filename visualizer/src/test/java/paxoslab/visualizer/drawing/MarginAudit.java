@@ -152,7 +152,7 @@ final class MarginAudit {
     for (Route route : layout.routes()) {
       int sent = route.arrow().start();
       require(
-          !view.shows(sent)
+          sent < view.first()
               || view.x(sent) >= x - 1
               || !VirtualTime.precise(run.time(sent)).equals(tick.text()),
           "tick: event %d stands before the tick of its time",
