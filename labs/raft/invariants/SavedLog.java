@@ -39,7 +39,7 @@ record SavedLog(int covered, List<Entry> log, Moment changed) {
   Moment cause() {
     return changed
         .cause("{p} changes the entries on its disk for the last time")
-        .label("last changes its log");
+        .label("last change to saved entries");
   }
 
   /** A further sentence. */

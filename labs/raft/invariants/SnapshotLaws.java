@@ -157,7 +157,7 @@ final class SnapshotLaws {
         Law.of(
                 "snapshot-covers",
                 "The entries in a snapshot still count as entries of the log, with their indexes"
-                    + " and terms.")
+                    + " and terms, and no entry after them has a lower term.")
             .from("Raft, section 7 and figure 12")
             .asks(
                 "Where does {p} look for the index and term of an entry that its snapshot covers, and what sets those fields?")

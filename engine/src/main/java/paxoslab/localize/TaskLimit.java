@@ -13,11 +13,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.host.Host;
 import paxoslab.host.WaitingTask;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
+import paxoslab.trace.Summary;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Send;
@@ -81,6 +83,12 @@ final class TaskLimit {
             .filter(send -> line == null || line.equals(send.at()))
             .max(Comparator.comparingInt(Send::id))
             .orElseThrow();
+    // With its arrival, a diagram draws this request among the thousands.
+    List<Integer> proof =
+        Stream.concat(
+                Stream.of(last), new RunIndex(run.events()).about(last, Deliver.class).limit(1))
+            .map(TraceEvent::id)
+            .toList();
     String name = run.name(last.from());
     String text = "%,d %s requests of %s arrived in the last %d ms and are still being handled";
     long millis = Header.RPC_TIMEOUT_MICROS / 1_000;
@@ -89,7 +97,8 @@ final class TaskLimit {
                 + String.format(
                     Locale.ROOT, text, sent.size(), Messages.name(last.msg()), name, millis))
         .at(full.at(), last.from())
-        .shownBy(List.of(last.id()), last.at())
+        .shownBy(proof, last.at())
+        .with(Summary.NONE)
         .headed(name + "'s requests pile up");
   }
 
@@ -115,6 +124,7 @@ final class TaskLimit {
                         Locale.ROOT, ", of which %,d wait at %s", line.getValue(), line.getKey()))
             .orElse("");
     return full.saying(FULL + has + at)
+        .with(Summary.NONE)
         .at(full.at(), node)
         .shownBy(List.of(), most.map(Map.Entry::getKey).orElse(null));
   }

@@ -88,6 +88,7 @@ class ManyTasksTest {
     assertThat(full.rule()).isEqualTo(HostRules.TASK_LEAK.id());
     assertThat(full.peer()).isZero();
     assertThat(full.where()).endsWith("PaxosPeer.java:4");
+    assertThat(full.evidence()).as("a request and its arrival").hasSize(2);
   }
 
   @Nightly
