@@ -64,6 +64,24 @@ class SameTraceTest {
     }
   }
 
+  @Nightly
+  @Test
+  void limitOnTasksIsExplainedAlikeInTheChild() {
+    String code =
+        """
+        public void start(int seq, Object value) {
+          for (int i = 0; i < 4_000; i++) env.spawn(() -> env.sleep(Duration.ofDays(1)));
+        }
+        """;
+    Solution many = PeerSource.peer(code);
+    try (ChildHosts elsewhere = new ChildHosts(many, Jail.NONE, ChildLimits.DEFAULT)) {
+      SeedRun here = new LessonRunner(many, pool).run(lesson("A01"), 7);
+      SeedRun there = new LessonRunner(many, pool, elsewhere).run(lesson("A01"), 7);
+      assertThat(here.failure().orElseThrow().rule()).isEqualTo("task-leak");
+      assertThat(there.trace()).isEqualTo(here.trace());
+    }
+  }
+
   /**
    * Values of every type, forgetting, loss, a store; in a nightly build also partitions, a flood, a
    * search, an audit of memory, and a store in a storm.
