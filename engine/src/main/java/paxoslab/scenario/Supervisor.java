@@ -204,7 +204,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
       Finding failed =
           finding(fault.fault().rule(), fault.fault().text())
               .at(fault.at(), fault.peer())
-              .shownBy(evidence(fault), where(fault))
+              .shownBy(FaultEvidence.of(fault, header, events), where(fault))
               .because(fault.fault().cause());
       boolean full = Cause.TOO_MANY_WAIT.id().equals(failed.cause());
       findings.add(full ? inspector().tooManyTasks(failed) : failed);
@@ -223,23 +223,6 @@ public final class Supervisor implements Consumer<TraceEvent> {
     } else if (load() >= LONGEST_RUN) {
       throw new LessonFailed(inspector().tooLong());
     }
-  }
-
-  /**
-   * The latest event, unless that is only what the network did to a message of the failing turn.
-   */
-  private List<Integer> evidence(PeerFault fault) {
-    RunIndex run = new RunIndex(events);
-    return run.event(fault.at())
-        .flatMap(
-            last ->
-                last instanceof TraceEvent.Drop || last instanceof TraceEvent.Duplicate
-                    ? run.event(last.send())
-                        .filter(sent -> sent.peer() == fault.peer())
-                        .flatMap(sent -> run.event(sent.cause()))
-                    : Optional.of(last))
-        .map(event -> List.of(event.id()))
-        .orElse(List.of());
   }
 
   /**

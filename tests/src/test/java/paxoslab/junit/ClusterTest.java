@@ -29,6 +29,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceHash;
@@ -313,11 +314,18 @@ class ClusterTest {
   @Test
   void valueKeptBecauseOnlyDoneRemovesIsShownWithItsFieldAndALine() {
     String removes = "slots.headMap(min()).clear();";
-    Finding failure = failure("forget", GoodPeer.but(removes, "if (peer == me)\n" + removes));
+    Solution keeps = GoodPeer.but(removes, "if (peer == me)\n" + removes);
+    SeedRun run = play("forget", keeps).firstFailure().orElseThrow();
+    Finding failure = run.failure().orElseThrow();
 
     assertThat(failure.rule()).isEqualTo("values-released");
     assertThat(failure.text()).contains("PaxosPeer.slots");
     assertThat(failure.where()).startsWith("PaxosPeer.java:");
+    assertThat(new RunIndex(run.trace().events()).event(failure.evidence().get(0)).orElseThrow())
+        .isInstanceOfSatisfying(
+            TraceEvent.Result.class,
+            min ->
+                assertThat(List.of(min.peer(), min.op())).containsExactly(failure.peer(), "min"));
   }
 
   @Test

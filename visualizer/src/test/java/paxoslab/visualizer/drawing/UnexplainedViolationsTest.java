@@ -31,6 +31,17 @@ class UnexplainedViolationsTest {
   }
 
   @Test
+  void theLastEventOfAnotherNodeIsNoStepAfterTheEvidence() {
+    TraceBuilder b = new TraceBuilder("F05", "Values are freed", 2);
+    int min = b.number(0, "min", 1);
+    int start = b.start(1, 1, "x");
+    b.finding("values-released", start, 0, "p0 still holds a value", List.of(min));
+    Timeline run = new Timeline(b.build());
+
+    assertThat(Evidence.of(run).steps().values()).containsExactly(run.indexOf(min));
+  }
+
+  @Test
   void aFailureInStatusIsNotCaptionedAsTheAnswerBeforeIt() {
     TraceBuilder b = new TraceBuilder("A01", "One proposer", 2);
     b.start(0, 0, "x");

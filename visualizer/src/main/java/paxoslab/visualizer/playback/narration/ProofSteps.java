@@ -61,7 +61,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
     TreeMap<Integer, String> words = new TreeMap<>();
     Predicate<List<Integer>> counts =
         step -> missing ? step.stream().anyMatch(this::isCall) : isMarked(step) || isAlike(step);
-    Predicate<List<Integer>> earlier = step -> !step.contains(shows) && !isAtOtherNode();
+    int last = isAtOtherNode() ? timeline.indexOf(finding.at()) : shows;
+    Predicate<List<Integer>> earlier = step -> !step.contains(last);
     var marked = all().stream().filter(counts.and(earlier)).toList();
     for (List<Integer> step : marked.subList(Math.max(0, marked.size() - MARKS), marked.size())) {
       int index = step.get(missing ? 0 : step.size() - 1);
@@ -97,13 +98,13 @@ record ProofSteps(Finding finding, Timeline timeline) {
         && !result.isStores();
   }
 
-  /** True if the only event of a node's violation is whatever another node did last. */
+  /** True if a node's violation is at whatever another node did last. */
   private boolean isAtOtherNode() {
     int at = timeline.indexOf(finding.at());
     return at >= 0
         && finding.peer() >= 0
         && timeline.lane(at) != finding.peer()
-        && finding.evidence().stream().allMatch(id -> id == finding.at());
+        && (!finding.evidence().contains(finding.at()) || finding.evidence().size() == 1);
   }
 
   /** Where a finding marks nothing, each step counts, except a request that another one answers. */
