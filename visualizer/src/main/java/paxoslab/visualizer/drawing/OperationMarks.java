@@ -174,6 +174,7 @@ final class OperationMarks extends Marks {
     double disc = sketch.px(Sizes.DISC);
     return plan.evidence().keySet().stream()
         .filter(index -> index > one.call() && timeline.lane(index) == one.client())
+        .filter(plan::hasDisc)
         .sorted(Comparator.reverseOrder())
         .map(view::x)
         .reduce(limit, (end, x) -> x + disc > end - width ? Math.min(end, x - disc) : end);
