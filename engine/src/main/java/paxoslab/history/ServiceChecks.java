@@ -1,5 +1,7 @@
 package paxoslab.history;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -248,21 +250,26 @@ public final class ServiceChecks extends AnswerChecks {
                     .flatMap(one -> answers(one).stream())
                     .anyMatch(reply -> reply.from() == crash.peer()))
         .findFirst()
-        .map(
-            crash ->
-                finding
-                    .saying(
-                        "%s %s crashed at %s."
-                            .formatted(
-                                finding.text(),
-                                name(crash.peer()),
-                                VirtualTime.exact(OperationText.rounded(crash.t()))))
-                    .shownBy(
-                        Stream.concat(finding.evidence().stream(), Stream.of(crash.id()))
-                            .sorted()
-                            .toList(),
-                        finding.where()))
+        .map(crash -> withCrashesAt(crash.t(), finding))
         .orElse(finding);
+  }
+
+  /** One name alone would suggest that the other nodes kept running. */
+  private Finding withCrashesAt(long time, Finding finding) {
+    List<Kill> all = crashes.stream().filter(crash -> crash.t() == time).toList();
+    String who = all.stream().map(crash -> name(crash.peer())).distinct().collect(joining(", "));
+    return finding
+        .saying(
+            "%s %s crashed at %s."
+                .formatted(
+                    finding.text(),
+                    who.replaceFirst(", ([^,]*)$", " and $1"),
+                    VirtualTime.exact(OperationText.rounded(time))))
+        .shownBy(
+            Stream.concat(finding.evidence().stream(), all.stream().map(Kill::id))
+                .sorted()
+                .toList(),
+            finding.where());
   }
 
   private Stream<ClientOperation> suspects(Finding finding, ClientOperation misfit) {

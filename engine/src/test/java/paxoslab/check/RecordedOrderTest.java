@@ -135,6 +135,17 @@ class RecordedOrderTest {
     assertThat(findingsOfRegister().get(0).evidence()).startsWith(write);
   }
 
+  @Test
+  void allNodesThatCrashTogetherAreInTheEvidence() {
+    served(C0, "write", "old", null);
+    int crash = events.size();
+    events.add(new TraceEvent.Kill(crash, ONE_TIME, 0));
+    events.add(new TraceEvent.Kill(crash + 1, ONE_TIME, C0));
+    served(C1, "read", null, "");
+
+    assertThat(findingsOfRegister().get(0).evidence()).contains(crash, crash + 1);
+  }
+
   private void served(int client, String op, String value, String read) {
     call(client, op, value);
     int sent = events.size();
