@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.GetArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.config.ProjectRoot;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Why;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -37,6 +39,14 @@ class RouteTest {
             false);
   }
 
+  private static DiagramLayout layOut(Timeline run, Predicate<TraceEvent> kept) {
+    return new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
+        .layOut(
+            DrawingOptions.of(1600, 900, Theme.DARK),
+            run.size() - 1,
+            ViewFilter.ALL.keeping(run.where(kept)));
+  }
+
   @Test
   void aPartitionDoesNotStopTheLostRequestOfAClientThatReachesAll() {
     TraceBuilder b = TraceBuilder.store("T", "test", 3, 1);
@@ -57,17 +67,26 @@ class RouteTest {
     int last = b.drop(b.after(1_000).send(3, 0, new GetArgs("k", "c0", 1), -1), Why.LOSS);
     b.after(1_000).timer(0, -1);
     Timeline run = new Timeline(b.build());
-    DiagramLayout layout =
-        new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
-            .layOut(
-                DrawingOptions.of(1600, 900, Theme.DARK),
-                run.size() - 1,
-                ViewFilter.ALL.keeping(run.where(event -> event.id() <= last)));
+    DiagramLayout layout = layOut(run, event -> event.id() <= last);
 
     assertThat(layout.routes())
         .filteredOn(Route::dropped)
         .singleElement()
         .matches(lost -> lost.end().x() <= layout.view().area().right());
+  }
+
+  @Test
+  void aMessageThatIsLostAsItLeavesIsNeverInFlight() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 3, 1);
+    int timer = b.after(1_000).timer(3, -1);
+    int lost = b.drop(b.send(3, 0, new GetArgs("k", "c0", 1), timer), Why.LOSS);
+    b.send(3, 1, new GetArgs("k", "c0", 1), timer);
+    Timeline run = new Timeline(b.build());
+
+    assertThat(layOut(run, event -> event.id() != lost).routes())
+        .filteredOn(Route::dropped)
+        .singleElement()
+        .matches(route -> route.arrow().end() == run.indexOf(lost));
   }
 
   @Test
@@ -80,12 +99,7 @@ class RouteTest {
     b.after(1_000).deliver(second);
     b.send(3, 2, new GetArgs("k", "c0", 1), -1);
     Timeline run = new Timeline(b.build());
-    DiagramLayout layout =
-        new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
-            .layOut(
-                DrawingOptions.of(1600, 900, Theme.DARK),
-                run.size() - 1,
-                ViewFilter.ALL.keeping(run.where(event -> true)));
+    DiagramLayout layout = layOut(run, event -> true);
 
     assertThat(layout.routes()).filteredOn(route -> route.arrow().end() < 0).hasSize(2);
     assertThat(new MessageAudit(run, new TraceFacts(run.trace()), layout).problems(List.of()))
