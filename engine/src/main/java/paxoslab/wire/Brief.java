@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 public final class Brief {
   private static final int LONGEST = 24;
 
+  /** More than a brief value shows. A report may shorten a megabyte thousands of times. */
+  private static final int ENOUGH = LONGEST + 3;
+
   /** Three lines of a report. */
   private static final int LONGEST_RECORD = 180;
 
@@ -35,7 +38,7 @@ public final class Brief {
     if (words.isPresent()) {
       return escaped(words.get());
     }
-    String all = plain(value);
+    String all = plain(value, ENOUGH);
     if (value instanceof Value.Struct struct && all.length() > LONGEST + 2) {
       return components(struct);
     }
@@ -47,12 +50,22 @@ public final class Brief {
    * Peer$Op}.
    */
   public static String plain(Value value) {
+    return plain(value, Integer.MAX_VALUE);
+  }
+
+  /** The same with at most so many characters of each text, and items of each list. */
+  private static String plain(Value value, int most) {
     if (value instanceof Value.Sequence list) {
-      return list.items().stream().map(Brief::plain).collect(Collectors.joining(", ", "[", "]"));
+      return list.items().stream()
+          .limit(most)
+          .map(item -> plain(item, most))
+          .collect(Collectors.joining(", ", "[", "]"));
+    } else if (value instanceof Value.Text text && text.text().length() > most) {
+      return '"' + escaped(text.text().substring(0, most));
     }
     return value instanceof Value.Struct struct
         ? struct.fields().stream()
-            .map(field -> field.name() + "=" + plain(field.value()))
+            .map(field -> field.name() + "=" + plain(field.value(), most))
             .collect(Collectors.joining(", ", simpleName(struct) + "[", "]"))
         : escaped(value.toString());
   }
@@ -67,7 +80,7 @@ public final class Brief {
     StringBuilder text = new StringBuilder(simpleName(struct)).append('[');
     String separator = "";
     for (Value.Field field : struct.fields()) {
-      String next = separator + plain(field.value());
+      String next = separator + plain(field.value(), ENOUGH);
       if (text.length() + next.length() > LONGEST + 2) {
         return text.append(separator).append("…]").toString();
       }

@@ -2,6 +2,7 @@ package paxoslab.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,17 @@ class BriefTest {
     assertThat(Brief.plain(new Value.Sequence(List.of(text))))
         .contains("a\\n")
         .doesNotContain("\0");
+  }
+
+  @Test
+  void aLongPartIsCutLikeAShortOne() {
+    Value text = new Value.Text("a".repeat(100_000));
+    Value many = new Value.Sequence(Collections.nCopies(100_000, text));
+    Value put = new Value.Struct("Put", List.of(number("id", 1), new Value.Field("value", text)));
+
+    assertThat(Brief.of(many)).isEqualTo("[\"" + "a".repeat(22) + "…");
+    assertThat(Brief.of(put)).isEqualTo("Put[1, …]");
+    assertThat(Brief.plain(put)).hasSizeGreaterThan(100_000);
   }
 
   @Test
