@@ -152,8 +152,9 @@ public final class Verdict {
           Map.entry("once", "An operation took effect more than once"),
           Map.entry("kv-linearizable", "A client got a result that isn't linearizable"),
           Map.entry("linearizable", "A client got a result that isn't linearizable"),
-          Map.entry("kv-progress", "A client's operation didn't complete in time"),
-          Map.entry("progress", "A client's operation didn't complete in time"));
+          // Not "in time": the limit on events may have ended the wait before its deadline.
+          Map.entry("kv-progress", "A client's operation didn't complete"),
+          Map.entry("progress", "A client's operation didn't complete"));
 
   /** The same where a store's server breaks a rule of Paxos. */
   private static final Map<String, String> SHORT_OF_STORE =

@@ -41,6 +41,13 @@ class VerdictTest {
   }
 
   @Test
+  void anOperationIsNotCalledLateSinceTheEventLimitMayHaveEndedTheWait() {
+    Finding open = new Finding("progress", Severity.BOUND, 0, 1, "x".repeat(100), List.of(), null);
+
+    assertThat(Verdict.of(open, TRACE)).contains("complete").doesNotContain("time");
+  }
+
+  @Test
   void aLawWithALongFaultLeavesItsReasonsOut() {
     String fault = "s2 started an election only 59 ms after it had heard its leader in term 1";
     assertThat(verdict(fault + ": that must reset its timer.")).isEqualTo(fault);
