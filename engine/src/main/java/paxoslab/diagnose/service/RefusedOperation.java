@@ -133,13 +133,19 @@ public final class RefusedOperation {
     Stream<TraceEvent> proof = Stream.of(call, requests.get(last.rpc()), last);
     RejectedRequests own = RejectedRequests.of(events, last.to(), this::isRecent).orElse(null);
     if (own == null) {
+      String silence = hasReplied(last.to()) ? "no longer replies" : "doesn't reply";
       return Diagnosis.of(Cause.SERVER_SILENT, text, last.to(), null, proof)
-          .headed("%s doesn't reply to %s's %s".formatted(server, client, call.op()));
+          .headed("%s %s to %s's %s".formatted(server, silence, client, call.op()));
     }
     Stream<TraceEvent> withRejection = Stream.concat(proof, own.before(last).stream());
     return Diagnosis.of(Cause.SERVER_REJECTED, text, last.to(), null, withRejection)
         .and(own.text(server))
         .headed(own.headline(server));
+  }
+
+  private boolean hasReplied(int server) {
+    return refusals.containsKey(server)
+        || otherAnswers.values().stream().anyMatch(reply -> reply.from() == server);
   }
 
   private boolean isRecent(TraceEvent event) {

@@ -388,6 +388,21 @@ class LabDiagnosisTest {
     assertThat(RefusedOperation.in(events, CLIENT, HEADER)).isPresent();
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, false, true", "1, true, true", "0, false, false"})
+  void silentServerIsNotDeniedItsEarlierReply(int replier, boolean ok, boolean replied) {
+    calls(CLIENT, "get", 0);
+    asks(replier, ok);
+    for (int round = 0; round < 5; round++) {
+      int rpc = next();
+      sends(1, rpc);
+      events.add(new TraceEvent.Deliver(next(), next(), rpc, CLIENT, 1, rpc));
+    }
+    Diagnosis why = RefusedOperation.ignored(events, CLIENT, HEADER).orElseThrow();
+
+    assertThat(why.headline().contains("no longer")).isEqualTo(replied);
+  }
+
   @Test
   void silentServerIsShownWithTheRejectionsOfItsOwnRequests() {
     calls(CLIENT, "get", 0);
