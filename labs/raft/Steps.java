@@ -41,6 +41,10 @@ public final class Steps {
         raft.latest(VoteReply.class, reply -> reply.ok() && reply.term() > term)
             .map(reply -> "a vote was granted in term " + reply.term())
             .orElse("no vote was granted in a term above " + term);
+    String noElection =
+        term == 0 && raft.latest(VoteArgs.class, vote -> vote.term() == 0).isPresent()
+            ? "votes were requested for term 0, but for no later term"
+            : "no server has requested a vote in a term above " + term;
     raft.expect(
         term(raft) > term,
         "no server sent a heartbeat%s within 10 s: %s"
@@ -48,7 +52,7 @@ public final class Steps {
                 term == 0 && newest(raft).isEmpty() ? "" : " in a term above " + term,
                 stood > term
                     ? "votes were requested for term %d, and %s".formatted(stood, votes)
-                    : "no server has requested a vote in a term above " + term));
+                    : noElection));
     return leader(raft);
   }
 

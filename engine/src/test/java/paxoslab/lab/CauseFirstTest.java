@@ -134,7 +134,8 @@ class CauseFirstTest {
   @Test
   void leaderOfTermZeroIsNotDenied() throws IOException {
     assertThat(ofRaft("    observe(currentTerm + 1);", "    observe(currentTerm);", "T01"))
-        .startsWith("no server sent a heartbeat in a term above 0");
+        .startsWith("no server sent a heartbeat in a term above 0")
+        .contains("requested for term 0");
   }
 
   /** The violation's text, if one line of the reference Raft is replaced. */
