@@ -66,7 +66,10 @@ final class SwapStatus {
   private RejectionContext context(SwapArgs swap) {
     Acknowledged its = acknowledged.get(id(swap));
     if (its == null) {
-      String none = "No PartArgs request with clientId %d and opId %d was acknowledged.";
+      String none =
+          sent.keySet().stream().anyMatch(part -> id(part).equals(id(swap)))
+              ? "No PartArgs request with clientId %d and opId %d was acknowledged."
+              : "No server sent a PartArgs request with clientId %d and opId %d.";
       return new RejectionContext(none.formatted(swap.clientId(), swap.opId()), List.of());
     }
     String text =

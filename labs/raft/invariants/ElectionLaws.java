@@ -246,8 +246,8 @@ final class ElectionLaws {
     // By server that was neither a candidate nor a follower in that term: its rejection only
     // explains a run that has failed.
     Map<String, Moment> rejected = new TreeMap<>();
-    // The servers that ever did so: a later candidacy is not the reason.
-    Set<String> everRejected = new HashSet<>();
+    // When a server first did so: a later candidacy or crash is not the reason.
+    Map<String, Moment> first = new HashMap<>();
     return Law.of(
             "follows-leader",
             "A follower or candidate accepts AppendEntries from the leader of its term if its log matches at prevLogIndex.")
@@ -276,14 +276,15 @@ final class ElectionLaws {
                     SnapshotLaws.onDisk(now).lastIncludedIndex() > 0
                         ? now.bug("snapshot-covers")
                         : now,
+                    first,
                     List.of(its.since().step("{p} %s", Commands.shown(its))));
               } else if (own == null) {
                 rejected.put(now.node(), now);
-                everRejected.add(now.node());
-              } else if (everRejected.contains(now.node())) {
-                rejectsStart(now, List.of());
+                first.putIfAbsent(now.node(), now);
+              } else if (first.containsKey(now.node())) {
+                rejectsStart(now, first, List.of());
               } else {
-                now.cause("{p} rejects {other}, which leads that term")
+                now.cause("{p} rejects {other}, which leads that term, although prevLogIndex is 0")
                     .label("rejects its leader")
                     .decidedAt()
                     .breaks(
@@ -296,17 +297,24 @@ final class ElectionLaws {
             end ->
                 rejected.values().stream()
                     .filter(last -> end.time().minus(last.time()).compareTo(HAS_LEADER) < 0)
-                    .forEach(last -> rejectsStart(last, List.of())));
+                    .forEach(last -> rejectsStart(last, first, List.of())));
   }
 
-  private static void rejectsStart(Moment reply, List<Moment> proof) {
+  private static void rejectsStart(Moment reply, Map<String, Moment> first, List<Moment> proof) {
+    // Not a part of the proof, or a crash after it would be reported as the cause.
+    Moment earliest = first.getOrDefault(reply.node(), reply);
+    String before =
+        reply.follows(earliest)
+            ? ". It had already rejected such a request at %d ms"
+                .formatted(earliest.time().toMillis())
+            : "";
     reply
-        .cause("{p} rejects {other}, the leader of its term")
+        .cause("{p} rejects {other}, the leader of its term, although prevLogIndex is 0%s", before)
         .label("rejects its leader")
         .decidedAt()
         .breaks(
-            "{p} rejected AppendEntries from %s, the leader of its term, although prevLogIndex was 0, which every log matches."
-                .formatted(reply.other()),
+            "{p} rejected AppendEntries from %s, the leader of its term, although prevLogIndex was 0, which every log matches%s."
+                .formatted(reply.other(), before),
             proof);
   }
 

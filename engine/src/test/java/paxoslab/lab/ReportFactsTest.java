@@ -70,6 +70,17 @@ class ReportFactsTest {
     assertThat(failure.rule()).isEqualTo("follows-leader");
     assertThat(failure.evidence())
         .allMatch(id -> index.event(id).orElseThrow() instanceof TraceEvent.Reply);
+    long first =
+        RunIndex.all(run.trace().events(), TraceEvent.Reply.class)
+                .filter(reply -> reply.from() == failure.peer())
+                .filter(reply -> reply.msg().toString().contains("EntriesReply"))
+                .findFirst()
+                .orElseThrow()
+                .t()
+            / 1_000;
+    assertThat(failure.steps())
+        .singleElement()
+        .satisfies(step -> assertThat(step.text()).contains("prevLogIndex", first + " ms"));
   }
 
   @Nightly
@@ -314,6 +325,17 @@ class ReportFactsTest {
     assertThat(failure.text()).contains("1 by g1", "2 by g2", "g2 to itself");
     assertThat(index.event(failure.evidence().get(0)).orElseThrow())
         .isInstanceOf(TraceEvent.Send.class);
+  }
+
+  @Nightly
+  @Test
+  void participantIsNotSuspectedIfNoPartWasSent() throws IOException {
+    SeedRun run =
+        mutated("shards", "ShardServer.java", "if (owns(number)) {", "if (false) {", "W13");
+
+    assertThat(run.failure().orElseThrow().text())
+        .contains("PartArgs")
+        .doesNotContain("acknowledged");
   }
 
   @Nightly
