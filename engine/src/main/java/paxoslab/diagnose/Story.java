@@ -95,7 +95,8 @@ final class Story {
   private void markInFlight(int line, DeliverReply arrival) {
     Step reply = steps.get(line);
     steps.set(
-        line, reply.saying("%s (in flight until %d)".formatted(reply.outcome(), arrival.id())));
+        line,
+        reply.saying("%s (in flight until event %d)".formatted(reply.outcome(), arrival.id())));
   }
 
   private static int end(Finding finding) {

@@ -216,6 +216,20 @@ class ExplanationTest {
   }
 
   @Test
+  void replyThatALaterRowOvertakesNamesTheEventOfItsArrival() {
+    TraceBuilder run = TraceBuilder.peers(3);
+    int prepare = run.sendPrepare(0, 1, 3);
+    run.deliver(prepare).reply(prepare, new PrepareReply(true, 3, -1, null));
+    run.start(0, "a").receive(prepare);
+    List<Integer> all = run.trace().events().stream().map(event -> event.id()).toList();
+    int arrival = all.get(all.size() - 1);
+    Finding finding = new Finding("lesson", Severity.HARD, arrival, 0, "Broken.", all, null);
+
+    assertThat(Explanation.of(finding, run.trace(), A07).story())
+        .anyMatch(step -> step.outcome().contains("until event " + arrival));
+  }
+
+  @Test
   void linesOfATextStayBelowEachOther() {
     Trace trace = TraceBuilder.peers(3).trace();
     Finding finding = new Finding("x", Severity.HARD, -1, -1, "Seen:\n  2 votes", List.of(), null);
