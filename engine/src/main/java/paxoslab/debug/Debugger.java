@@ -25,6 +25,7 @@ import paxoslab.host.local.LocalHosts;
 import paxoslab.recorder.NodeInput;
 import paxoslab.recorder.Recorder;
 import paxoslab.recorder.Tape;
+import paxoslab.rules.Rules;
 import paxoslab.sim.PeerSeeds;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
@@ -100,7 +101,14 @@ public final class Debugger {
     if (failure == null || debuggee.hints() == Hints.NONE || trace.events().isEmpty()) {
       return OptionalInt.empty();
     }
-    int event = new RunIndex(trace.events()).eventOfLine(failure);
+    RunIndex run = new RunIndex(trace.events());
+    int ran = run.eventOfLine(failure);
+    // An earlier result of max() may have been right until the step at which the violation shows.
+    boolean outdated =
+        failure.rule().equals(Rules.MAX_LAW.id())
+            && !failure.origin().proved()
+            && run.event(ran).orElse(null) instanceof TraceEvent.Result;
+    int event = outdated ? failure.at() : ran;
     return OptionalInt.of(
         event == TraceEvent.NONE ? trace.events().get(trace.events().size() - 1).id() : event);
   }

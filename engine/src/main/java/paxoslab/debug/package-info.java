@@ -7,8 +7,8 @@
  * variable's name.
  *
  * <p>Imports {@code child}, {@code diagnose}, {@code guard}, {@code host}, {@code host.local},
- * {@code recorder}, {@code sim}, {@code solution}, {@code solution.bytecode}, {@code trace}, {@code
- * wire}.
+ * {@code recorder}, {@code rules}, {@code sim}, {@code solution}, {@code solution.bytecode}, {@code
+ * trace}, {@code wire}.
  *
  * <pre>{@code
  * Recording node = debugger.record(0);

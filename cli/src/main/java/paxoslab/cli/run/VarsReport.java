@@ -132,7 +132,7 @@ final class VarsReport {
   String failingStep() throws DebugException {
     Position at = failing().orElse(null);
     Finding failure = trace.failure().orElse(null);
-    if (at == null || failure == null || isMeasured(failure)) {
+    if (at == null || failure == null || isMeasured(failure) || namesNoStep(failure)) {
       return "";
     }
     Recording recording = debugger.record(at.node);
@@ -140,7 +140,9 @@ final class VarsReport {
       throw new DebugException(recording.notices().get(0));
     }
     boolean timeUp = isTimeUp(failure, debugger.failingEvent().orElseThrow());
-    String waits = madeNoProgress() ? waits(timeUp ? new Position(at.node, failure.at()) : at) : "";
+    // A wait that ended before a deadline isn't stuck.
+    int waitsAfter = failure.facts().waited() > 0 ? lastEvent() : timeUp ? failure.at() : at.event;
+    String waits = madeNoProgress() ? waits(new Position(at.node, waitsAfter)) : "";
     if (timeUp && related(failure, at.node).isEmpty()) {
       return waits;
     }
@@ -157,6 +159,14 @@ final class VarsReport {
         : failure.law() == null
             && (LabRules.isOptIn(failure.rule())
                 || failure.rule().equals(Rules.VALUES_RELEASED.id()));
+  }
+
+  /** The event of such a finding is only the latest one, which may be any peer's. */
+  private boolean namesNoStep(Finding failure) {
+    return failure.peer() == TraceEvent.NONE
+        && failure.evidence().isEmpty()
+        && failure.line() == null
+        && !madeNoProgress();
   }
 
   /** The lines of the step at a position; if it has none, of the node's last step that has any. */
@@ -214,11 +224,14 @@ final class VarsReport {
   /** Where the tasks of every node wait at the end of the run. */
   String waitsOfAllNodes() throws DebugException {
     StringBuilder out = new StringBuilder();
-    int last = trace.events().get(trace.events().size() - 1).id();
     for (int node = 0; node < trace.header().nodes().size(); node++) {
-      out.append(waits(new Position(node, last)));
+      out.append(waits(new Position(node, lastEvent())));
     }
     return out.toString();
+  }
+
+  private int lastEvent() {
+    return trace.events().get(trace.events().size() - 1).id();
   }
 
   /** The options that lead from a position to related steps. */

@@ -38,6 +38,13 @@ class VarsCommandTest {
     lab.solution(folder, QuietPeer.with("max = Math.max(max, seq);", start));
   }
 
+  private void writeWithEnv(String start) throws IOException {
+    Map<String, String> sources = QuietPeer.with("max = Math.max(max, seq);", start);
+    sources.replaceAll(
+        (file, text) -> text.replace("Env env) {}", "Env env) { this.env = env; } Env env;"));
+    lab.solution(SolutionFinder.SKELETON_SOURCES, sources);
+  }
+
   private void fail(String... options) throws IOException {
     write(SolutionFinder.SKELETON_SOURCES, BUG);
     assertThat(lab.run(("test --only A01 " + String.join(" ", options)).split(" "))).isEqualTo(1);
@@ -167,15 +174,62 @@ class VarsCommandTest {
     assertThat(lab.out()).contains("return reply.get().text();").doesNotContain("hasDone");
   }
 
+  @Test
+  @Nightly
+  void anAnswerThatBecameOutdatedShowsTheStepThatOutdatedIt() throws IOException {
+    writeWithEnv("env.call(\"p0\", new PrepareArgs(seq, 0));");
+    assertThat(lab.run("test", "--only", "A04")).isEqualTo(1);
+
+    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out()).contains("seq = 3, value");
+    assertThat(lab.run("vars", "target/lab/A04-1.jsonl")).isZero();
+    assertThat(lab.out()).contains("seq = 3, value");
+  }
+
+  @Test
+  @Nightly
+  void whyListsNoStepIfTheFindingNamesNoPeerEventOrLine() throws IOException {
+    write(SolutionFinder.SKELETON_SOURCES, "");
+    assertThat(lab.run("test", "--only", "A06")).isEqualTo(1);
+
+    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out()).contains("at p1").doesNotContain("Lines that", "is not shown");
+  }
+
+  @Test
+  @Nightly
+  void aMissedDeadlineListsOnlyTasksThatStillWaitAtTheEnd() throws IOException {
+    writeWithEnv(
+        """
+        max = Math.max(max, seq);
+        env.spawn(() -> {
+          env.call("p1", new PrepareArgs(seq, 0)).await();
+          env.await(new java.util.concurrent.CompletableFuture<String>());
+        });
+        """);
+    assertThat(lab.run("test", "--only", "A01")).isEqualTo(1);
+
+    String why =
+        whyOf(
+            """
+            {"kind":"finding","rule":"min-progress","severity":"bound","at":0,"peer":0,\
+            "text":"late","evidence":[0],"facts":{"waited":10000000}}""");
+    assertThat(why).contains("waits for a future").doesNotContain("waits for a reply");
+  }
+
   private String whyOfLeakAt(String line) throws IOException {
-    Path file = root.resolve(TRACE);
-    List<String> records = new ArrayList<>(Files.readAllLines(file));
-    records.removeIf(record -> record.contains("\"kind\":\"finding\""));
-    records.add(
+    return whyOf(
         """
         {"kind":"finding","rule":"task-leak","severity":"hard","at":0,"peer":0,"text":"leak",\
         "evidence":[],"where":"%s"}"""
             .formatted(line));
+  }
+
+  private String whyOf(String finding) throws IOException {
+    Path file = root.resolve(TRACE);
+    List<String> records = new ArrayList<>(Files.readAllLines(file));
+    records.removeIf(record -> record.contains("\"kind\":\"finding\""));
+    records.add(finding);
     Files.write(file, records);
     assertThat(lab.run("why", "1")).isZero();
     return lab.out();
