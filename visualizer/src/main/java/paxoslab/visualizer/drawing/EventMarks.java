@@ -143,6 +143,9 @@ final class EventMarks extends Marks {
       if (!time.equals(before) && left >= free - sketch.px(24)) {
         // If the text had no room at the first event of its time, a line leads from there.
         Point foot = new Point(view.x(firstAtTimeOf(i, time)), bottom + sketch.px(7));
+        if (view.rows() != null) {
+          bracket(foot, view.x(lastAtTimeOf(i)));
+        }
         sketch.line(foot.plus(0, -sketch.px(5)), foot, 1, theme.muted());
         if (foot.x() < view.x(i)) {
           sketch.line(foot, new Point(view.x(i), foot.y()), 1, theme.muted());
@@ -152,6 +155,24 @@ final class EventMarks extends Marks {
         before = time;
       }
     }
+  }
+
+  /** Groups have no sign for a pause, so a time's last step would seem to be near the next time. */
+  private void bracket(Point foot, double right) {
+    if (right > foot.x()) {
+      Point end = new Point(right, foot.y());
+      sketch.add(
+          new Mark.Path(List.of(foot, end, end.plus(0, -sketch.px(5))), 1, 0, theme.muted()));
+    }
+  }
+
+  /** The last event in sight that has exactly the same time. */
+  private int lastAtTimeOf(int index) {
+    return IntStream.range(index, view.end())
+        .takeWhile(i -> timeline.time(i) == timeline.time(index))
+        .filter(i -> plan.isKept(i) && !plan.isHidden(i) && timeline.lane(i) >= 0)
+        .max()
+        .orElse(index);
   }
 
   /** The first event in sight that has the same time on the ruler. */

@@ -8,6 +8,7 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -59,13 +60,7 @@ final class Legend extends Marks {
     List<Arrow> drawn = exact ? plan.routes().stream().map(Route::arrow).toList() : candidates();
     List<Phase> seen = drawn.stream().filter(a -> !a.rejected()).map(Arrow::phase).toList();
     // Where Paxos is folded, its decisions have signs.
-    IntStream inSight =
-        IntStream.range(view.first(), view.end())
-            .filter(i -> plan.isKept(i) && !plan.isHidden(i))
-            .filter(i -> view.lanes().contains(timeline.lane(i)));
-    boolean signs =
-        timeline.foldsPaxos()
-            && (!exact || inSight.mapToObj(timeline::event).anyMatch(EventMarks::chosen));
+    boolean signs = timeline.foldsPaxos() && (!exact || inSight().anyMatch(EventMarks::chosen));
     boolean decided = signs || seen.contains(Phase.DECIDE);
     if (seen.contains(Phase.STORE)
         && timeline.hasClients()
@@ -143,8 +138,26 @@ final class Legend extends Marks {
     }
     if (look.strip() == null) {
       sources(table, alone);
+      // A report writes a request's opId in the same way, but after the request.
+      if (timeline.hasClients() && namesInstances(drawn)) {
+        note("#n before a label: instance n");
+      }
       plan.notes().forEach(this::note);
     }
+  }
+
+  private Stream<TraceEvent> inSight() {
+    return IntStream.range(view.first(), view.end())
+        .filter(i -> plan.isKept(i) && !plan.isHidden(i))
+        .filter(i -> view.lanes().contains(timeline.lane(i)))
+        .mapToObj(timeline::event);
+  }
+
+  private boolean namesInstances(List<Arrow> drawn) {
+    Predicate<TraceEvent> starts =
+        e -> e instanceof TraceEvent.Call c && !c.isStores() && c.op().equals("start");
+    return drawn.stream().anyMatch(arrow -> !plan.instance(arrow).isEmpty())
+        || inSight().anyMatch(starts.or(EventMarks::chosen));
   }
 
   /** The messages that the lanes may show, in sight or not. */

@@ -71,6 +71,41 @@ class MarginsTest {
   }
 
   @Test
+  void whereRequestsHaveNumbersTooTheLegendExplainsThatOfAnInstance() {
+    TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
+    b.proposes(0, 0, new Value.Text("x"), TraceEvent.NONE);
+
+    assertThat(LabPictureTest.texts(diagram(new Timeline(b.build())).draw(FRAME, 0)))
+        .anyMatch(text -> text.contains("#n"));
+  }
+
+  @Test
+  void aPauseIsAsLongAsTheTicksSay() {
+    TraceBuilder b = new TraceBuilder("T", "test", 1);
+    b.start(0, 0, "x");
+    int last = b.after(4_983_000).start(0, 1, "y");
+
+    assertThat(LabPictureTest.texts(diagram(new Timeline(b.build())).draw(FRAME, last)))
+        .contains("4.983 s later");
+  }
+
+  @Test
+  void belowGroupsABracketJoinsTwoCallsOfOneTime() throws IOException {
+    Labs.use("shards", ROOT);
+    Path file = ROOT.resolve("labs/shards/gallery/half-a-swap.jsonl");
+    Timeline run = new Timeline(TraceFile.open(file).trace());
+
+    DiagramLayout layout = diagram(run).layOut(FRAME, run.size() - 1, ViewFilter.ofProof(true));
+
+    double firstSwap = layout.x(run.indexOf(182));
+    double secondSwap = layout.x(run.indexOf(184));
+    assertThat(layout.drawing().marks(Mark.Path.class))
+        .map(Mark.Path::points)
+        .filteredOn(points -> points.get(0).y() > layout.view().area().bottom())
+        .anyMatch(points -> points.get(0).x() <= firstSwap && points.get(1).x() >= secondSwap);
+  }
+
+  @Test
   void onlyATraceThatIsCutSaysSo() {
     assertThat(cardsAfterLogging(200_001)).anyMatch(card -> card.contains("full after 2 "));
     assertThat(cardsAfterLogging(10)).noneMatch(card -> card.contains("full after"));

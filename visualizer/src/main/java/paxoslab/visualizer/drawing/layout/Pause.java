@@ -101,7 +101,12 @@ public record Pause(int before, int after) {
     }
     TraceEvent next = timeline.event(after);
     return isWait(timeline)
-        ? timeline.laneName(next.peer()) + " waits " + VirtualTime.of(waited(timeline))
-        : VirtualTime.of(micros(timeline)) + " later";
+        ? timeline.laneName(next.peer()) + " waits " + length(waited(timeline))
+        : length(micros(timeline)) + " later";
+  }
+
+  /** To the millisecond, also if it is seconds: a reader compares it with the ruler. */
+  private static String length(long micros) {
+    return VirtualTime.precise(Math.round(micros / 1_000.0) * 1_000);
   }
 }

@@ -19,6 +19,9 @@ final class LastMessages {
   /** So many requests show what a node is busy with. */
   private static final int LAST = 6;
 
+  /** A step that sends more is a flood, of which a part is enough. */
+  private static final int MOST_OF_A_STEP = 24;
+
   private LastMessages() {}
 
   /**
@@ -86,6 +89,10 @@ final class LastMessages {
     List<Arrow> last = requests.subList(requests.size() - LAST, requests.size());
     int cut = run.column(requests.get(requests.size() - LAST - 1).start());
     List<Arrow> whole = last.stream().filter(a -> run.column(a.start()) != cut).toList();
-    return whole.isEmpty() ? last : whole;
+    if (!whole.isEmpty()) {
+      return whole;
+    }
+    List<Arrow> step = requests.stream().filter(a -> run.column(a.start()) == cut).toList();
+    return step.size() <= MOST_OF_A_STEP ? step : last;
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.AppendArgs;
@@ -90,6 +91,22 @@ class SelectionTest {
           .hasSizeBetween(4, 12)
           .allMatch(arrow -> arrow.from() == 0 || arrow.to() == 0);
     }
+  }
+
+  @Test
+  void aStallShowsAllRequestsOfTheLastStep() {
+    TraceBuilder b = new TraceBuilder("T", "broadcasts", 5);
+    int timer = b.timer(0, TraceEvent.NONE);
+    List<Integer> sent =
+        IntStream.range(0, 8)
+            .mapToObj(i -> b.send(0, 1 + i % 4, new PrepareArgs(i / 4, 5), timer))
+            .toList();
+    Trace trace = b.build();
+    Finding stall = Finding.of(LabRules.PROGRESS, "No end.").at(sent.get(7), 0);
+    Timeline run =
+        new Timeline(new Trace(trace.header(), List.of(), trace.events(), List.of(stall)));
+
+    assertThat(LastMessages.orElse(new BitSet(), stall, run).stream()).containsAll(sent);
   }
 
   @Test
