@@ -351,7 +351,8 @@ class ConsequenceTest {
   void aCommitWithoutTheLostAckNamesItsMajority() throws Exception {
     Consequence came =
         of("labs/raft/gallery/figure-8", "drop the ack of entry \"old\" from s4 to s1");
-    assertThat(steps(came.after())).anyMatch(step -> step.contains("3 of 5 replicas"));
+    assertThat(steps(came.after()))
+        .anyMatch(step -> step.contains("from s2, s3") && step.contains("3 of 5"));
   }
 
   @Test
