@@ -1,7 +1,5 @@
 package paxoslab.history;
 
-import static java.util.stream.Collectors.joining;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -257,13 +255,15 @@ public final class ServiceChecks extends AnswerChecks {
   /** One name alone would suggest that the other nodes kept running. */
   private Finding withCrashesAt(long time, Finding finding) {
     List<Kill> all = crashes.stream().filter(crash -> crash.t() == time).toList();
-    String who = all.stream().map(crash -> name(crash.peer())).distinct().collect(joining(", "));
+    List<String> names = all.stream().map(crash -> name(crash.peer())).distinct().toList();
+    int last = names.size() - 1;
+    String others = last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ";
     return finding
         .saying(
             "%s %s crashed at %s."
                 .formatted(
                     finding.text(),
-                    who.replaceFirst(", ([^,]*)$", " and $1"),
+                    others + names.get(last),
                     VirtualTime.exact(OperationText.rounded(time))))
         .shownBy(
             Stream.concat(finding.evidence().stream(), all.stream().map(Kill::id))
