@@ -70,12 +70,12 @@ record StepText(Map<String, List<String>> sources, boolean all) {
         more <= 1
             ? rows(rows, step)
             : rows(rows.subList(0, FIRST_LINES), step)
-                + "  … %d more lines; ./lab vars --all shows them\n".formatted(more)
+                + "  … %d more lines; add --all to ./lab vars TRACE\n".formatted(more)
                 + rows(rows.subList(FIRST_LINES + more, rows.size()), step);
     String hidden =
         repeats == 0
             ? ""
-            : "  (… hides further executions, %d in all; ./lab vars --all shows them)\n"
+            : "  (… hides further executions, %d in all; add --all to ./lab vars TRACE)\n"
                 .formatted(repeats);
     List<Change> unplaced =
         step.changes().stream().filter(change -> change.place() == null).toList();

@@ -296,10 +296,10 @@ final class VarsReport {
     String node = index.name(until.node);
     String summary =
         !lines.isEmpty()
-            ? node + " ran this line at these events"
+            ? node + " ran this line at these events, and read or set these local variables"
             : debugger.record(until.node).hasCode(place)
                 ? node + " never ran this line"
-                : "This line has no code to run. Choose a line with a statement or condition.";
+                : "The compiler made no code for this line. Choose another one.";
     return StepText.wrap(place + "  ", "    ", text.code(place))
         + "\n%s\n".formatted(summary)
         + text.executions(lines);
