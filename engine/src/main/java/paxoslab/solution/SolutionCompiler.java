@@ -34,7 +34,6 @@ public final class SolutionCompiler {
 
   private static final int MAX_ERRORS = 5;
 
-  /** Follows any errors: to javac, a method of a later JDK looks just like a misspelled one. */
   private static final String JAVA_17 =
       "Note: your code must be Java 17, without later syntax or library methods.";
 
@@ -121,14 +120,14 @@ public final class SolutionCompiler {
         return files.classes();
       }
       throw new SolutionException(
-          shown(sources) + ": " + inWords(found, printed.toString(), sources.packageName()));
+          shown(sources) + ": " + inWords(found, printed.toString(), sources));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   private static String inWords(
-      DiagnosticCollector<JavaFileObject> found, String printed, String own) {
+      DiagnosticCollector<JavaFileObject> found, String printed, Sources sources) {
     List<String> errors =
         found.getDiagnostics().stream()
             .filter(d -> d.getKind() == Diagnostic.Kind.ERROR)
@@ -149,11 +148,27 @@ public final class SolutionCompiler {
             .limit(MAX_ERRORS)
             .collect(Collectors.joining("\n  ", NOT_COMPILED + "\n  ", ""));
     int more = errors.size() - MAX_ERRORS;
-    boolean usesSubpackage = found.getDiagnostics().stream().anyMatch(d -> isSubpackage(d, own));
-    return listed
-        + (more > 0 ? "\n  and " + more + " more" : "")
-        + "\n  "
-        + (usesSubpackage ? MOVE.formatted(own) : JAVA_17);
+    return listed + (more > 0 ? "\n  and " + more + " more" : "") + advice(found, sources);
+  }
+
+  /** A line with the remedy, if javac's message hides the cause of an error; else empty. */
+  private static String advice(DiagnosticCollector<JavaFileObject> found, Sources sources) {
+    for (Diagnostic<? extends JavaFileObject> error : found.getDiagnostics()) {
+      if (isSubpackage(error, sources.packageName())) {
+        return "\n  " + MOVE.formatted(sources.packageName());
+      } else if (isLaterJava(error) || LaterJava.explains(error, lineOf(error, sources))) {
+        return "\n  " + JAVA_17;
+      }
+    }
+    return "";
+  }
+
+  private static String lineOf(Diagnostic<? extends JavaFileObject> error, Sources sources) {
+    if (error.getSource() == null || error.getLineNumber() < 1) {
+      return "";
+    }
+    String text = sources.files().getOrDefault(MemoryFiles.fileName(error.getSource()), "");
+    return text.lines().skip(error.getLineNumber() - 1).findFirst().orElse("");
   }
 
   /** True for syntax after Java 17. Javac's second line then suggests an option that won't help. */

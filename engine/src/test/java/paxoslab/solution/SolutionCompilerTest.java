@@ -92,6 +92,10 @@ class SolutionCompilerTest {
   @ValueSource(
       strings = {
         "java.util.List.of(o).getLast();",
+        "var log = new java.util.ArrayList<String>(); log.removeFirst();",
+        "Math.clamp(1L, 2, 3);",
+        "java.util.SequencedMap<String, String> m;",
+        "java.util.List.of(o).forEach(_ -> {});",
         "switch (o) { case String s -> {} default -> {} }",
         "record P(int x) {} if (o instanceof P(int x)) {}"
       })
@@ -102,6 +106,24 @@ class SolutionCompilerTest {
                 SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
         .hasMessageContaining("must be Java 17")
         .hasMessageNotContainingAny("-source 21", "--enable-preview");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "int n = \"text\";",
+        "int n = 1",
+        "java.util.List.of(o).getLats();",
+        "java.util.Set.of(o).getLast();",
+        "new B().getLast();"
+      })
+  void anErrorInEveryJavaGetsNoNoteAboutTheVersion(String statement) {
+    String code = "package paxoslab.student; class B { void f(Object o) { " + statement + " } }";
+    assertThatThrownBy(
+            () ->
+                SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
+        .hasMessageContaining("B.java:1:")
+        .hasMessageNotContaining("Java 17");
   }
 
   @ParameterizedTest
