@@ -15,10 +15,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.solution.SolutionFinder;
 
 /**
- * Names the file that was graded where its code isn't written yet: a student may have worked in
- * another one.
+ * Names the solution that was graded, or the very file if its code isn't written yet, because a
+ * student may have worked in another one.
  *
  * @param again knows where the solution lies
  * @param code the texts that were graded
@@ -47,6 +48,17 @@ record GradedFile(RunAgain again, CodeLines code) {
   private static final String GRADED = "graded      ";
   private static final int MOST_FILES = 20_000;
   private static final int MOST_NAMED = 2;
+
+  /** One line, which ends with a line feed. */
+  String solution() {
+    String name =
+        switch (again.solution()) {
+          case "skeleton" -> "your code";
+          case "reference", SolutionFinder.DURABLE -> "the reference solution";
+          default -> again.solution();
+        };
+    return GRADED + name + "\n";
+  }
 
   /**
    * Lines that each end with a line feed; empty if the file isn't known.

@@ -3,13 +3,14 @@ package paxoslab.report;
 import java.util.List;
 
 /** Breaks or cuts the long texts of a report. */
-final class LineWrap {
+public final class LineWrap {
   /** The width of failure blocks. */
   private static final int WIDTH = 80;
 
   private LineWrap() {}
 
-  static String at(int column, String text) {
+  /** A text that begins at this column, with its further lines indented to it. */
+  public static String at(int column, String text) {
     return String.join("\n" + " ".repeat(column), wrap(text, WIDTH - column));
   }
 

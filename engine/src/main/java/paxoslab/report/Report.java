@@ -65,31 +65,24 @@ public record Report(
    */
   public String text(Grading grading, String remark) {
     List<Mistake> mistakes = grading.mistakes();
+    GradedFile graded = new GradedFile(again, code);
     if (grading.refused()) {
-      return refusals(mistakes);
+      return refusals(mistakes) + graded.solution();
     }
-    if (!mistakes.isEmpty() && mistakes.stream().allMatch(Mistake::isUnwritten)) {
-      return text(
-          grading,
-          mistakes,
-          remark + new GradedFile(again, code).remark(mistakes.get(0).finding().text()));
-    }
-    return text(grading, mistakes, remark);
+    boolean unwritten = !mistakes.isEmpty() && mistakes.stream().allMatch(Mistake::isUnwritten);
+    String file = unwritten ? graded.remark(mistakes.get(0).finding().text()) : "";
+    return text(grading, mistakes, remark, file.isEmpty() ? graded.solution() : file);
   }
 
-  private String text(Grading grading, List<Mistake> mistakes, String remark) {
+  private String text(Grading grading, List<Mistake> mistakes, String remark, String solution) {
     if (grading.results().size() == 1 || grading.points() == 0) {
       // A user who asks for one lesson wants to know all about it. Without points there is no
       // cost to list, so the reasons are the report.
-      String why =
-          mistakes.stream()
-              .map(mistake -> "\n" + failure(mistake.first()).strip() + "\n")
-              .collect(Collectors.joining());
-      return lessons(grading) + why + advice(grading) + total("Total", grading) + remark;
+      return inFull(grading) + total("Total", grading) + remark + solution;
     }
     if (mistakes.isEmpty()) {
       String passed = "All %d tests passed.\n".formatted(grading.passed());
-      return palette.good(passed) + table(grading) + advice(grading);
+      return palette.good(passed) + table(grading) + advice(grading) + solution;
     }
     int advice = AdviceList.count(grading);
     String noticed =
@@ -97,7 +90,7 @@ public record Report(
             ? ""
             : "%s (no points lost): %s\n"
                 .formatted(PricedMistake.counted(advice, "warning"), again.why());
-    String rest = table(grading) + remark + noticed;
+    String rest = table(grading) + remark + noticed + solution;
     int all = mistakes.size();
     for (int full = Math.min(MOST_MISTAKES, all); full > 0; full--) {
       // One sentence may be cut short to make room for other mistakes, but not several.
@@ -116,6 +109,21 @@ public record Report(
       }
     }
     return text;
+  }
+
+  /** The section of a report for tests without points. It has no total that looks like a grade. */
+  public String ownTests(Grading grading) {
+    return grading.refused()
+        ? refusals(grading.mistakes())
+        : inFull(grading) + total("Your own tests (no points)", grading);
+  }
+
+  private String inFull(Grading grading) {
+    String why =
+        grading.mistakes().stream()
+            .map(mistake -> "\n" + failure(mistake.first()).strip() + "\n")
+            .collect(Collectors.joining());
+    return lessons(grading) + why + advice(grading);
   }
 
   private MistakeList list() {

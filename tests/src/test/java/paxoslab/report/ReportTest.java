@@ -60,6 +60,7 @@ class ReportTest {
               ok    B01  Lesson B01                                                   5 / 5
 
             Total                                              2 of 2 tests passed  10 / 10
+            graded      your code
             """);
   }
 
@@ -91,7 +92,7 @@ class ReportTest {
         .contains("  Shortest run    90 events (the original run; 1 of 2 seeds fails)\n")
         .contains("  Watch it        ./lab view target/lab/A01-2.jsonl --at 1\n")
         .contains("  Debug it        ./lab replay target/lab/A01-2.jsonl --debug\n")
-        .endsWith("0 of 1 tests passed  0 / 5\n");
+        .contains("0 of 1 tests passed  0 / 5\n");
   }
 
   @Test
@@ -232,6 +233,7 @@ class ReportTest {
               FAIL  A03  Lesson A03                                     problem 1     0 / 5
 
             Total                                               0 of 3 tests passed  0 / 15
+            graded      your code
             """);
   }
 
@@ -293,7 +295,7 @@ class ReportTest {
   }
 
   @Test
-  void threeMistakesAreToldInFullAndTheRestInALineEach() {
+  void theFirstMistakesAreToldInFullAndTheRestInALineEach() {
     List<LessonResult> results = new ArrayList<>();
     for (int i = 1; i <= 5; i++) {
       for (int lesson = 1; lesson <= 6 - i; lesson++) {
@@ -308,6 +310,7 @@ class ReportTest {
         .endsWith(
             """
 
+            3  D01: bug 3                                                         15 points
             4  E01: bug 4                                                         10 points
             5  F01: bug 5                                                          5 points
 
@@ -315,6 +318,7 @@ class ReportTest {
             One                    0 of   9       0 /  45                  25   20    .    .
             Two                    0 of   6       0 /  30                   .    .   15   15
             Total                  0 of  15       0 /  75                  25   20   15   15
+            graded      your code
             """);
   }
 
@@ -403,7 +407,21 @@ class ReportTest {
                 (handout §4.1)
                 ballot-unique
             """)
-        .endsWith("5 / 5\n");
+        .contains("5 / 5\n");
+  }
+
+  @Test
+  void everyReportNamesItsSolution() {
+    LessonMethod lesson = lesson("A01", "One proposer", 1);
+    LessonResult other = passed(lesson("A02", "One proposer", 1));
+    RunAgain ada = new RunAgain(AGAIN.root(), AGAIN.directory(), "ada.zip");
+    Report onAda = new Report(Palette.PLAIN, ada, any -> Optional.empty());
+
+    for (LessonResult result :
+        List.of(passed(lesson), failed(lesson, finding("agreement", "Broken.", "P.java:1")))) {
+      assertThat(onAda.text(grading(result))).endsWith(" ada.zip\n");
+      assertThat(onAda.text(grading(result, other))).endsWith(" ada.zip\n");
+    }
   }
 
   @Test
