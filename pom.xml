@@ -25,14 +25,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The harness's own tests are compiled and run by staff only. -->
     <lab.skipHarnessTests>true</lab.skipHarnessTests>
-    <!-- Whose peers the lessons play with, and which of the graded lessons "mvn test" runs. -->
-    <lab.played>reference</lab.played>
-    <lab.tests>**/graded/*Lessons.java</lab.tests>
     <!-- Sources of the student's part that are not compiled: none. -->
     <lab.leaveOut>none</lab.leaveOut>
-    <!-- The phase that makes the report of the lessons wait until Maven has printed all; "none": the
-         report comes at once. -->
-    <lab.reportPhase>process-test-classes</lab.reportPhase>
     <!-- The tests that a solution has of its own. To play one recorded run again, under a debugger
          perhaps, only the lessons matter. -->
     <lab.skipOwnTests>false</lab.skipOwnTests>
@@ -42,11 +36,9 @@
     <!-- How many JVMs share out the test classes. -->
     <lab.forks>1</lab.forks>
     <!-- Whether a JVM runs two test classes at a time. A module whose tests allow it sets
-         lab.parallel to this. The visualizer's tests don't allow it, so neither does test-jvm. -->
+         lab.parallel to this. The visualizer's tests don't allow it. -->
     <lab.parallelModules>true</lab.parallelModules>
     <lab.parallel>false</lab.parallel>
-    <!-- The test classes that visualizer/test-jvm runs for other modules; empty if it isn't in this build. -->
-    <lab.runElsewhere>${session.projectMap(paxoslab:test-jvm:0.1.0).properties(lab.takenOver)}</lab.runElsewhere>
     <!-- When a JVM of tests is given up, in seconds; 0: never, so that a student can debug. -->
     <lab.testSeconds>0</lab.testSeconds>
     <!-- Tests are over before the optimizing compiler pays: with it they take twice the CPU time.
@@ -56,16 +48,19 @@
     <!-- More of them for the staff's tests. -->
     <lab.staffJvmArguments></lab.staffJvmArguments>
     <lab.hugePages></lab.hugePages>
-    <!-- With these, the visualizer's tests need no screen. -->
-    <lab.headless>-Djava.awt.headless=true -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw -Dheadless.geometry=1920x1080-32 -Dtestfx.robot=glass -Dtestfx.headless=true</lab.headless>
+    <lab.headless></lab.headless>
     <!-- A file with more arguments for the JVMs of tests; only Windows needs one. -->
     <lab.lineFeed></lab.lineFeed>
     <!-- How many random runs each correct peer of the harness's tests plays. -->
     <lab.random.runs>25</lab.random.runs>
     <!-- Whether tests play all that they know, or in minutes what tells most. -->
     <lab.nightly>false</lab.nightly>
+    <!-- JUnit tag expressions: "mvn test" runs the first with Surefire, and "mvn verify" adds the
+         second with Failsafe. -->
+    <lab.quickTests>!slow &amp; !nightly</lab.quickTests>
+    <lab.slowTests>slow &amp; !nightly</lab.slowTests>
     <lab.root>${maven.multiModuleProjectDirectory}</lab.root>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <asm.version>9.11.1</asm.version>
     <javafx.version>21.0.12</javafx.version>
     <!-- Which build of JavaFX: that for Windows, unless a profile knows better. -->
@@ -172,16 +167,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
           <configuration>
             <propertiesEncoding>UTF-8</propertiesEncoding>
           </configuration>
         </plugin>
         <plugin>
-          <!-- Pinned: older defaults, such as Debian's, ignore "release". -->
+          <!-- Pinned: older defaults, such as Debian's, ignore "release". 3.16.0 warns in each
+               module that has only tests. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.15.0</version>
           <configuration>
             <proc>none</proc>
             <showWarnings>true</showWarnings>
@@ -196,7 +192,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${lab.lineFeed} ${lab.jvmArguments} ${lab.staffJvmArguments}</argLine>
+            <groups>${lab.quickTests}</groups>
+            <argLine>${lab.lineFeed} ${lab.jvmArguments} ${lab.staffJvmArguments} ${lab.headless}</argLine>
             <forkCount>${lab.forks}</forkCount>
             <forkedProcessTimeoutInSeconds>${lab.testSeconds}</forkedProcessTimeoutInSeconds>
             <properties>
@@ -216,15 +213,60 @@
           </configuration>
         </plugin>
         <plugin>
+          <!-- The slow tests, with the same settings as the quick ones. -->
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>3.6.1</version>
+          <configuration>
+            <groups>${lab.slowTests}</groups>
+            <includes>
+              <include>**/*Test.java</include>
+              <include>**/*IT.java</include>
+            </includes>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <skipITs>${skipTests}</skipITs>
+            <argLine>${lab.lineFeed} ${lab.jvmArguments} ${lab.staffJvmArguments} ${lab.headless}</argLine>
+            <forkCount>${lab.forks}</forkCount>
+            <forkedProcessTimeoutInSeconds>${lab.testSeconds}</forkedProcessTimeoutInSeconds>
+            <properties>
+              <configurationParameters>
+                junit.jupiter.execution.parallel.enabled = ${lab.parallel}
+                junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                junit.jupiter.execution.parallel.config.strategy = fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
+              </configurationParameters>
+            </properties>
+            <systemPropertyVariables>
+              <lab.root>${lab.root}</lab.root>
+              <lab.nightly>${lab.nightly}</lab.nightly>
+              <lab.random.runs>${lab.random.runs}</lab.random.runs>
+            </systemPropertyVariables>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>integration-test</goal>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
+        </plugin>
+        <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <!-- Other projects' editors show them. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.4.0</version>
           <configuration>
             <excludes>
               <exclude>paxoslab/student/**</exclude>
@@ -234,12 +276,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
           <configuration>
             <skip>true</skip>
           </configuration>
@@ -248,7 +290,7 @@
           <!-- It copies the command line's libraries for the launchers. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
           <configuration>
             <outputDirectory>${lab.root}/target/lab/lib</outputDirectory>
           </configuration>
@@ -352,10 +394,10 @@
         </file>
       </activation>
       <modules>
-        <module>visualizer/test-jvm</module>
         <module>reference-solution</module>
         <module>labs</module>
         <module>cli/own-project</module>
+        <module>end-to-end</module>
       </modules>
     </profile>
     <profile>
@@ -368,8 +410,6 @@
       </activation>
       <properties>
         <lab.skipHarnessTests>false</lab.skipHarnessTests>
-        <lab.reportPhase>none</lab.reportPhase>
-        <lab.tests>%regex[.*/(graded|store)/.*Lessons.class]</lab.tests>
         <lab.testSeconds>1800</lab.testSeconds>
         <!-- Without the optimizing compiler the code cache has only 48 MB. Hundreds of solutions
              overflow it, and the JVM would keep discarding and recompiling the same code.
@@ -407,38 +447,11 @@
       </build>
     </profile>
     <profile>
-      <!-- The tests of one module: mvn test "-Dlab.module=engine", and -Dtest=RulesTest for one class. -->
-      <id>one-module</id>
-      <activation>
-        <property>
-          <name>lab.module</name>
-        </property>
-      </activation>
-      <properties>
-        <skipTests>true</skipTests>
-        <lab.skipOwnTests>true</lab.skipOwnTests>
-      </properties>
-    </profile>
-    <profile>
-      <!-- A misspelled name would skip all tests and succeed: let Maven say that it doesn't exist. -->
-      <id>no-such-module</id>
-      <activation>
-        <property>
-          <name>lab.module</name>
-        </property>
-        <file>
-          <missing>${maven.multiModuleProjectDirectory}/${lab.module}/pom.xml</missing>
-        </file>
-      </activation>
-      <modules>
-        <module>${lab.module}</module>
-      </modules>
-    </profile>
-    <profile>
       <!-- For a long night: what is rare shows, if it is there. -->
       <id>nightly</id>
       <properties>
         <lab.nightly>true</lab.nightly>
+        <lab.slowTests>slow | nightly</lab.slowTests>
         <!-- These tests run long enough to pay for a second JVM, and need a heap each. -->
         <lab.forks>2</lab.forks>
         <lab.parallelModules>false</lab.parallelModules>
@@ -538,6 +551,18 @@
       </build>
     </profile>
     <profile>
+      <!-- A class that -Dtest names runs even if it is slow or nightly. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <lab.quickTests>any() | none()</lab.quickTests>
+      </properties>
+    </profile>
+    <profile>
       <!-- No version of google-java-format runs on every JDK from 17 up. -->
       <id>format-before-21</id>
       <activation>
@@ -566,36 +591,7 @@
       </activation>
       <properties>
         <lab.skipHarnessTests>true</lab.skipHarnessTests>
-        <lab.tests>%regex[.*/(graded|store|restart)/.*Lessons.class]</lab.tests>
         <lab.skipOwnTests>true</lab.skipOwnTests>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Part B of the lab instead of part A: mvn test "-Dlab.part=B". -->
-      <id>part-b</id>
-      <activation>
-        <property>
-          <name>lab.part</name>
-          <value>B</value>
-        </property>
-      </activation>
-      <properties>
-        <lab.tests>**/store/*Lessons.java</lab.tests>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Part D: mvn test "-Dlab.part=D". -->
-      <id>part-d</id>
-      <activation>
-        <property>
-          <name>lab.part</name>
-          <value>D</value>
-        </property>
-      </activation>
-      <properties>
-        <lab.tests>**/restart/*Lessons.java</lab.tests>
-        <!-- The reference of part A has no disk. -->
-        <lab.played>durable</lab.played>
       </properties>
     </profile>
     <profile>
@@ -608,7 +604,6 @@
       </activation>
       <properties>
         <lab.skipHarnessTests>true</lab.skipHarnessTests>
-        <lab.tests>%regex[.*/(graded|store|restart)/.*Lessons.class]</lab.tests>
         <lab.skipOwnTests>true</lab.skipOwnTests>
       </properties>
     </profile>

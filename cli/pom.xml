@@ -15,6 +15,8 @@
     <maven.test.skip>${lab.skipHarnessTests}</maven.test.skip>
     <lab.stringConcat>inline</lab.stringConcat>
     <lab.parallel>${lab.parallelModules}</lab.parallel>
+    <!-- The stub, which the API's jar lacks: the handout's examples use it. -->
+    <maven.test.additionalClasspath>${lab.root}/lab-skeleton/target/classes</maven.test.additionalClasspath>
   </properties>
 
   <dependencies>
@@ -60,50 +62,12 @@
     </resources>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <additionalClasspathElements>
-            <!-- The stub, which the API's jar lacks: the handout's examples use it. -->
-            <element>${lab.root}/lab-skeleton/target/classes</element>
-          </additionalClasspathElements>
-          <excludes>
-            <exclude>**/*$*</exclude>
-            <exclude>${lab.runElsewhere}</exclude>
-          </excludes>
-        </configuration>
-      </plugin>
-      <plugin>
-        <!-- For test-jvm, which runs these tests. -->
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <!-- Even an empty one, with -Dmaven.test.skip: Maven looks for it anyway. -->
-              <skip>false</skip>
-            </configuration>
-          </execution>
-        </executions>
+        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <profile>
-      <id>this-module</id>
-      <activation>
-        <property>
-          <name>lab.module</name>
-          <value>cli</value>
-        </property>
-      </activation>
-      <properties>
-        <skipTests>false</skipTests>
-      </properties>
-    </profile>
     <profile>
       <!-- Helpers of other modules' tests. In a profile, because the launchers compile no tests. -->
       <id>staff</id>

@@ -44,13 +44,7 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <excludes>
-            <exclude>**/*$*</exclude>
-            <exclude>${lab.runElsewhere}</exclude>
-          </excludes>
-        </configuration>
+        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
       <plugin>
         <!-- Other modules' tests use these tests' helpers. -->
@@ -72,18 +66,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>this-module</id>
-      <activation>
-        <property>
-          <name>lab.module</name>
-          <value>course</value>
-        </property>
-      </activation>
-      <properties>
-        <skipTests>false</skipTests>
-      </properties>
-    </profile>
     <profile>
       <!-- Helpers of other modules' tests. In a profile, because the launchers compile no tests. -->
       <id>staff</id>

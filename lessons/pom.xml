@@ -10,6 +10,12 @@
   <artifactId>lessons</artifactId>
   <name>Paxos Lab: lessons, one's own and the graded ones</name>
 
+  <properties>
+    <lab.tests>**/CourseLessons.java</lab.tests>
+    <!-- These tests have no tags. -->
+    <lab.quickTests></lab.quickTests>
+  </properties>
+
   <dependencies>
     <!-- Cluster, and the graded suite, which runs after the lessons in src. -->
     <dependency>
@@ -37,7 +43,6 @@
             <include>${lab.tests}</include>
           </includes>
           <systemPropertyVariables>
-            <lab.solution>${lab.played}</lab.solution>
             <lab.brief>true</lab.brief>
           </systemPropertyVariables>
           <!-- Reports name each test by its id and title. -->
@@ -49,27 +54,45 @@
             <disable>true</disable>
           </statelessTestsetInfoReporter>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- Runs in Maven's own process, and prints the report when Maven ends. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- In Maven's own process: prints the report of the lessons when Maven ends. -->
             <?m2e ignore?>
             <id>report-at-the-end</id>
-            <phase>${lab.reportPhase}</phase>
+            <phase>process-test-classes</phase>
             <goals>
-              <goal>test</goal>
+              <goal>java</goal>
             </goals>
             <configuration>
-              <!-- 0 for each processor: Maven warns of a plain 0, and of the class loader. -->
-              <forkCount>0C</forkCount>
-              <useSystemClassLoader>false</useSystemClassLoader>
-              <!-- Unlike includes, this also overrides a selection on the command line. -->
-              <test>paxoslab.cli.MavenExitReporter</test>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-              <failIfNoTests>false</failIfNoTests>
+              <mainClass>paxoslab.cli.MavenExitReporter</mainClass>
+              <arguments>
+                <argument>${lab.root}</argument>
+              </arguments>
+              <classpathScope>test</classpathScope>
+              <cleanupDaemonThreads>false</cleanupDaemonThreads>
             </configuration>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Replays one recorded run of Paxos: mvn test "-Dlab.trace=FILE". -->
+      <id>replay</id>
+      <activation>
+        <property>
+          <name>lab.trace</name>
+        </property>
+      </activation>
+      <properties>
+        <lab.tests>%regex[.*/(graded|store|restart)/.*Lessons.class]</lab.tests>
+      </properties>
+    </profile>
+  </profiles>
 </project>

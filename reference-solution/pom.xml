@@ -36,19 +36,15 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
-    <profile>
-      <id>this-module</id>
-      <activation>
-        <property>
-          <name>lab.module</name>
-          <value>reference-solution</value>
-        </property>
-      </activation>
-      <properties>
-        <skipTests>false</skipTests>
-      </properties>
-    </profile>
     <!-- Tests the graded suite with mutants; takes minutes. See docs/maintainer/mutation-testing.md. -->
     <profile>
       <id>mutation</id>
@@ -79,7 +75,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
+            <version>3.6.2</version>
             <executions>
               <execution>
                 <phase>generate-test-sources</phase>

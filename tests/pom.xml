@@ -39,13 +39,7 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <excludes>
-            <exclude>**/*$*</exclude>
-            <exclude>${lab.runElsewhere}</exclude>
-          </excludes>
-        </configuration>
+        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
       <plugin>
         <!-- Other modules' tests use these tests' helpers. -->
@@ -67,18 +61,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>this-module</id>
-      <activation>
-        <property>
-          <name>lab.module</name>
-          <value>tests</value>
-        </property>
-      </activation>
-      <properties>
-        <skipTests>false</skipTests>
-      </properties>
-    </profile>
     <profile>
       <!-- Helpers of other modules' tests. In a profile, because the launchers compile no tests. -->
       <id>staff</id>

@@ -14,6 +14,8 @@
     <!-- As a property, which the command line may replace: -DskipTests works as in any project. -->
     <maven.test.skip>${lab.skipHarnessTests}</maven.test.skip>
     <lab.stringConcat>inline</lab.stringConcat>
+    <!-- With these, the tests need no screen. -->
+    <lab.headless>-Djava.awt.headless=true -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw -Dheadless.geometry=1920x1080-32 -Dtestfx.robot=glass -Dtestfx.headless=true</lab.headless>
   </properties>
 
   <dependencies>
@@ -97,47 +99,12 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>${lab.lineFeed} ${lab.jvmArguments} ${lab.staffJvmArguments} ${lab.headless}</argLine>
-          <excludes>
-            <exclude>**/*$*</exclude>
-            <exclude>${lab.runElsewhere}</exclude>
-          </excludes>
-        </configuration>
-      </plugin>
-      <plugin>
-        <!-- For test-jvm, which runs these tests. -->
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <!-- Even an empty one, with -Dmaven.test.skip: Maven looks for it anyway. -->
-              <skip>false</skip>
-            </configuration>
-          </execution>
-        </executions>
+        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <profile>
-      <id>this-module</id>
-      <activation>
-        <property>
-          <name>lab.module</name>
-          <value>visualizer</value>
-        </property>
-      </activation>
-      <properties>
-        <skipTests>false</skipTests>
-      </properties>
-    </profile>
     <profile>
       <!-- The zip for staff and graders. It is made here because this module has all others. -->
       <id>reference</id>
@@ -186,7 +153,6 @@
             <!-- Starts the lab, which packs itself. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.5.1</version>
             <executions>
               <execution>
                 <id>staff</id>

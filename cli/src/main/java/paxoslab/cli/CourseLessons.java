@@ -3,89 +3,179 @@ package paxoslab.cli;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.opentest4j.AssertionFailedError;
+import paxoslab.cli.MavenOutput.Section;
+import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LessonChoice;
+import paxoslab.cli.common.OptionSyntax;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.Terminal;
+import paxoslab.cli.common.UserError;
+import paxoslab.config.ProjectRoot;
+import paxoslab.lab.InstalledLab;
+import paxoslab.report.LineWrap;
 import paxoslab.report.TestFailures;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
+import paxoslab.runner.OwnLessons;
+import paxoslab.runner.RunOptions;
+import paxoslab.runner.jupiter.LabProperties;
 import paxoslab.runner.jupiter.LessonFilter;
+import paxoslab.store.Assignment;
+import paxoslab.store.Part;
 
 /**
- * The lessons of "mvn test" in a course with labs other than Paxos: JUnit alone doesn't know their
- * labs, so they are played as by "./lab test", and JUnit gets the results.
+ * The tests of {@code mvn test} in every course. Runs {@code ./lab test}, so that both commands
+ * give the same report, and passes each result to JUnit.
  */
 final class CourseLessons {
-  /** The options that "mvn test" takes as properties, such as {@code -Dlab.seeds=100}. */
-  private static final List<String> OPTIONS = List.of("part", "seeds", "seed", "hints");
+  /** The method whose tests {@link OwnTestsReport} lists. */
+  static final String OWN_TESTS = "ownTests";
+
+  private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private final Path root = ProjectRoot.ofProcess();
+  private final LabProperties properties = LabProperties.fromSystem();
+  private final List<String> only = LessonFilter.wanted();
+  private final String part = System.getProperty("lab.part", "").strip();
+  private long lastProgress = System.nanoTime();
+
+  private record Outcome(int status, String report, List<DynamicTest> tests) {}
 
   @TestFactory
   List<DynamicTest> lessons() throws IOException {
-    Surroundings process = Surroundings.ofProcess();
-    List<String> only = LessonFilter.wanted();
-    if (!only.isEmpty()
-        && LessonChoice.of(process.root(), only).stream().allMatch(CourseLessons::runsByItself)) {
-      return List.of();
-    }
-    StringWriter report = new StringWriter();
-    // Maven's own output must not be mixed with the report.
-    PrintWriter out = new PrintWriter(report, true);
-    Surroundings quiet =
-        new Surroundings(
-            process.root(),
-            process.directory(),
-            out,
-            out,
-            false,
-            false,
-            process.environment(),
-            process.classPath());
-    List<String> command = new ArrayList<>(List.of("test"));
-    for (String option : OPTIONS) {
-      String value = System.getProperty("lab." + option, "").strip();
-      if (!value.isEmpty()) {
-        command.addAll(List.of("--" + option, value));
-      }
+    String named = properties.solution();
+    String solution = named == null ? DefaultSolution.of(gradedLab(), root) : named;
+    List<String> selection = new ArrayList<>();
+    if (!part.isEmpty()) {
+      selection.addAll(List.of("--lab", part));
     }
     if (!only.isEmpty()) {
-      command.addAll(List.of("--only", String.join(",", only)));
+      selection.addAll(List.of("--only", String.join(",", only)));
+    }
+    Outcome outcome = run(solution, selection);
+    if (outcome.status() == ExitStatus.CANNOT_RUN) {
+      MavenOutput.add(root, Section.GRADE, "\n" + outcome.report(), System.out);
+      throw new AssertionFailedError(outcome.report().strip());
+    }
+    boolean replaced = named == null && solution.equals(InstalledLab.REFERENCE);
+    String reason = replaced ? DefaultSolution.reason() : "";
+    MavenOutput.add(root, Section.GRADE, "\n" + outcome.report() + reason, System.out);
+    return outcome.tests();
+  }
+
+  /** The tests in {@code lessons/src} that the course doesn't grade. */
+  @TestFactory
+  List<DynamicTest> ownTests() throws IOException {
+    if (!only.isEmpty()) {
+      return List.of();
+    }
+    CourseFile course = CourseFile.in(root);
+    Map<String, List<LessonMethod>> byLab = new LinkedHashMap<>();
+    for (LessonMethod test : OwnLessons.of(root)) {
+      if (!course.grades(test)) {
+        byLab.computeIfAbsent(labOf(test).name(), name -> new ArrayList<>()).add(test);
+      }
     }
     List<DynamicTest> tests = new ArrayList<>();
-    TestFailures failures =
-        new TestFailures(Boolean.getBoolean("lab.brief"), Terminal.ofProject()::adapt);
-    Main lab = new Main(quiet);
-    lab.onResult(
-        (result, solution, explained) ->
-            tests.add(
-                test(result, result.passed() ? null : failures.of(result, solution, explained))));
-    int status = lab.run(command.toArray(String[]::new));
-    Path last = MavenExitReporter.file(process.root());
-    if (status == ExitStatus.CANNOT_RUN) {
-      throw new AssertionError(report.toString().strip());
-    } else if (Files.exists(last)) {
-      Files.writeString(last, report.toString());
-    } else {
-      System.out.println(Terminal.ofProject().adapt(report.toString()));
+    for (List<LessonMethod> ofOneLab : byLab.values()) {
+      String solution =
+          Objects.requireNonNullElseGet(
+              properties.solution(), () -> DefaultSolution.of(labOf(ofOneLab.get(0)), root));
+      String ids = String.join(",", ofOneLab.stream().map(LessonMethod::id).toList());
+      Outcome outcome = run(solution, List.of("--only", ids));
+      tests.addAll(outcome.tests());
+      if (outcome.status() == ExitStatus.CANNOT_RUN) {
+        tests.add(test(ids, new AssertionFailedError(ids + ": " + outcome.report().strip())));
+      }
     }
     return tests;
   }
 
-  /** JUnit finds the student's own tests of Paxos, and would run them a second time. */
-  private static boolean runsByItself(LessonMethod lesson) {
-    return lesson.isOwn() && lesson.lab() == null;
+  private Assignment gradedLab() throws IOException {
+    CourseFile course = CourseFile.in(root);
+    if (!part.isEmpty()) {
+      return course.asked(part, root);
+    } else if (!only.isEmpty()) {
+      return labOf(LessonChoice.of(root, only, OptionSyntax.MAVEN).get(0));
+    }
+    return course.latest(DefaultSolution.STUB, root);
   }
 
-  private static DynamicTest test(LessonResult result, @Nullable Throwable failure) {
+  private static Assignment labOf(LessonMethod test) {
+    return test.lab() == null ? Assignment.of(Part.A) : new Assignment(null, test.lab());
+  }
+
+  private Outcome run(String solution, List<String> selection) {
+    if (properties.traceFile() != null) {
+      throw new UserError("-Dlab.trace needs the class of the recorded test; or use ./lab replay");
+    }
+    List<String> command = new ArrayList<>(List.of("test", "--maven", "--solution", solution));
+    command.addAll(selection);
+    RunOptions options = properties.options();
+    if (options.seed() != null) {
+      command.add("--seed=" + options.seed());
+    } else if (options.seeds() > 0) {
+      command.add("--seeds=" + options.seeds());
+    }
+    if (properties.hints() != null) {
+      command.add("--hints=" + properties.hints());
+    }
+    StringWriter report = new StringWriter();
+    StringWriter notices = new StringWriter();
+    List<DynamicTest> tests = new ArrayList<>();
+    TestFailures failures = new TestFailures(MavenOutput.isUsed(), Terminal.ofProject()::adapt);
+    Main lab = new Main(writingTo(new PrintWriter(report), new PrintWriter(notices)));
+    lab.onResult(
+        (result, graded, explained) -> {
+          Throwable failure = result.passed() ? null : failures.of(result, graded, explained);
+          tests.add(test(result.lesson().displayName(), failure));
+          showProgress(result, tests.size());
+        });
+    int status = lab.run(command.toArray(String[]::new));
+    return new Outcome(status, wrapped(notices.toString()) + report, tests);
+  }
+
+  /** Wraps each notice as a terminal would show it. Its indented lines may be code, and stay. */
+  private static String wrapped(String notices) {
+    StringBuilder text = new StringBuilder();
+    for (String line : notices.lines().toList()) {
+      text.append(line.startsWith(" ") ? line : LineWrap.at(2, line)).append('\n');
+    }
+    return text.toString();
+  }
+
+  /** The user is in the project's directory, even if Maven runs the tests in a module's. */
+  private Surroundings writingTo(PrintWriter out, PrintWriter err) {
+    Surroundings process = Surroundings.ofProcess();
+    return new Surroundings(
+        root, root, out, err, false, false, process.environment(), process.classPath());
+  }
+
+  private void showProgress(LessonResult last, int done) {
+    if (System.nanoTime() - lastProgress >= PROGRESS_NANOS) {
+      lastProgress = System.nanoTime();
+      System.out.printf("running: %s (test %d)%n", last.lesson().topicTitle(), done);
+    }
+  }
+
+  /** Without a source of its own, Surefire would name and sort it as "lessons()[100]". */
+  private static DynamicTest test(String name, @Nullable Throwable failure) {
     return DynamicTest.dynamicTest(
-        result.lesson().displayName(),
+        name,
+        URI.create("lab:test"),
         () -> {
           if (failure != null) {
             throw failure;

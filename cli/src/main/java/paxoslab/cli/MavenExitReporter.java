@@ -1,64 +1,91 @@
 package paxoslab.cli;
 
+import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
+import java.util.StringJoiner;
+import paxoslab.cli.MavenOutput.Section;
 import paxoslab.cli.common.Terminal;
-import paxoslab.config.ProjectRoot;
-import paxoslab.report.TraceFolder;
 
 /**
- * Prints the report of "mvn test" when Maven has said all that it has to say about failed tests:
- * some hundred lines, which would push the report off the screen. The build runs this "test" in
- * Maven's own process, before it compiles.
+ * Prints the report of {@code mvn test} after Maven's last line, which would otherwise push it off
+ * the screen. The build starts this class in Maven's own process, before the tests run.
  */
-final class MavenExitReporter {
-  /** The report that waits for Maven's end; exists only while somebody will print it. */
-  static Path file(Path root) {
-    return TraceFolder.of(root).resolve("report.txt");
-  }
+public final class MavenExitReporter {
+  private MavenExitReporter() {}
 
-  @Test
-  void waitForMaven() throws IOException {
+  /** The only argument is the project's directory. */
+  public static void main(String[] args) throws IOException, URISyntaxException {
     // A daemon serves many builds, and never ends.
     if (System.getProperties().stringPropertyNames().stream()
-        .noneMatch(p -> p.startsWith("mvnd."))) {
-      Path root = ProjectRoot.ofProcess();
-      Path report = file(root);
-      Files.createDirectories(report.getParent());
-      // It stays the report if no test runs.
-      Files.writeString(report, MavenWarnings.rejection(root));
-      String warnings =
-          MavenWarnings.editedTests(root)
-              + MavenWarnings.selection(System.getProperty("test", ""), root);
-      Runtime.getRuntime().addShutdownHook(new Printer(report, warnings));
+        .noneMatch(property -> property.startsWith("mvnd."))) {
+      Runtime.getRuntime().addShutdownHook(new Printer(Path.of(args[0])));
+    }
+  }
+
+  /** Javac compiles a lab against "java.class.path", which names Maven's own jars here. */
+  private static String rejection(Path root) throws IOException, URISyntaxException {
+    StringJoiner classPath = new StringJoiner(File.pathSeparator);
+    for (URL entry : ((URLClassLoader) MavenExitReporter.class.getClassLoader()).getURLs()) {
+      classPath.add(Path.of(entry.toURI()).toString());
+    }
+    String mavens = System.setProperty("java.class.path", classPath.toString());
+    try {
+      return MavenWarnings.rejection(root);
+    } finally {
+      System.setProperty("java.class.path", mavens);
     }
   }
 
   /** Loads what it needs when it is made: at Maven's end the lab's classes can't be loaded. */
   private static final class Printer extends Thread {
-    private final Path report;
-    private final String warning;
+    private final Path ownTests;
+    private final Path grade;
+    private final String rejection;
+    private final String warnings;
     private final Terminal terminal = Terminal.ofProject();
 
-    Printer(Path report, String warning) {
-      this.warning = warning;
-      this.report = report;
+    Printer(Path root) throws IOException, URISyntaxException {
+      rejection = rejection(root);
+      warnings =
+          MavenWarnings.editedTests(root) + MavenWarnings.selection(System.getProperty("test", ""));
+      ownTests = emptyFile(root, Section.OWN_TESTS);
+      grade = emptyFile(root, Section.GRADE);
+    }
+
+    private static Path emptyFile(Path root, Section section) throws IOException {
+      Path file = MavenOutput.file(root, ProcessHandle.current(), section);
+      Files.createDirectories(file.getParent());
+      return Files.writeString(file, "");
     }
 
     @Override
     public void run() {
       try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
-        out.write(terminal.adapt(Files.readString(report) + warning).getBytes(terminal.charset()));
-        Files.delete(report);
+        String graded = take(grade);
+        String text = warnings + take(ownTests) + (graded.isEmpty() ? rejection : graded);
+        out.write(terminal.adapt(text).getBytes(terminal.charset()));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
+    }
+
+    /** If "clean" deleted the file, the tests have printed their text themselves. */
+    private static String take(Path file) throws IOException {
+      if (!Files.exists(file)) {
+        return "";
+      }
+      String text = Files.readString(file);
+      Files.delete(file);
+      return text;
     }
   }
 }

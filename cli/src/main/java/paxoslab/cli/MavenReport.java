@@ -3,7 +3,6 @@ package paxoslab.cli;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.TestSources;
+import paxoslab.cli.MavenOutput.Section;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.FileTrouble;
 import paxoslab.cli.common.Terminal;
@@ -35,14 +35,20 @@ import paxoslab.report.TraceFolder;
 import paxoslab.report.WhyFile;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
+import paxoslab.runner.jupiter.LabProperties;
 import paxoslab.runner.jupiter.LessonListener;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.store.Assignment;
+import paxoslab.store.Part;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
 
-/** The output and files of {@code ./lab test}, when lessons run as JUnit tests. */
+/**
+ * The report and files of {@code ./lab test} for tests that JUnit runs itself: in an IDE, in a
+ * course's own project, or if {@code -Dtest} names their class.
+ */
 public final class MavenReport implements LessonListener {
   private static final Comparator<LessonResult> BY_STAGE =
       Comparator.<LessonResult>comparingInt(r -> r.lesson().stage())
@@ -128,6 +134,13 @@ public final class MavenReport implements LessonListener {
   }
 
   @Override
+  public String defaultSolution() {
+    String solution = DefaultSolution.of(Assignment.of(Part.A), root);
+    boolean needsDisk = System.getProperty("lab.part", "").equals(Part.D.name());
+    return needsDisk && !solution.equals(DefaultSolution.STUB) ? SolutionFinder.DURABLE : solution;
+  }
+
+  @Override
   public Throwable failure(LessonResult result, Solution solution) {
     return failures.of(result, solution, report(result.runs().get(0).trace().header()));
   }
@@ -135,8 +148,10 @@ public final class MavenReport implements LessonListener {
   @Override
   public void allFinished() {
     Header played = header;
-    if (played != null) {
-      FileTrouble.unchecked(() -> print(replayed.isEmpty() ? graded(played) : replay(played)));
+    if (played != null && replayed.isEmpty()) {
+      printResults(played);
+    } else if (played != null) {
+      FileTrouble.unchecked(() -> print(Section.GRADE, replay(played)));
     }
     IOException trouble = unwritten;
     if (trouble != null) {
@@ -153,13 +168,18 @@ public final class MavenReport implements LessonListener {
     }
   }
 
-  private String graded(Header played) {
+  private void printResults(Header played) {
     results.sort(BY_STAGE);
     Report report = report(played);
     Grading own = grading(played, counted(false));
     Grading graded = grading(played, counted(true));
+    if (graded.results().isEmpty() && !MavenOutput.isDeferred(root)) {
+      print(Section.OWN_TESTS, report.text(own));
+    } else if (!own.results().isEmpty() && !graded.refused()) {
+      print(Section.OWN_TESTS, report.ownTests(own));
+    }
     if (graded.results().isEmpty()) {
-      return report.text(own);
+      return;
     }
     Path output = TraceFolder.of(root);
     ResultsFile file = new ResultsFile(root, traces::traceOf);
@@ -170,8 +190,7 @@ public final class MavenReport implements LessonListener {
     if (usualSeeds) {
       write(() -> fell = new LastPoints(output.resolve("points.json")).update(graded));
     }
-    boolean alone = own.results().isEmpty() || graded.refused();
-    return (alone ? "" : report.text(own)) + "\n" + report.text(graded, fell);
+    print(Section.GRADE, "\n" + report.text(graded, fell));
   }
 
   /** A test that the student has edited earns no points: the grader runs the original. */
@@ -192,17 +211,8 @@ public final class MavenReport implements LessonListener {
         some);
   }
 
-  private void print(String text) throws IOException {
-    Path last = MavenExitReporter.file(root);
-    if (Files.exists(last)) {
-      try {
-        Files.writeString(last, text);
-        return;
-      } catch (IOException e) {
-        Files.writeString(last, ""); // Not one half of the report here, and all of it below.
-      }
-    }
-    out.println(Terminal.ofProject().adapt(text));
+  private void print(Section section, String text) {
+    MavenOutput.add(root, section, text, out);
   }
 
   /** One recorded run earns no points, so there is no table. */
@@ -216,14 +226,9 @@ public final class MavenReport implements LessonListener {
   }
 
   private Hints hints() {
-    String level = System.getProperty("lab.hints", "");
-    return level.isBlank()
-        ? course.hints(results.stream().map(LessonResult::lesson).toList())
-        : Hints.named(level)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "-Dlab.hints=" + level + " is not one of " + Hints.NAMES));
+    return Objects.requireNonNullElseGet(
+        LabProperties.fromSystem().hints(),
+        () -> course.hints(results.stream().map(LessonResult::lesson).toList()));
   }
 
   private Report report(Header played) {

@@ -8,8 +8,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import paxoslab.bundle.TestSources;
 import paxoslab.bundle.TreeUpdate;
-import paxoslab.cli.common.LessonChoice;
-import paxoslab.cli.common.UserError;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
@@ -40,29 +38,18 @@ final class MavenWarnings {
   }
 
   /**
-   * A warning if ids in a selection run no test; else empty. Surefire complains only if nothing at
-   * all runs.
+   * A warning if a selection mixes ids and classes, because Surefire then ignores the ids.
    *
    * @param tests the value of {@code -Dtest}
    */
-  static String selection(String tests, Path root) {
+  static String selection(String tests) {
     List<String> parts = List.of(tests.split(","));
     List<String> ids = parts.stream().filter(part -> part.matches("[A-Za-z]\\d*")).toList();
-    if (ids.isEmpty()) {
+    if (ids.isEmpty() || ids.size() == parts.size()) {
       return "";
-    } else if (ids.size() < parts.size()) {
-      return "\nNot run: %s. -Dtest takes either ids or classes; run them separately.\n"
-          .formatted(String.join(", ", ids));
     }
-    StringBuilder warnings = new StringBuilder();
-    for (String id : ids) {
-      try {
-        LessonChoice.of(root, List.of(id));
-      } catch (UserError | SolutionException e) {
-        warnings.append("\nNot run: ").append(e.getMessage()).append('\n');
-      }
-    }
-    return warnings.toString();
+    return "\nNot run: %s. -Dtest takes either ids or classes; run them separately.\n"
+        .formatted(String.join(", ", ids));
   }
 
   /** A warning if tests in the tree are not the graded ones; else empty. */

@@ -1,68 +1,106 @@
 package paxoslab.cli;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import java.io.PrintStream;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
+import org.opentest4j.AssertionFailedError;
+import paxoslab.cli.MavenOutput.Section;
 import paxoslab.config.ProjectRoot;
 import paxoslab.junit.Lesson;
+import paxoslab.report.LineWrap;
 
 /**
- * Ends the report of "mvn test" with the results of the student's own JUnit tests. Without that, a
- * build that one of them fails would end in a report of full points.
+ * Reports what the grade leaves out: the student's own tests, and errors that kept a test from
+ * running. A course's pom turns off Surefire's list, so a failure would otherwise be invisible.
  */
 public final class OwnTestsReport implements TestExecutionListener {
   private static final int MOST_NAMED = 10;
+  private static final String FAIL = "  FAIL  ";
 
-  private final Path report;
+  private final Path root;
+  private final PrintStream out;
+  private final boolean enabled;
   private final List<String> failures = new ArrayList<>();
+  private final Set<String> errors = new LinkedHashSet<>();
   private int passed;
+  private @Nullable TestPlan running;
 
   public OwnTestsReport() {
-    this(MavenExitReporter.file(ProjectRoot.ofProcess()));
+    this(ProjectRoot.ofProcess(), System.out, MavenOutput.isUsed());
   }
 
-  OwnTestsReport(Path report) {
-    this.report = report;
+  OwnTestsReport(Path root, PrintStream out, boolean enabled) {
+    this.root = root;
+    this.out = out;
+    this.enabled = enabled;
+  }
+
+  @Override
+  public synchronized void testPlanExecutionStarted(TestPlan plan) {
+    running = plan;
   }
 
   @Override
   public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
-    Optional<String> name = ownName(test);
-    if (name.isPresent() && result.getStatus() == TestExecutionResult.Status.FAILED) {
-      failures.add(
-          "  FAIL  " + name.get() + result.getThrowable().map(e -> why(e, test)).orElse(""));
-    } else if (name.isPresent() && test.isTest() && result.getThrowable().isEmpty()) {
-      passed++;
+    if (!enabled || result.getStatus() == TestExecutionResult.Status.ABORTED) {
+      return;
+    }
+    Throwable failure = result.getThrowable().orElse(null);
+    TestSource source = sourceOf(test);
+    if (source instanceof MethodSource method && isSimulated(method)) {
+      simulated(method, failure, test.isTest());
+    } else if (failure == null) {
+      passed += test.isTest() ? 1 : 0;
+    } else if (source instanceof MethodSource method) {
+      String name = "." + method.getMethodName() + variant(test, method);
+      failures.add(entry(method.getJavaClass(), name, failure));
+    } else if (source instanceof ClassSource type) {
+      failures.add(entry(type.getJavaClass(), "", failure));
+    } else {
+      errors.add(message(failure));
     }
   }
 
-  /** Empty for a test that the lab's report covers, and for the lab's adapters. */
-  private static Optional<String> ownName(TestIdentifier test) {
-    Optional<Class<?>> type = testClass(test);
-    if (type.isEmpty()
-        || List.of(MavenExitReporter.class, CourseLessons.class).contains(type.get())) {
-      return Optional.empty();
+  /** The method or class of a test; a dynamic test has that of its factory. */
+  private @Nullable TestSource sourceOf(TestIdentifier test) {
+    TestSource source = test.getSource().orElse(null);
+    if (source instanceof MethodSource || source instanceof ClassSource || running == null) {
+      return source;
     }
-    String name = type.get().getSimpleName();
-    if (test.getSource().orElseThrow() instanceof MethodSource method) {
-      return method.getJavaMethod().isAnnotationPresent(Lesson.class)
-          ? Optional.empty()
-          : Optional.of(name + "." + method.getMethodName() + variant(test, method));
+    return running.getParent(test).map(this::sourceOf).orElse(null);
+  }
+
+  private static boolean isSimulated(MethodSource method) {
+    return method.getJavaClass() == CourseLessons.class
+        || method.getJavaMethod().isAnnotationPresent(Lesson.class);
+  }
+
+  /** A report already has each {@link AssertionFailedError}, except those of own tests. */
+  private void simulated(MethodSource method, @Nullable Throwable failure, boolean isTest) {
+    boolean isOwn =
+        isTest
+            && method.getJavaClass() == CourseLessons.class
+            && method.getMethodName().equals(CourseLessons.OWN_TESTS);
+    if (failure == null) {
+      passed += isOwn ? 1 : 0;
+    } else if (isOwn) {
+      failures.add(FAIL + LineWrap.at(FAIL.length(), firstLine(failure)));
+    } else if (!(failure instanceof AssertionFailedError)) {
+      errors.add(message(failure));
     }
-    return Optional.of(name);
   }
 
   /** The display name, if it says more than the method's: the arguments of one invocation. */
@@ -72,50 +110,51 @@ public final class OwnTestsReport implements TestExecutionListener {
         : " " + test.getDisplayName();
   }
 
-  private static Optional<Class<?>> testClass(TestIdentifier test) {
-    return test.getSource()
-        .map(
-            source ->
-                source instanceof MethodSource method
-                    ? method.getJavaClass()
-                    : source instanceof ClassSource type ? type.getJavaClass() : null);
-  }
-
-  /** The test's line, and the first line of the message. */
-  private static String why(Throwable failure, TestIdentifier test) {
-    String type = testClass(test).orElseThrow().getName();
+  /** The test's name and line, and the first line of the message. */
+  private static String entry(Class<?> type, String method, Throwable failure) {
     String line =
         Stream.of(failure.getStackTrace())
-            .filter(frame -> frame.getClassName().equals(type))
+            .filter(frame -> frame.getClassName().equals(type.getName()))
             .findFirst()
             .map(frame -> " (%s:%d)".formatted(frame.getFileName(), frame.getLineNumber()))
             .orElse("");
-    String message =
-        failure instanceof AssertionError && failure.getMessage() != null
-            ? failure.getMessage()
-            : failure.toString();
-    return line + "\n        " + message.strip().lines().findFirst().orElse("");
+    String message = " ".repeat(FAIL.length()) + LineWrap.at(FAIL.length(), firstLine(failure));
+    return FAIL + type.getSimpleName() + method + line + "\n" + message;
+  }
+
+  private static String firstLine(Throwable failure) {
+    String message = failure instanceof AssertionError ? message(failure) : failure.toString();
+    return message.strip().lines().findFirst().orElse("");
+  }
+
+  private static String message(Throwable failure) {
+    return Objects.requireNonNullElse(failure.getMessage(), failure.toString());
   }
 
   @Override
   public synchronized void testPlanExecutionFinished(TestPlan plan) {
-    // An editor shows these results itself.
-    if (passed + failures.size() > 0 && Files.exists(report)) {
-      try {
-        Files.writeString(report, text(), StandardOpenOption.APPEND);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+    if (passed + failures.size() > 0) {
+      MavenOutput.add(root, Section.OWN_TESTS, text(), out);
+    }
+    for (String error : errors) {
+      MavenOutput.add(root, Section.GRADE, "\nError: " + error + "\n", out);
     }
     failures.clear();
+    errors.clear();
     passed = 0;
   }
 
   private String text() {
-    int more = failures.size() - MOST_NAMED;
-    return "\nYour own JUnit tests (no points): %d passed, %d failed\n"
-            .formatted(passed, failures.size())
-        + failures.stream().limit(MOST_NAMED).map(one -> one + "\n").collect(Collectors.joining())
-        + (more > 0 ? "  and %d more in target/surefire-reports\n".formatted(more) : "");
+    StringBuilder text = new StringBuilder();
+    text.append(
+        "\nYour own tests (no points): %d passed, %d failed\n".formatted(passed, failures.size()));
+    for (String failure : failures.subList(0, Math.min(MOST_NAMED, failures.size()))) {
+      text.append(failure).append('\n');
+    }
+    if (failures.size() > MOST_NAMED) {
+      int more = failures.size() - MOST_NAMED;
+      text.append("  and %d more in target/surefire-reports\n".formatted(more));
+    }
+    return text.toString();
   }
 }

@@ -322,8 +322,7 @@ class MavenReportTest {
                 LauncherDiscoveryRequestBuilder.request()
                     .selectors(
                         selectClass(Tiny.class),
-                        selectMethod(MavenReportTest.class, "digitsAreTheSameInEveryLocale"),
-                        selectClass(MavenExitReporter.class))
+                        selectMethod(MavenReportTest.class, "digitsAreTheSameInEveryLocale"))
                     .build());
     return plan.getRoots().stream()
         .flatMap(engine -> plan.getDescendants(engine).stream())
@@ -346,7 +345,7 @@ class MavenReportTest {
 
     assertThat(discovered())
         .map(name -> name.split(" ")[0])
-        .containsExactlyInAnyOrder((ids + " waitForMaven()").split(" "));
+        .containsExactlyInAnyOrder(ids.split(" "));
   }
 
   @ParameterizedTest

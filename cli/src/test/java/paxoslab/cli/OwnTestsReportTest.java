@@ -1,11 +1,11 @@
 package paxoslab.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,9 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import paxoslab.junit.Lesson;
 
 class OwnTestsReportTest {
   @TempDir private Path folder;
@@ -43,33 +45,37 @@ class OwnTestsReportTest {
     void neverRuns() {}
   }
 
-  private static void run(Path report) {
+  static class WrongSignature {
+    @Lesson(id = "X01")
+    void withoutCluster() {}
+  }
+
+  private String run(boolean underMaven, Class<?>... classes) {
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
     LauncherFactory.create(
             LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build())
         .execute(
             LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectClass(Students.class), selectClass(BrokenSetup.class))
+                .selectors(DiscoverySelectors.selectClasses(classes))
                 .build(),
-            new OwnTestsReport(report));
+            new OwnTestsReport(folder, new PrintStream(printed, true, UTF_8), underMaven));
+    return printed.toString(UTF_8);
   }
 
   @Test
-  void failuresFollowTheReportWithTheirLinesAndMessages() throws IOException {
-    Path report = Files.writeString(folder.resolve("report.txt"), "Total 760\n");
-
-    run(report);
-
-    assertThat(report)
-        .content()
-        .startsWith("Total 760\n")
+  void failuresAreListedWithTheirLinesAndMessages() {
+    assertThat(run(true, Students.class, BrokenSetup.class))
         .contains("2 passed, 2 failed", "but was: <8>", "IllegalStateException: no peer")
         .containsPattern("Students.*ballots.*OwnTestsReportTest\\.java:\\d+");
   }
 
   @Test
-  void nothingIsWrittenOutsideMaven() {
-    run(folder.resolve("report.txt"));
+  void anErrorThatKeepsATestFromRunningIsReported() {
+    assertThat(run(true, WrongSignature.class)).contains("Error: ").doesNotContain("passed");
+  }
 
-    assertThat(folder).isEmptyDirectory();
+  @Test
+  void nothingIsPrintedOutsideMaven() {
+    assertThat(run(false, Students.class)).isEmpty();
   }
 }

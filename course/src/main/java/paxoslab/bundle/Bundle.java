@@ -72,11 +72,8 @@ public record Bundle(
       throws IOException {
     SortedMap<String, byte[]> files = new TreeMap<>();
     SortedMap<String, Integer> leftOut = new TreeMap<>();
-    // Only a course that isn't Paxos from part A on has a first page of its own.
-    boolean otherLabs = others.containsKey("README.md");
     StudentProject project =
-        new StudentProject(
-            Files.readAllBytes(root.resolve(StudentProject.POM)), jars, untaught, otherLabs);
+        new StudentProject(Files.readAllBytes(root.resolve(StudentProject.POM)), jars, untaught);
     for (String path : ProjectFiles.of(root)) {
       if (isHandedOut(path, untaught)) {
         byte[] content = Files.readAllBytes(root.resolve(path));

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import paxoslab.solution.SolutionFinder;
 
 /**
  * The student's folder as Maven and editors see it: one module, whose dependencies are the jars in
@@ -17,8 +16,6 @@ import paxoslab.solution.SolutionFinder;
 final class StudentProject {
   static final String POM = "pom.xml";
 
-  private static final String STORE = SolutionFinder.SKELETON_SOURCES + "/KvServer.java";
-  private static final String RESTART = TestSources.FOLDER + "paxoslab/restart/";
   private static final String NAME = "paxos-lab";
   private static final Pattern VERSION =
       Pattern.compile("<artifactId>" + NAME + "</artifactId>\\s*<version>([\\w.-]+)</version>");
@@ -44,13 +41,23 @@ final class StudentProject {
           </dependency>
       """;
 
-  /** Options for the files in {@code .mvn}: Maven 3.10 reads the first, and Maven 4 the second. */
+  /**
+   * Log levels for the files in {@code .mvn}. Maven 3 reads those of "simpleLogger", and Maven 4
+   * the others. Surefire would list every failed test and print a second total before the report.
+   */
   private static final Map<String, String> QUIET =
       Map.of(
           ".mvn/maven.config",
           "-Dorg.slf4j.simpleLogger.log.org.apache.maven.graph.DefaultGraphBuilder=error\n",
           ".mvn/jvm.config",
-          "-Dmaven.logger.log.org.apache.maven.project.collector.DefaultProjectsSelector=error\n");
+          """
+          -Dmaven.logger.log.org.apache.maven.project.collector.DefaultProjectsSelector=error
+          -Dmaven.logger.log.org.apache.maven.plugin.surefire=off
+          -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire=off
+          -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugins.resources=warn
+          -Dorg.slf4j.simpleLogger.log.org.apache.maven.shared.filtering=warn
+          -Dorg.slf4j.simpleLogger.log.org.codehaus.mojo.buildhelper=warn
+          """);
 
   /** By which Maven knows how to run tests. All other jars the harness's manifest names. */
   private static final String JUNIT = "junit-jupiter";
@@ -84,18 +91,11 @@ final class StudentProject {
   private final String staffPom;
   private final LabJars jars;
   private final ExcludedLabFiles untaught;
-  private final boolean otherLabs;
 
-  /**
-   * A project.
-   *
-   * @param otherLabs true if students write for other labs than Paxos, or begin after part A
-   */
-  StudentProject(byte[] staffPom, LabJars jars, ExcludedLabFiles untaught, boolean otherLabs) {
+  StudentProject(byte[] staffPom, LabJars jars, ExcludedLabFiles untaught) {
     this.staffPom = new String(staffPom, StandardCharsets.UTF_8);
     this.jars = jars;
     this.untaught = untaught;
-    this.otherLabs = otherLabs;
   }
 
   /** The project's version, such as {@code 0.1.0}; empty if its pom has none. */
@@ -143,16 +143,11 @@ final class StudentProject {
   }
 
   private String filled(String template) throws IOException {
-    String profiles = profiles();
     Map<String, Function<String, Optional<String>>> known =
         Map.of(
             "version", name -> first(VERSION, staffPom),
             "jvmArguments", name -> first(JVM, staffPom),
             "jars", name -> Optional.of(LabJars.LIB + jars.folder()),
-            "tests",
-                name ->
-                    Optional.of(otherLabs ? "**/CourseLessons.java" : "**/graded/*Lessons.java"),
-            "profiles", name -> Optional.of(profiles),
             "dependencies", name -> Optional.of(dependencies()));
     StringBuilder filled = new StringBuilder();
     Matcher place = PLACE.matcher(template);
@@ -166,20 +161,6 @@ final class StudentProject {
       place.appendReplacement(filled, Matcher.quoteReplacement(value));
     }
     return place.appendTail(filled).toString();
-  }
-
-  /** JUnit can play the lessons of all parts of Paxos by itself. */
-  private String profiles() throws IOException {
-    StringBuilder profiles = new StringBuilder("\n  <profiles>\n");
-    if (!untaught.has(Bundle.PEER)) {
-      profiles.append(text("student/profile-replay.xml"));
-      profiles.append(untaught.has(STORE) ? "" : text("student/profile-store.xml"));
-      profiles.append(untaught.has(RESTART) ? "" : text("student/profile-restart.xml"));
-    }
-    String select = text("student/profile-select.xml");
-    // With other labs, CourseLessons stays the only test class, and selects by itself.
-    profiles.append(otherLabs ? select.replaceAll(" *<lab\\.tests>.*\\n", "") : select);
-    return profiles + "  </profiles>\n";
   }
 
   private static String text(String resource) throws IOException {

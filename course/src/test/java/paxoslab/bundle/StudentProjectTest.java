@@ -24,7 +24,7 @@ class StudentProjectTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final String HARNESS = "lib/lab-1/lab-harness-0.1.0.jar";
 
-  private static StudentProject project(boolean paxos, boolean otherLabs) throws IOException {
+  private static StudentProject project() throws IOException {
     SortedMap<String, byte[]> files = new TreeMap<>();
     for (String jar :
         List.of("lab-api-0.1.0", "lab-harness-0.1.0", "junit-jupiter-5.14.4", "gson-2.15.0")) {
@@ -33,12 +33,11 @@ class StudentProjectTest {
     return new StudentProject(
         Files.readAllBytes(ROOT.resolve("pom.xml")),
         new LabJars("lab-1", files, new TreeMap<>()),
-        paxos ? ExcludedLabFiles.NOTHING : new ExcludedLabFiles(List.of(Bundle.PEER)),
-        otherLabs);
+        ExcludedLabFiles.NOTHING);
   }
 
   private static String fitted(String path) throws IOException {
-    byte[] content = project(true, false).fitted(path, Files.readAllBytes(ROOT.resolve(path)));
+    byte[] content = project().fitted(path, Files.readAllBytes(ROOT.resolve(path)));
     return new String(content, StandardCharsets.UTF_8);
   }
 
@@ -61,15 +60,6 @@ class StudentProjectTest {
         .contains("<version>3.6.1</version>")
         .contains("--add-opens java.base/java.util=ALL-UNNAMED")
         .doesNotContainPattern("@[\\w-]+@");
-  }
-
-  @Test
-  void mavenPlaysTheLessonsOfTheCoursesLabs() throws IOException {
-    byte[] pom = Files.readAllBytes(ROOT.resolve("pom.xml"));
-    String raft = new String(project(false, true).fitted("pom.xml", pom), StandardCharsets.UTF_8);
-
-    assertThat(raft).contains("**/CourseLessons.java").doesNotContain("graded/", "part-b");
-    assertThat(fitted("pom.xml")).contains("**/graded/*Lessons.java", "<id>part-b</id>");
   }
 
   @Test

@@ -40,6 +40,11 @@ public final class LessonChoice {
    * only if a word names one.
    */
   public static List<LessonMethod> of(Path root, List<String> wanted) {
+    return of(root, wanted, OptionSyntax.LAUNCHER);
+  }
+
+  /** The same, with the syntax in which an error gives its remedy. */
+  public static List<LessonMethod> of(Path root, List<String> wanted, OptionSyntax syntax) {
     List<LessonMethod> all = new ArrayList<>();
     for (Part part : Part.values()) {
       if (TaughtLabs.shows(part, root)) {
@@ -61,7 +66,7 @@ public final class LessonChoice {
       // A lesson that no lab has is told with the ids of all.
       wanted.forEach(word -> of(known, List.of(word)));
     }
-    return ofOneLab(of(all, wanted));
+    return ofOneLab(of(all, wanted), syntax);
   }
 
   private static List<String> labs(Path root) {
@@ -69,13 +74,14 @@ public final class LessonChoice {
   }
 
   /** One solution plays all chosen lessons, but one's own may be about several labs. */
-  private static List<LessonMethod> ofOneLab(List<LessonMethod> chosen) {
+  private static List<LessonMethod> ofOneLab(List<LessonMethod> chosen, OptionSyntax syntax) {
     LessonMethod first = chosen.get(0);
     for (LessonMethod other : chosen) {
       if (!labOf(other).equals(labOf(first))) {
         throw new UserError(
-            "%s belongs to the lab %s, and %s to %s; choose one lab, as with --lab %4$s"
-                .formatted(first.id(), labOf(first), other.id(), labOf(other)));
+            "%s belongs to the lab %s, and %s to %s; choose one lab, as with %s"
+                .formatted(
+                    first.id(), labOf(first), other.id(), labOf(other), syntax.lab(labOf(other))));
       }
     }
     return chosen;
@@ -87,7 +93,8 @@ public final class LessonChoice {
   }
 
   /** The lessons of one lab, with one's own; one of another lab is refused with that lab's name. */
-  public static List<LessonMethod> of(Assignment asked, Path root, List<String> wanted) {
+  public static List<LessonMethod> of(
+      Assignment asked, Path root, List<String> wanted, OptionSyntax syntax) {
     List<LessonMethod> all = new ArrayList<>(asked.lessons());
     if (isMissing(all, wanted)) {
       String its = asked.lab() == null ? Part.A.name() : asked.name();
@@ -97,8 +104,12 @@ public final class LessonChoice {
       for (String lab : isMissing(all, List.of(word)) ? labs(root) : List.<String>of()) {
         if (!isMissing(LessonMethod.of(Labs.find(lab, root)), List.of(word))) {
           throw new UserError(
-              "%s belongs to the lab %s; use --lab %2$s, not --lab %s"
-                  .formatted(word.strip().toUpperCase(Locale.ROOT), lab, asked.name()));
+              "%s belongs to the lab %s; use %s, not %s"
+                  .formatted(
+                      word.strip().toUpperCase(Locale.ROOT),
+                      lab,
+                      syntax.lab(lab),
+                      syntax.lab(asked.name())));
         }
       }
     }

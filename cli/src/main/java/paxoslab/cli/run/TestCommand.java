@@ -18,6 +18,7 @@ import paxoslab.cli.common.GradedBase;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.LessonChoice;
 import paxoslab.cli.common.Numbers;
+import paxoslab.cli.common.OptionSyntax;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.UserError;
 import paxoslab.cli.explore.ExtraSearch;
@@ -150,12 +151,13 @@ public final class TestCommand extends LabCommand {
   @Option(names = "--json", description = "Print the results as JSON instead of the report.")
   private boolean json;
 
+  @Option(names = "--maven", hidden = true, description = "Give advice in Maven's options.")
+  private boolean maven;
+
   private @Nullable IOException unwritten;
 
   /** The student's own lesson, if it was played alone and passed: then its run is the result. */
   private @Nullable LessonResult told;
-
-  /** The id of the lesson that is played now. */
 
   /** Why there are fewer points than last time, if there are. */
   private String fell = "";
@@ -300,8 +302,9 @@ public final class TestCommand extends LabCommand {
 
   /** The lessons that the user named may belong to both parts, and to no course. */
   private List<LessonMethod> chosen(CourseFile course) {
+    OptionSyntax syntax = maven ? OptionSyntax.MAVEN : OptionSyntax.LAUNCHER;
     if (lab == null && !only.isEmpty()) {
-      return course.played(LessonChoice.of(root(), only));
+      return course.played(LessonChoice.of(root(), only, syntax));
     }
     boolean open = lab == null && course.hasOtherLabs();
     List<Assignment> begun = open ? course.begun(solution, root()) : List.of();
@@ -312,11 +315,13 @@ public final class TestCommand extends LabCommand {
     if (open) {
       String which =
           begun.isEmpty() ? "first lab of your course" : "latest lab that you have begun";
-      tell("this is %s, the %s; --lab names another".formatted(asked.name(), which));
+      tell(
+          "this is %s, the %s; %s selects another"
+              .formatted(asked.name(), which, syntax.lab("NAME")));
     }
     return only.isEmpty()
         ? course.taught(asked)
-        : course.played(LessonChoice.of(asked, root(), only));
+        : course.played(LessonChoice.of(asked, root(), only, syntax));
   }
 
   /**

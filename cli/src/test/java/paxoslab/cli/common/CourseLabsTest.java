@@ -54,7 +54,7 @@ class CourseLabsTest {
     assertThatThrownBy(() -> LessonChoice.of(root, List.of("X")))
         .hasMessage(
             "X01 belongs to the lab A, and X02 to lock; choose one lab, as with --lab lock");
-    assertThat(LessonChoice.of(lock, root, List.of("X")))
+    assertThat(LessonChoice.of(lock, root, List.of("X"), OptionSyntax.LAUNCHER))
         .extracting(LessonMethod::id)
         .containsExactly("X02");
   }

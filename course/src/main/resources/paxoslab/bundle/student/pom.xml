@@ -13,7 +13,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Which graded tests "mvn test" runs, and which of your own. -->
-    <lab.tests>@tests@</lab.tests>
+    <lab.tests>**/CourseLessons.java</lab.tests>
     <lab.own>%regex[(?!paxoslab/(?!student/)).*], **/*Test.java, **/*Tests.java</lab.own>
     <lab.jars>${project.basedir}/@jars@</lab.jars>
   </properties>
@@ -61,7 +61,7 @@
         <!-- Editors look for tests where the project says, and not where the compiler's options do. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <id>test-sources</id>
@@ -84,6 +84,8 @@
         <version>@maven-surefire-plugin@</version>
         <configuration>
           <argLine>@jvmArguments@</argLine>
+          <!-- One JVM runs all tests, so that none runs twice. -->
+          <forkCount>1</forkCount>
           <dependenciesToScan>
             <dependency>paxoslab:lab-harness</dependency>
           </dependenciesToScan>
@@ -100,33 +102,107 @@
           <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
             <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
           </statelessTestsetReporter>
-          <!-- The graded tests print their own report. -->
+          <!-- The report lists all failures, so .mvn/jvm.config turns off Surefire's log too. -->
           <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">
             <disable>true</disable>
           </statelessTestsetInfoReporter>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- Runs in Maven's own process, and prints the report when Maven ends. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>@exec-maven-plugin@</version>
         <executions>
           <execution>
-            <!-- In Maven's own process: prints the report when Maven ends, also if your code
-                 doesn't compile. -->
             <?m2e ignore?>
             <id>report-at-the-end</id>
             <phase>process-resources</phase>
             <goals>
-              <goal>test</goal>
+              <goal>java</goal>
             </goals>
             <configuration>
-              <!-- 0 for each processor: Maven warns of a plain 0, and of the class loader. -->
-              <forkCount>0C</forkCount>
-              <useSystemClassLoader>false</useSystemClassLoader>
-              <!-- Unlike includes, this also overrides a selection on the command line. -->
-              <test>paxoslab.cli.MavenExitReporter</test>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-              <failIfNoTests>false</failIfNoTests>
+              <mainClass>paxoslab.cli.MavenExitReporter</mainClass>
+              <arguments>
+                <argument>${project.basedir}</argument>
+              </arguments>
+              <classpathScope>compile</classpathScope>
+              <cleanupDaemonThreads>false</cleanupDaemonThreads>
             </configuration>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
-@profiles@</project>
+
+  <profiles>
+    <profile>
+      <!-- Replays one recorded run of Paxos: mvn test "-Dlab.trace=FILE". -->
+      <id>replay</id>
+      <activation>
+        <property>
+          <name>lab.trace</name>
+        </property>
+      </activation>
+      <properties>
+        <lab.own>%regex[(?!paxoslab/).*]</lab.own>
+        <lab.tests>%regex[.*/(graded|store|restart)/.*Lessons.class]</lab.tests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn test -Dtest=B14: ids go to lab.only, and any other selection to Surefire as usual. -->
+      <id>test-ids</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <lab.ids>[A-Za-z]\d*(?:,[A-Za-z]\d*)*</lab.ids>
+        <failIfNoTests>true</failIfNoTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-ids</id>
+                <goals>
+                  <goal>regex-properties</goal>
+                </goals>
+                <configuration>
+                  <regexPropertySettings>
+                    <regexPropertySetting>
+                      <name>lab.selectedIds</name>
+                      <value>${test}</value>
+                      <regex>^(?!${lab.ids}$).*</regex>
+                      <failIfNoMatch>false</failIfNoMatch>
+                    </regexPropertySetting>
+                    <regexPropertySetting>
+                      <name>lab.selectedClasses</name>
+                      <value>${test}</value>
+                      <regex>^${lab.ids}$</regex>
+                      <failIfNoMatch>false</failIfNoMatch>
+                    </regexPropertySetting>
+                  </regexPropertySettings>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <test>${lab.selectedClasses}</test>
+              <systemPropertyVariables>
+                <lab.only>${lab.selectedIds}</lab.only>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>

@@ -40,9 +40,10 @@ final class LabSession {
   LabSession() {
     // A report has the same digits everywhere.
     Locale.setDefault(Locale.ROOT);
-    solution = solution(properties);
     Path recorded = properties.traceFile();
     replayed = recorded == null ? null : read(recorded);
+    String named = properties.solution();
+    solution = solution(named == null ? defaultSolution() : named, properties.root());
     boolean debugged = EventBreakpoint.isDebugged();
     pool.quiet(!debugged);
     breakpoint = replayed != null && debugged ? breakpoint(replayed) : null;
@@ -59,17 +60,26 @@ final class LabSession {
 
   private static Trace read(Path file) {
     try {
-      return TraceReader.read(file).trace();
+      Trace trace = TraceReader.read(file).trace();
+      if (!trace.header().lab().isEmpty()) {
+        throw new IllegalArgumentException(
+            "-Dlab.trace replays only Paxos, and %s is a run of the lab %s; use ./lab replay"
+                .formatted(file.getFileName(), trace.header().lab()));
+      }
+      return trace;
     } catch (IOException e) {
       throw new UncheckedIOException("-Dlab.trace: " + e.getMessage(), e);
     }
   }
 
+  private String defaultSolution() {
+    return listeners.isEmpty() ? "skeleton" : listeners.get(0).defaultSolution();
+  }
+
   /** A student's peer as it was compiled for the class path, which an editor may change. */
-  private static Solution solution(LabProperties properties) {
-    Path root = properties.root();
-    if (!properties.solution().equals("skeleton")) {
-      return SolutionFinder.find(properties.solution(), root);
+  private static Solution solution(String name, Path root) {
+    if (!name.equals("skeleton")) {
+      return SolutionFinder.find(name, root);
     }
     Path sources = root.resolve(SolutionFinder.SKELETON_SOURCES);
     if (Files.isDirectory(sources) && ToolProvider.getSystemJavaCompiler() != null) {

@@ -3,23 +3,29 @@ package paxoslab.runner.jupiter;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
+import paxoslab.config.ProjectRoot;
 import paxoslab.junit.Lesson;
 import paxoslab.runner.LessonMethod;
+import paxoslab.runner.OwnLessons;
+import paxoslab.solution.SolutionException;
 
 /**
- * Selects tests by {@code -Dlab.only=A01,B}, as {@code ./lab test --only} does. JUnit's launcher
- * finds this filter with {@link java.util.ServiceLoader}.
+ * Selects tests by {@code -Dlab.only=A01,B}, as {@code ./lab test --only} does, and keeps JUnit
+ * from running a test that {@code CourseLessons} runs. JUnit's launcher finds this filter with
+ * {@link java.util.ServiceLoader}.
  */
 public final class LessonFilter implements PostDiscoveryFilter {
-  /** These "tests" are steps of the build: they print the report, or apply the selection too. */
-  private static final List<String> ALWAYS =
-      List.of("paxoslab.cli.MavenExitReporter", "paxoslab.cli.CourseLessons");
+  /** Runs the graded tests and those of {@code lessons/src}, and applies the selection itself. */
+  private static final String COURSE = "paxoslab.cli.CourseLessons";
 
   private final List<String> wanted = wanted();
+  private @Nullable List<String> ownIds;
 
   /** The ids, prefixes and method names in {@code lab.only}; empty for all tests. */
   public static List<String> wanted() {
@@ -30,11 +36,36 @@ public final class LessonFilter implements PostDiscoveryFilter {
 
   @Override
   public FilterResult apply(TestDescriptor test) {
-    return FilterResult.includedIf(
-        wanted.isEmpty()
-            || !(test.getSource().orElse(null) instanceof MethodSource source)
-            || ALWAYS.contains(source.getClassName())
-            || isWanted(source.getJavaMethod()));
+    if (!(test.getSource().orElse(null) instanceof MethodSource source)
+        || source.getClassName().equals(COURSE)) {
+      return FilterResult.included("not a single test");
+    }
+    Method method = source.getJavaMethod();
+    if (method.isAnnotationPresent(Lesson.class) && hasCourse(test) && isRunByCourse(method)) {
+      return FilterResult.excluded("CourseLessons runs it");
+    }
+    return FilterResult.includedIf(wanted.isEmpty() || isWanted(method));
+  }
+
+  private static boolean hasCourse(TestDescriptor test) {
+    return test.getAncestors().stream()
+        .flatMap(ancestor -> ancestor.getChildren().stream())
+        .flatMap(other -> other.getSource().stream())
+        .anyMatch(other -> other instanceof ClassSource type && type.getClassName().equals(COURSE));
+  }
+
+  private boolean isRunByCourse(Method method) {
+    if (method.getDeclaringClass().getPackageName().matches("paxoslab\\.(graded|store|restart)")) {
+      return true;
+    }
+    try {
+      if (ownIds == null) {
+        ownIds = OwnLessons.of(ProjectRoot.ofProcess()).stream().map(LessonMethod::id).toList();
+      }
+      return ownIds.contains(method.getAnnotation(Lesson.class).id());
+    } catch (SolutionException e) {
+      return true; // CourseLessons meets the same error, and reports it.
+    }
   }
 
   private boolean isWanted(Method method) {

@@ -12,6 +12,9 @@ public interface LessonListener {
     return Optional.of(lesson);
   }
 
+  /** The solution to test unless {@code lab.solution} names one. */
+  String defaultSolution();
+
   /** Receives the result of a lesson. */
   void finished(LessonResult result);
 

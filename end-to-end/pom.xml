@@ -1,0 +1,54 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>paxoslab</groupId>
+    <artifactId>paxos-lab</artifactId>
+    <version>0.1.0</version>
+  </parent>
+  <artifactId>end-to-end</artifactId>
+  <name>Paxos Lab: end-to-end tests</name>
+
+  <properties>
+    <maven.test.skip>${lab.skipHarnessTests}</maven.test.skip>
+    <maven.install.skip>true</maven.install.skip>
+    <!-- Each JVM would build its own copy of the project, so one runs two courses at a time. -->
+    <lab.forks>1</lab.forks>
+    <lab.parallel>true</lab.parallel>
+  </properties>
+
+  <dependencies>
+    <!-- Brings JUnit, Gson and SnakeYAML. The tests run the product only through its commands. -->
+    <dependency>
+      <groupId>paxoslab</groupId>
+      <artifactId>cli</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- The builds that the tests start use the same local repository. -->
+            <lab.repository>${settings.localRepository}</lab.repository>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
