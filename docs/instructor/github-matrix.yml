@@ -6,8 +6,8 @@
 # Results travel as archives: GitHub leaves hidden files out, which hold the roster and rubric,
 # and refuses names with : or ?, which a submission can have.
 #
-# Students' code runs in bubblewrap, so that it can't read the secret. Ubuntu 24.04 lets it make no
-# sandbox (AppArmor forbids user namespaces) until the step "Let the sandbox start".
+# Students' code runs in bubblewrap, so that it can't read the secret. The runner is pinned, because
+# the step "Let the sandbox start" lifts a restriction on user namespaces that is Ubuntu 24.04's.
 name: Grade the course
 on:
   - workflow_dispatch
@@ -15,7 +15,7 @@ permissions:
   contents: read
 jobs:
   shard:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 350
     strategy:
       fail-fast: false
@@ -29,7 +29,7 @@ jobs:
           java-version: "17"
           cache: maven
       - name: Sandbox
-        run: sudo apt-get install -y bubblewrap
+        run: sudo apt-get update && sudo apt-get install -y bubblewrap
       - name: Let the sandbox start
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Grade every fourth submission
@@ -48,7 +48,7 @@ jobs:
   merge:
     needs: shard
     if: ${{ !cancelled() }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6

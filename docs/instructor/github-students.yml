@@ -15,7 +15,7 @@ permissions:
   contents: read
 jobs:
   grade:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - name: What was handed in
@@ -33,17 +33,17 @@ jobs:
         with:
           distribution: temurin
           java-version: "17"
-          cache: maven
-          cache-dependency-path: lab/pom.xml
       - name: Grade
         working-directory: lab
         run: ./lab grade ../handed-in --out ../results --format autolab,html
+      # A course with several labs has a file for each lab that the student has begun.
       - name: Show the points
         if: ${{ !cancelled() }}
-        run: cat results/autolab/handed-in.txt
-      - name: Keep the page with the mistakes
+        run: find results -path '*/autolab/handed-in.txt' -exec tail -v -n +1 {} +
+      # One page for a single lab, or a folder with the total and a page for each lab.
+      - name: Keep the feedback
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:
           name: report
-          path: results/html/students/handed-in.html
+          path: results/html/students/handed-in*

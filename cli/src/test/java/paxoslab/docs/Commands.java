@@ -26,7 +26,7 @@ final class Commands {
 
   /** What else a page may ask for: programs that every reader has, or that the page introduces. */
   private static final Set<String> PROGRAMS =
-      Set.of("java", "javac", "cd", "unzip", "git", "sudo", "curl", "tar", "for");
+      Set.of("java", "javac", "cd", "unzip", "git", "sudo", "curl", "tar", "for", "find");
 
   private static final Set<String> PHASES =
       Set.of("clean", "compile", "test", "package", "verify", "install");

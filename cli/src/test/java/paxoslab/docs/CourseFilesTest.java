@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,15 +14,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.resolver.Resolver;
+import paxoslab.cli.common.Lab;
+import paxoslab.cli.common.VerdictWorkers;
+import paxoslab.course.grading.HandedIn;
 import paxoslab.course.rubric.CourseLabs;
 
 /** The files for running a course can be used as they are. */
@@ -63,7 +70,7 @@ class CourseFilesTest {
   private static List<Map<?, ?>> steps(Map<String, Object> workflow) {
     List<Map<?, ?>> steps = new ArrayList<>();
     for (Object job : map(workflow.get("jobs")).values()) {
-      assertThat(map(job).get("runs-on")).isEqualTo("ubuntu-latest");
+      assertThat(map(job).get("runs-on")).asString().matches("ubuntu-\\d\\d\\.04");
       ((List<?>) map(job).get("steps")).forEach(step -> steps.add(map(step)));
     }
     return steps;
@@ -133,24 +140,50 @@ class CourseFilesTest {
 
     assertThat(commands).anyMatch(command -> command.startsWith("./lab grade "));
     for (String command : commands) {
-      if (!command.startsWith("cat ")) {
-        assertThat(COMMANDS.problem(command)).as(name + ": " + command).isEmpty();
+      assertThat(COMMANDS.problem(command)).as(name + ": " + command).isEmpty();
+      if (command.contains("apt-get install")) {
+        assertThat(command).containsSubsequence("apt-get update &&", "apt-get install");
       }
     }
   }
 
-  @Test
-  void workflowOfStudentsShowsTheFileThatGradingWritesAndKnowsNoSecret() throws IOException {
-    List<Object> commands =
-        steps(workflow("github-students.yml")).stream()
-            .filter(step -> step.containsKey("run"))
-            .map(step -> (Object) step.get("run"))
-            .toList();
+  /** Runs the steps after the checkouts, with a student's project as the repository. */
+  @ParameterizedTest
+  @ValueSource(strings = {"{\"lab\": \"A\"}", "{\"lab\": \"A\"}, {\"lab\": \"B\"}"})
+  @DisabledOnOs({OS.WINDOWS, OS.MAC})
+  void workflowOfStudentsPrintsAndKeepsFilesThatGradingWrites(String labs, @TempDir Path work)
+      throws Exception {
+    Path root = Files.createDirectories(work.resolve("lab"));
+    Files.writeString(root.resolve("course.json"), "{\"labs\": [" + labs + "]}");
+    HandedIn.store(work, "handed-in");
+    Files.createDirectories(work.resolve("handed-in/labs/raft"));
+    List<Map<?, ?>> steps = steps(workflow("github-students.yml"));
+    List<String> commands =
+        steps.stream().filter(s -> s.containsKey("run")).map(s -> s.get("run").toString()).toList();
+    Object kept = map(steps.get(steps.size() - 1).get("with")).get("path");
 
-    assertThat(commands)
-        .containsExactly(
-            "./lab grade ../handed-in --out ../results --format autolab,html",
-            "cat results/autolab/handed-in.txt");
+    String[] grade = commands.get(0).substring("./lab ".length()).split(" ");
+    assertThat(new Lab(root, new VerdictWorkers()).run(grade)).isZero();
+
+    int count = labs.split(",").length;
+    assertThat(shell(work, commands.get(1)).filter(line -> line.contains("\"scores\"")))
+        .hasSize(count);
+    assertThat(shell(work, "find " + kept + " -name '*.html' ! -name total.html")).hasSize(count);
+  }
+
+  private static Stream<String> shell(Path directory, String command) throws Exception {
+    Process shell =
+        new ProcessBuilder("sh", "-c", command)
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(shell.waitFor()).as(output).isZero();
+    return output.lines();
+  }
+
+  @Test
+  void workflowOfStudentsKnowsNoSecret() throws IOException {
     assertThat(Files.readString(COURSE.resolve("github-students.yml")))
         .as("a student's workflow can print it")
         .doesNotContain("LAB_SECRET_SEED");

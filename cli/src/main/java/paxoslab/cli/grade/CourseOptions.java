@@ -127,8 +127,10 @@ public final class CourseOptions {
 
   /** What is graded. */
   public Assignment assignment() {
-    Path course = rubric == null ? null : surroundings().file(rubric);
-    return Assignment.of(lab == null ? "A" : lab, surroundings().root(), course);
+    Path root = surroundings().root();
+    // Not the file in the user's directory, which may be a student's: see takeCourseFile.
+    Path course = rubric == null ? root.resolve(CourseFile.NAME) : surroundings().file(rubric);
+    return Assignment.of(lab == null ? "A" : lab, root, course);
   }
 
   /** The whole course as the rubric describes it. */
@@ -154,10 +156,10 @@ public final class CourseOptions {
     Path here = surroundings().directory().resolve(CourseFile.NAME);
     boolean isHere = Files.isRegularFile(here);
     for (Path submission : submissions) {
-      isHere =
-          isHere
-              && !(Files.exists(submission)
-                  && here.toRealPath().startsWith(submission.toRealPath()));
+      // The directory decides, because a student's file may be a link to anywhere.
+      if (isHere && Files.isDirectory(submission)) {
+        isHere = !surroundings().directory().toRealPath().startsWith(submission.toRealPath());
+      }
     }
     Path file = Files.isRegularFile(own) || !isHere ? own : here;
     if (Files.isRegularFile(file) && takeRubric(file)) {

@@ -179,7 +179,7 @@ public final class GradeCommand extends LabCommand {
     ResultFolder results = new ResultFolder(file(out));
     boolean isNamed = options.hasRubric();
     if (!SavedGradingInputs.takeNamedRubric(results, options, out())) {
-      options.takeCourseFile(merge ? List.of() : paths.stream().map(this::file).toList());
+      options.takeCourseFile(submissionFolders());
     }
     boolean isCourse = isCourse(results);
     int status = isCourse ? gradeCourse(settings, results) : gradeLab(settings, results);
@@ -188,6 +188,19 @@ public final class GradeCommand extends LabCommand {
       new SavedGradingInputs(results, graded).nameRubric();
     }
     return status;
+  }
+
+  /** The paths whose content students control. */
+  private List<Path> submissionFolders() throws IOException {
+    List<Path> all = new ArrayList<>(merge ? List.of() : paths.stream().map(this::file).toList());
+    for (Path directory : in) {
+      if (Files.isDirectory(file(directory))) {
+        try (Stream<Path> entries = Files.list(file(directory))) {
+          entries.forEach(all::add);
+        }
+      }
+    }
+    return all;
   }
 
   /** True if all labs of a course are to be graded, and not one lab into a folder of its own. */
@@ -225,7 +238,7 @@ public final class GradeCommand extends LabCommand {
     }
     Path old = compare == null ? null : file(compare);
     try (CourseGrading course =
-        new CourseGrading(settings, options, results, old, merge ? parts() : List.of())) {
+        new CourseGrading(settings, options, results, old, parts())) {
       CourseZone zone = course.rubric().zone();
       List<Submission> submissions = merge ? List.of() : submissions(results, zone);
       RosterFile given = roster(zone);
@@ -243,7 +256,7 @@ public final class GradeCommand extends LabCommand {
       throws IOException, InterruptedException {
     // Before anything is graded: it may be the same folder.
     ScoreComparison.Before old = compare == null ? null : ScoreComparison.Before.in(file(compare));
-    List<ResultFolder> parts = merge ? parts() : List.of();
+    List<ResultFolder> parts = parts();
     try (LabGrading grading = new LabGrading(settings, options, results, old, parts, false)) {
       // A table that can't be filled in is refused before anything changes.
       Optional<Worksheet> worksheet = worksheet().map(one -> one.of(grading.rubric.assignment()));
@@ -331,6 +344,9 @@ public final class GradeCommand extends LabCommand {
     List<Path> all = new ArrayList<>(paths.stream().map(this::file).toList());
     for (Path path : all) {
       Submissions.requireApart(path, file(out));
+      if (new ResultFolder(path).hasOwnFiles()) {
+        tell(surroundings().named(path) + " is graded as a submission; --merge combines results");
+      }
     }
     for (Path directory : in) {
       Submissions.requireApart(file(directory), file(out));
@@ -393,8 +409,9 @@ public final class GradeCommand extends LabCommand {
     return read;
   }
 
+  /** The folders to merge. Without {@code --merge} the paths are submissions, whatever they hold. */
   private List<ResultFolder> parts() {
-    return paths.stream().map(this::file).map(ResultFolder::new).toList();
+    return merge ? paths.stream().map(this::file).map(ResultFolder::new).toList() : List.of();
   }
 
   /** Without them late students would get all their points, and names would be gone. */

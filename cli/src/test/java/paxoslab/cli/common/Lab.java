@@ -43,7 +43,7 @@ public final class Lab {
   }
 
   /** The same for a user in another directory than the project's. */
-  int runIn(Path directory, String... args) {
+  public int runIn(Path directory, String... args) {
     out.getBuffer().setLength(0);
     err.getBuffer().setLength(0);
     return main(directory).run(args);

@@ -73,6 +73,13 @@ public final class Submissions {
     if (!Files.exists(download)) {
       throw new CourseException(download + ": no such directory or download");
     }
+    ResultFolder asResults = new ResultFolder(download);
+    if (asResults.hasOwnFiles() && !asResults.all().isEmpty()) {
+      throw new CourseException(
+          download
+              + " holds the results of a grading, not submissions; name the submissions"
+              + " themselves");
+    }
     Optional<UnpackedDownload> delivery;
     try {
       delivery = UnpackedDownload.of(download, zone);
@@ -148,15 +155,6 @@ public final class Submissions {
       throw new CourseException(
           "%s holds submissions, and %s is for results; keep them apart, with another --out"
               .formatted(path, out.equals(submissions) ? "the same directory" : results));
-    }
-    ResultFolder folder = new ResultFolder(submissions);
-    for (String name : folder.names()) {
-      if (folder.read(name).isPresent()) {
-        throw new CourseException(
-            path
-                + " holds the results of a grading, not submissions; name the submissions"
-                + " themselves");
-      }
     }
   }
 

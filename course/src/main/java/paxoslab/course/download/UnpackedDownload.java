@@ -88,7 +88,7 @@ final class UnpackedDownload {
       DownloadForm form = DownloadForm.of(names);
       String root = "";
       if (form == DownloadForm.PLAIN && names.size() == 1 && download.isDirectory(names.get(0))) {
-        DownloadForm inner = DownloadForm.of(download.in(names.get(0)).names());
+        DownloadForm inner = formOfOnlyFolder(download.in(names.get(0)));
         boolean folderOfAll = inner != DownloadForm.PLAIN || !Files.isDirectory(path);
         if (folderOfAll && (inner != form || isCourse(path, download, names.get(0)))) {
           form = inner;
@@ -104,6 +104,18 @@ final class UnpackedDownload {
       delivery.sort(download.in(root));
       return Optional.of(delivery);
     }
+  }
+
+  /**
+   * The only folder may be a download, or one student's project. A name in a project can look like
+   * a platform's by chance, so such names must outnumber the sources beside them.
+   */
+  private static DownloadForm formOfOnlyFolder(Download folder) {
+    DownloadForm form = DownloadForm.of(folder.names());
+    List<String> sources = new SubmissionFolderDetector(folder).sources();
+    long others = sources.size() - form.count(sources);
+    boolean isProject = sources.contains("pom.xml") || others >= form.count(folder.names());
+    return others > 0 && isProject ? DownloadForm.PLAIN : form;
   }
 
   /** True unless a folder is a single submission, with its sources on the first level. */

@@ -47,6 +47,11 @@ public record ResultFolder(Path root) {
     return Files.exists(root.resolve(LOCK)) || Files.isDirectory(root.resolve("submissions"));
   }
 
+  /** True if it has a file that only a grading writes, and not just a folder of the right name. */
+  public boolean hasOwnFiles() {
+    return Files.isRegularFile(root.resolve(LOCK)) || Files.isRegularFile(root.resolve(CHANGES));
+  }
+
   /** True if the folder was copied by a program that leaves hidden files out. */
   public boolean isWithoutHiddenFiles() {
     return !Files.exists(root.resolve(LOCK)) && Files.exists(root.resolve(ResultFolder.CHANGES));

@@ -168,7 +168,12 @@ class SubmissionsTest {
     Submission ada = Submissions.of(List.of(file("ada.zip"))).get(0);
     GradeResult result = HandedIn.job(null).unplayed(ada, GradeResult.Status.REFUSED, "empty");
     ResultFolder.write(in.resolve("submissions/ada/result.json"), result);
-    assertThatThrownBy(() -> Submissions.requireApart(in, folder.resolve("out")))
+    ResultFolder out = new ResultFolder(folder.resolve("out"));
+    assertThat(Submissions.in(in, out, CourseZone.HERE).paths())
+        .as("a student's folder of that name")
+        .containsExactly(in.resolve("submissions"));
+    new ResultFolder(in).lock().close();
+    assertThatThrownBy(() -> Submissions.in(in, out, CourseZone.HERE))
         .hasMessageEndingWith(
             "in holds the results of a grading, not submissions; name the submissions themselves");
   }
