@@ -257,11 +257,18 @@ public final class FaultTrial {
 
     /**
      * True if a fault file that was right for an earlier version could have meant this finding: the
-     * file names a symptom whose cause a law reports now, or a rule that now only warns.
+     * file names a symptom whose cause a law or the snapshot check reports now, or a rule that now
+     * only warns.
      */
     private boolean isInPlace(LessonMethod lesson, Finding finding) {
       if (finding.severity() == Severity.ADVICE) {
         return finding.rule().equals(fault.rule()) && !lesson.noted().contains(fault.rule());
+      }
+      if (finding.rule().equals(LabRules.SAVE_RESTORE.id())) {
+        // A bad snapshot can break any law later, and the check replaces that violation.
+        return SYMPTOMS.contains(fault.rule())
+            || (lesson.lab() != null
+                && lesson.lab().laws().stream().anyMatch(law -> law.id().equals(fault.rule())));
       }
       return SYMPTOMS.contains(fault.rule())
           && finding.law() != null

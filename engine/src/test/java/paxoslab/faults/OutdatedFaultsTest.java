@@ -21,6 +21,9 @@ class OutdatedFaultsTest {
     "backup, view-service-names-no-backup, V02, ready-first, false, false",
     "raft, entries-wait-for-the-heartbeat, T11, lesson, true, true",
     "raft, timeout-is-drawn-once, T06, random-timeout, true, true",
+    "kv, saved-state-forgets-the-values, J02, progress, true, true",
+    "kv, saved-state-forgets-the-values, J02, same-answer, true, true",
+    "kv, saved-state-forgets-the-values, J02, message-budget, false, false",
     "counter, server-adds-each-time, Z04, progress, false, false",
   })
   void faultThatNamesThisRuleAsHard(

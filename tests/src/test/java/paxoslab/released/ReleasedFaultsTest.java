@@ -1,0 +1,90 @@
+package paxoslab.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import paxoslab.config.ProjectRoot;
+import paxoslab.faults.FaultFile;
+import paxoslab.faults.FaultTrial;
+import paxoslab.junit.Nightly;
+import paxoslab.runner.LessonMethod;
+import paxoslab.store.Assignment;
+
+/**
+ * A course may have copied any released fault file, so each must still count as detected. Those
+ * that equal today's are covered by the tests of today's catalogues.
+ */
+class ReleasedFaultsTest {
+  private static final Path ROOT = ProjectRoot.ofProcess();
+  private static final Path RELEASED = ROOT.resolve("engine/src/test/released");
+
+  /** The newest first; the older ones are slow, because few of their files name a test. */
+  private static final List<String> RELEASES =
+      List.of("751631b69", "3e9a8d03", "c31cd0d3", "cf20d1da", "230b6fa3", "3b84161");
+
+  record Released(String release, String lab, FaultFile fault) {
+    @Override
+    public String toString() {
+      return release + " " + lab + " " + fault.name();
+    }
+  }
+
+  static List<Released> changedSinceTheirRelease() throws IOException {
+    List<Released> changed = new ArrayList<>();
+    Set<List<Object>> seen = new HashSet<>();
+    for (String release : Nightly.IS_ON ? RELEASES : RELEASES.subList(0, 2)) {
+      try (FileSystem zip = FileSystems.newFileSystem(RELEASED.resolve(release + "/faults.zip"));
+          Stream<Path> all = Files.walk(zip.getPath(""))) {
+        for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
+          FaultFile fault = FaultFile.read(file);
+          Path today = ROOT.resolve(file.toString());
+          if (Files.exists(today)) {
+            seen.add(meaning(FaultFile.read(today)));
+          }
+          if (seen.add(meaning(fault))) {
+            String lab = file.startsWith("labs") ? file.getName(1).toString() : fault.part();
+            changed.add(new Released(release, lab, fault));
+          }
+        }
+      }
+    }
+    return changed;
+  }
+
+  /** The title and the test to run first don't change the verdict. */
+  private static List<Object> meaning(FaultFile fault) {
+    return List.of(fault.name(), fault.rule(), fault.severity(), fault.edits());
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("changedSinceTheirRelease")
+  void isStillDetected(Released released) {
+    Assignment lab = Assignment.of(released.lab, ROOT);
+    FaultFile fault = released.fault;
+    List<LessonMethod> named =
+        lab.lessons().stream().filter(lesson -> lesson.id().equals(fault.lesson())).toList();
+
+    boolean isDetected =
+        trial(lab, named).run(fault, true).asDemanded()
+            || trial(lab, lab.lessons()).run(fault, false).asDemanded();
+
+    assertThat(isDetected).isTrue();
+  }
+
+  private static FaultTrial trial(Assignment lab, List<LessonMethod> lessons) {
+    return lab.lab() == null
+        ? new FaultTrial(FaultTrial.student(lab.sources("reference", ROOT).files()), lessons)
+        : new FaultTrial(lab.lab().referenceAsStudents(ROOT), lessons);
+  }
+}
