@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import paxoslab.intake.Intake;
 
 /** The columns of a roster, with the names that platforms give them. */
 public enum RosterColumn {
@@ -55,8 +56,16 @@ public enum RosterColumn {
 
   /** The letters and digits of a text, the same for all ways of writing them. */
   public static String plain(String text) {
-    String lower = Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+    String lower = caseless(Normalizer.normalize(text, Normalizer.Form.NFKC));
     return Signs.OTHER.matcher(lower).replaceAll("");
+  }
+
+  /**
+   * The same text for all ways of capitalizing it. Lower case alone would keep Strauß apart from
+   * STRAUSS, Yılmaz from YILMAZ, İnci from inci, and a final sigma from any other.
+   */
+  public static String caseless(String text) {
+    return Intake.folded(text.toLowerCase(Locale.ROOT)).replace('ς', 'σ').replace("i\u0307", "i");
   }
 
   public static boolean isName(String name) {

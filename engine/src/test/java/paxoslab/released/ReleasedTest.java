@@ -26,7 +26,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceHash;
 import paxoslab.trace.TraceReader;
 
-/** Lessons and traces of the first release work with this one. */
+/** Lessons and traces of released versions work with this one. */
 class ReleasedTest {
   private static final Path TESTS = ProjectRoot.ofProcess().resolve("tests/src/test");
   private static final Path RELEASED = ProjectRoot.ofProcess().resolve("engine/src/test/released");
@@ -58,7 +58,7 @@ class ReleasedTest {
     }
   }
 
-  /** The file lists, for each trace, what the first release read in it. */
+  /** The file lists, for each trace, what its release read in it. */
   @ParameterizedTest
   @CsvFileSource(resources = "traces.csv", numLinesToSkip = 1)
   void tracesOpenWhole(String name, int events, int findings, String hash) throws IOException {

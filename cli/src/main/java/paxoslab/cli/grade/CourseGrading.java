@@ -23,6 +23,7 @@ import paxoslab.course.CourseException;
 import paxoslab.course.Student;
 import paxoslab.course.Submission;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.LabStudents;
 import paxoslab.course.people.Roster;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.Worksheet;
@@ -172,6 +173,9 @@ final class CourseGrading implements Closeable {
       VersionReport.print(settings.surroundings(), plan, lab(lab).results.trials());
       grades.put(lab, write(lab, plan.names(), plan.students(), people, uses));
     }
+    Map<LabStudents, Roster> dated = new HashMap<>();
+    plans.values().forEach(plan -> dated.put(plan.students, plan.students()));
+    people.keepDates(results, dated);
     Set<Path> counted = new HashSet<>();
     plans.values().forEach(plan -> counted.addAll(plan.counted()));
     boolean needsLook = held.report(settings.surroundings(), counted);
@@ -199,25 +203,35 @@ final class CourseGrading implements Closeable {
     memory.keepRubric(options.rubricFile());
   }
 
-  /** Combines folders that other machines graded the same course into. */
+  /** Combines folders that other machines graded the course into, or restores earlier results. */
   int merge(List<ResultFolder> parts, @Nullable RosterFile given) throws IOException {
     CoursePeople people = people(results);
+    Map<Assignment, List<ResultFolder>> sources = new HashMap<>();
     for (ResultFolder part : parts) {
-      people.add(people(part));
+      Map<Assignment, ResultFolder> its = labsIn(part);
+      its.forEach((lab, one) -> sources.computeIfAbsent(lab, l -> new ArrayList<>()).add(one));
+      if (!its.containsValue(part)) {
+        people.add(people(part));
+      }
     }
     if (given != null) {
       people.list(given);
     }
     Map<Assignment, List<String>> merged = new LinkedHashMap<>();
     Map<Assignment, Roster> students = new HashMap<>();
+    Map<LabStudents, Roster> dated = new HashMap<>();
     for (Assignment lab : labs.keySet()) {
-      List<ResultFolder> its =
-          parts.stream().map(part -> below(part, lab)).filter(ResultFolder::exists).toList();
-      if (!its.isEmpty()) {
-        List<String> names = lab(lab).merge(its);
-        List<Student> handedIn = names.stream().map(Student::of).toList();
+      List<ResultFolder> its = sources.getOrDefault(lab, List.of());
+      // A lab that no part has still counts in the total.
+      if (!its.isEmpty() || lab(lab).results.exists()) {
+        List<String> names = its.isEmpty() ? List.of() : lab(lab).merge(its);
+        boolean isNew = !ResultMerge.isUndo(lab(lab).results, its);
+        List<Student> handedIn = isNew ? names.stream().map(Student::of).toList() : List.of();
+        LabStudents lookedUp = lab(lab).students(people, isNew ? given : null, handedIn, List.of());
+        Roster roster = lookedUp.now();
         merged.put(lab, names);
-        students.put(lab, lab(lab).students(people, given, handedIn, List.of()).now());
+        students.put(lab, roster);
+        dated.put(lookedUp, roster);
       }
     }
     memory.adopt(parts);
@@ -231,7 +245,27 @@ final class CourseGrading implements Closeable {
       grades.put(
           lab, write(lab, each.getValue(), students.getOrDefault(lab, Roster.EMPTY), people, uses));
     }
+    people.keepDates(results, dated);
     return writeTotal(people, grades, uses);
+  }
+
+  /** The results of each lab in a folder that is to be merged. */
+  private Map<Assignment, ResultFolder> labsIn(ResultFolder part) throws IOException {
+    Map<Assignment, ResultFolder> found = new HashMap<>();
+    for (Assignment lab : labs.keySet()) {
+      if (lab(lab).results.hasReplaced(part)) {
+        return Map.of(lab, part);
+      } else if (below(part, lab).exists()) {
+        found.put(lab, below(part, lab));
+      }
+    }
+    // A shard may have had only stubs, and so no lab.
+    if (found.isEmpty() && !(part.exists() && part.names().isEmpty())) {
+      throw new CourseException(
+          "%s has no results of this course; name a shard's folder, or one like %s"
+              .formatted(part.root(), results.root().resolve(LABS + "/LAB/earlier/1")));
+    }
+    return found;
   }
 
   /** The platforms' assignments, each with the points that it gets. */

@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
@@ -32,6 +35,7 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreComparison;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.StageSum;
+import paxoslab.intake.Intake;
 import paxoslab.store.Assignment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -268,7 +272,9 @@ public final class GradeCommand extends LabCommand {
       }
       CoursePeople people = people(grading, parts);
       List<String> merged = merge ? grading.merge(parts) : List.of();
-      merged.forEach(name -> handedIn.add(Student.of(name)));
+      if (!ResultMerge.isUndo(grading.results, parts)) {
+        merged.forEach(name -> handedIn.add(Student.of(name)));
+      }
       RosterFile given = roster(grading.rubric.zone());
       if (given != null) {
         people.list(given);
@@ -296,6 +302,7 @@ public final class GradeCommand extends LabCommand {
               .toList();
       List<String> names = merge ? merged : LabGrading.names(submissions);
       int status = grading.write(names, students, people, newest).status();
+      people.keepDates(results, Map.of(lookedUp, students));
       if (!after.isEmpty()) {
         List<Path> all = new ArrayList<>(after.stream().map(this::file).toList());
         all.add(results.root());
@@ -311,7 +318,9 @@ public final class GradeCommand extends LabCommand {
       throws IOException {
     CoursePeople people = grading.memory.people(Map.of(grading.name(), grading.results));
     for (ResultFolder part : parts) {
-      people.add(new SavedGradingInputs(part, "").people(Map.of(grading.name(), part)));
+      if (!grading.results.hasReplaced(part)) {
+        people.add(new SavedGradingInputs(part, "").people(Map.of(grading.name(), part)));
+      }
     }
     return people;
   }
@@ -368,11 +377,13 @@ public final class GradeCommand extends LabCommand {
 
   /** The names in a list between commas, which names such as {@code Doe, Jane} have as well. */
   private static List<String> named(List<String> parts, List<String> names) {
+    Map<String, String> known = new TreeMap<>(Comparator.comparing(Intake::folded));
+    names.forEach(name -> known.put(name, name));
     List<String> found = new ArrayList<>();
     int from = 0;
     while (from < parts.size()) {
       int to = parts.size();
-      while (to > from && !names.contains(String.join(",", parts.subList(from, to)))) {
+      while (to > from && !known.containsKey(String.join(",", parts.subList(from, to)))) {
         to--;
       }
       if (to == from) {
@@ -380,7 +391,7 @@ public final class GradeCommand extends LabCommand {
         throw new UserError(
             "no submission %s; did you mean %s?".formatted(name, Nearest.of(name, names)));
       }
-      found.add(String.join(",", parts.subList(from, to)));
+      found.add(Objects.requireNonNull(known.get(String.join(",", parts.subList(from, to)))));
       from = to;
     }
     return found;

@@ -319,7 +319,8 @@ final class LabGrading implements Closeable {
     ResultMerge all = ResultMerge.into(results, parts, ids(options.known()));
     CourseRubric before = rubric(memory.rubric(parts));
     Repricing points = new Repricing(job(), before, true);
-    replaced = points.in(results).or(all::replaced);
+    replaced =
+        ResultMerge.isUndo(results, parts) ? all.replaced() : points.in(results).or(all::replaced);
     tellOtherPoints(points.behind(results));
     keepChoices();
     memory.adopt(parts);

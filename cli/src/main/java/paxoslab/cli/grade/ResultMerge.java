@@ -44,18 +44,33 @@ record ResultMerge(List<String> names, Optional<ResultFolder> replaced) {
         throw new CourseException(part.root() + ": there are no results in it");
       }
     }
-    requireOneWay(results);
     GradedPart graded = results.get(0).graded();
     if (graded != null) {
       target.requireOnly(graded);
     }
-    target.requireNoFewer(results.get(0).basis().lessonIds(), known);
+    if (!isUndo(target, parts)) {
+      requireOneWay(results);
+      target.requireNoFewer(results.get(0).basis().lessonIds(), known);
+    }
     try (Replacement place = new Replacement(target, from.keySet())) {
       for (Map.Entry<String, ResultFolder> each : from.entrySet()) {
         copy(each.getValue(), target, each.getKey(), place);
       }
       return new ResultMerge(List.copyOf(from.keySet()), place.kept());
     }
+  }
+
+  /**
+   * True if the merge restores results that the target has replaced. They return as they were,
+   * whatever version, tests and rubric made them, and the target already knows their students.
+   */
+  static boolean isUndo(ResultFolder target, List<ResultFolder> parts) throws IOException {
+    for (ResultFolder part : parts) {
+      if (!target.hasReplaced(part)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static void requireOneWay(List<GradeResult> results) {

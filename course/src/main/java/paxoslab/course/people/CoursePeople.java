@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
+import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
 import paxoslab.course.Submission;
 import paxoslab.course.people.SamePerson.Question;
@@ -44,6 +45,7 @@ public final class CoursePeople {
    *
    * @param listed the lines of the table that was given last
    * @param mixedUp null in a list that an earlier lab wrote
+   * @param pending likewise
    */
   private record Kept(
       String format,
@@ -53,11 +55,13 @@ public final class CoursePeople {
       @Nullable List<Integer> listed,
       List<Work> works,
       List<Question> answers,
-      @Nullable List<MixedUpResults.Entry> mixedUp) {}
+      @Nullable List<MixedUpResults.Entry> mixedUp,
+      @Nullable List<PendingDates.Entry> pending) {}
 
   private final KnownPeople known = new KnownPeople();
   private final SubmissionIndex works = new SubmissionIndex(known);
   private final MixedUpResults mixedUp = new MixedUpResults(known, works);
+  final PendingDates pending = new PendingDates(known);
 
   /** The lines of the table that was given last. */
   private List<Integer> last = List.of();
@@ -97,6 +101,7 @@ public final class CoursePeople {
     people.known.answers.addAll(kept.answers);
     people.last = Objects.requireNonNullElse(kept.listed, List.of());
     kept.works.forEach(people.works::put);
+    people.pending.entries.addAll(Objects.requireNonNullElse(kept.pending, List.of()));
     if (kept.mixedUp == null) {
       people.mixedUp.findIgnored();
     } else {
@@ -122,7 +127,8 @@ public final class CoursePeople {
             last,
             all,
             known.answers,
-            List.copyOf(mixedUp.entries));
+            List.copyOf(mixedUp.entries),
+            List.copyOf(pending.entries));
     WholeFile.writeSafely(file, (new Gson().toJson(kept) + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
@@ -159,6 +165,27 @@ public final class CoursePeople {
     KnownPeople.Added added = known.add(other.known);
     last = last.isEmpty() ? other.last.stream().map(added.lines()::get).toList() : last;
     works.add(other.works, added);
+    other.pending.entries.forEach(
+        entry -> pending.entries.add(entry.at(added.lines().get(entry.line()))));
+  }
+
+  /**
+   * Remembers the dates in this run's table for students whose submission may come later. Call it
+   * once the results have their dates, so that an interrupted run uses up none.
+   *
+   * @param labs the students of each lab in this run, and the roster that was written for them
+   */
+  public void keepDates(ResultFolder results, Map<LabStudents, Roster> labs) throws IOException {
+    labs.keySet().stream()
+        .flatMap(lab -> Stream.ofNullable(lab.table))
+        .findFirst()
+        .ifPresent(pending::add);
+    labs.forEach(
+        (lab, roster) -> {
+          lab.download.forEach(pending::arrived);
+          roster.students().forEach(pending::graded);
+        });
+    keep(results);
   }
 
   /**
@@ -293,7 +320,7 @@ public final class CoursePeople {
         .filter(entry -> entry.lab().equals(lab))
         .anyMatch(
             entry ->
-                entry.folder().equals(name)
+                RosterColumn.caseless(entry.folder()).equals(RosterColumn.caseless(name))
                     || !Collections.disjoint(mixedUp.waiting(entry), named(name)));
   }
 

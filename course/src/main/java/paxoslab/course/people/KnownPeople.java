@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -162,7 +161,7 @@ final class KnownPeople {
     same();
     List<Object> texts = new ArrayList<>(PersonName.keys(text));
     for (Kind kind : Kind.values()) {
-      texts.add(new Key(kind, text.toLowerCase(Locale.ROOT)));
+      texts.add(new Key(kind, RosterColumn.caseless(text)));
       texts.add(new Key(kind, PersonLine.number(text)));
     }
     Set<Integer> found = new TreeSet<>();

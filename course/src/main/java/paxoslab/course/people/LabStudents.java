@@ -23,6 +23,9 @@ public final class LabStudents {
   public final CoursePeople people;
   private final String lab;
 
+  /** The table that was given now, if its dates are about this lab. */
+  final @Nullable RosterFile table;
+
   /** The columns of the table that was given now. */
   private final Set<RosterColumn> told;
 
@@ -31,7 +34,7 @@ public final class LabStudents {
 
   // What each of them says of a person.
   private final Map<Integer, List<Student>> rows = new HashMap<>();
-  private final Map<Integer, List<Student>> download = new HashMap<>();
+  final Map<Integer, List<Student>> download = new HashMap<>();
 
   /** The names of this run's submissions. */
   private final Set<String> folders = new HashSet<>();
@@ -57,10 +60,11 @@ public final class LabStudents {
     this.lab = lab;
     told = given == null ? Set.of() : given.told();
     isMoodles = given != null && given.source() == RosterFile.Source.MOODLE;
-    if (given != null && people.works().isOf(lab, handedIn, given)) {
-      List<Integer> who = people.people(given);
+    table = given != null && people.works().isOf(lab, handedIn, given) ? given : null;
+    if (table != null) {
+      List<Integer> who = people.people(table);
       for (int i = 0; i < who.size(); i++) {
-        rows.computeIfAbsent(who.get(i), w -> new ArrayList<>()).add(given.rows().get(i).student());
+        rows.computeIfAbsent(who.get(i), w -> new ArrayList<>()).add(table.rows().get(i).student());
       }
     }
     for (Student one : handedIn) {
@@ -112,7 +116,13 @@ public final class LabStudents {
     }
     return is.dated(about(result, rows.get(person)).orElse(is), Set.of())
         .dated(delivered, Set.of())
+        .dated(about(result, pending(person)).orElse(is), meant)
         .dated(old, meant);
+  }
+
+  /** What an earlier table said about the submission that a person hands in now. */
+  private List<Student> pending(int person) {
+    return people.pending.of(person, download.getOrDefault(person, List.of()));
   }
 
   /** Of a person's entries for several submissions, the one that belongs to a result. */
@@ -124,9 +134,9 @@ public final class LabStudents {
     return Stream.ofNullable(entries).flatMap(List::stream).max(fit);
   }
 
-  /** True if this run's table or download says when a person handed in. */
+  /** True if a table or this run's download says when a person handed in this version. */
   public boolean hasTime(int person) {
-    return Stream.of(rows.get(person), download.get(person))
+    return Stream.of(rows.get(person), download.get(person), pending(person))
         .filter(Objects::nonNull)
         .flatMap(List::stream)
         .anyMatch(one -> one.submitted() != null);

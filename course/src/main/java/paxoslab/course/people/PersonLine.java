@@ -1,7 +1,6 @@
 package paxoslab.course.people;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -160,8 +159,8 @@ record PersonLine(
             new Key(Kind.ID, digitsOfId()),
             new Key(Kind.ID, number(number)),
             new Key(Kind.SIS_ID, number(sisId)),
-            new Key(Kind.LOGIN, login.toLowerCase(Locale.ROOT)),
-            new Key(Kind.EMAIL, email.toLowerCase(Locale.ROOT)))
+            new Key(Kind.LOGIN, RosterColumn.caseless(login)),
+            new Key(Kind.EMAIL, RosterColumn.caseless(email)))
         .filter(key -> !key.text.isEmpty())
         .toList();
   }

@@ -1,39 +1,45 @@
 package paxoslab.course.people;
 
 import java.text.Normalizer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.RosterColumn;
 
-/** Compares people's names as lists, platforms and the people themselves write them. */
+/**
+ * Compares people's names as lists, platforms and the people themselves write them. Letter case
+ * never counts, not even as the start of a word, because registrars write names in capitals.
+ */
 public final class PersonName {
-  /** Between two words, also where only a capital letter begins the next one. */
-  private static final Pattern BETWEEN =
-      Pattern.compile("[^\\p{L}\\p{M}\\p{N}]+|(?<=\\p{Ll})(?=\\p{Lu})");
-
+  private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{N}]+");
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
+
+  /** What students attach to their name in a file's name, as in JaneDoePaxos. */
+  private static final String SUBJECT = "(?:paxos|peer|raft|lab|submission|solution|\\d)+";
+
+  private static final Pattern ATTACHED = Pattern.compile("^" + SUBJECT + "|" + SUBJECT + "$");
+
+  /** Longer names have too many orders, so only their start moves. */
+  private static final int MOST_PERMUTED = 4;
+
+  private static final int MOST_JOINED = 6;
 
   private PersonName() {}
 
-  /** True for {@code Jane Doe}, {@code Doe, Jane} and {@code doejane}, with or without accents. */
+  /** True for {@code Jane Doe}, {@code DOE, Jane} and {@code doejane}, with or without accents. */
   public static boolean alike(String one, String other) {
     return !Collections.disjoint(keys(one), keys(other));
   }
 
   /** Texts of which names share one if they are {@link #alike}. */
   static Set<String> keys(String name) {
-    Set<String> keys = new HashSet<>();
-    for (String spelling : spellings(name)) {
-      Set<String> words = words(spelling);
-      keys.addAll(joined(words));
-      keys.add(String.join(" ", words));
-    }
+    Set<String> keys = joined(name);
+    spellings(name).forEach(words -> keys.add(String.join(" ", new TreeSet<>(words))));
     keys.remove("");
     return keys;
   }
@@ -43,49 +49,71 @@ public final class PersonName {
    * Jane Doe - PaxosPeer}. 0 unless the whole name is there, with two words at least.
    */
   static int lettersIn(String file, String name) {
-    for (String wanted : spellings(name)) {
-      Set<String> words = words(wanted);
-      int letters = words.stream().mapToInt(String::length).sum();
-      for (String there : spellings(file)) {
-        Set<String> all = words(there);
-        if (words.size() > 1
-            && (all.containsAll(words) || joined(words).stream().anyMatch(all::contains))) {
-          return letters;
-        }
+    Set<String> there = pieces(file);
+    for (List<String> spelling : spellings(name)) {
+      Set<String> words = new TreeSet<>(spelling);
+      if (words.size() > 1
+          && (there.containsAll(words) || !Collections.disjoint(there, joined(spelling)))) {
+        return words.stream().mapToInt(String::length).sum();
       }
     }
     return 0;
   }
 
-  /** Two words without a blank between, in either order. */
-  private static List<String> joined(Set<String> words) {
-    List<String> all = List.copyOf(words);
-    return all.size() == 2 ? List.of(all.get(0) + all.get(1), all.get(1) + all.get(0)) : List.of();
+  /** The words of a file's name, and adjacent ones joined: {@code Mc Donald} may be McDonald. */
+  static Set<String> pieces(String file) {
+    Set<String> pieces = new HashSet<>();
+    for (List<String> words : spellings(file)) {
+      for (int from = 0; from < words.size(); from++) {
+        for (int to = from + 1; to <= Math.min(words.size(), from + MOST_JOINED); to++) {
+          String piece = String.join("", words.subList(from, to));
+          pieces.add(piece);
+          pieces.add(ATTACHED.matcher(piece).replaceAll(""));
+        }
+      }
+    }
+    return pieces;
   }
 
-  private static Set<String> words(String text) {
-    return BETWEEN
-        .splitAsStream(text)
-        .filter(word -> !word.isEmpty())
-        .map(RosterColumn::plain)
-        .collect(Collectors.toCollection(TreeSet::new));
+  /** A name's words without blanks, in any order; nothing for a single word. */
+  static Set<String> joined(String name) {
+    Set<String> all = new HashSet<>();
+    spellings(name).stream().filter(w -> w.size() > 1).forEach(w -> all.addAll(joined(w)));
+    return all;
   }
 
-  /** A text without its accents; {@code Jörg} may also have become {@code Joerg}. */
-  private static List<String> spellings(String text) {
-    String whole = Normalizer.normalize(text, Normalizer.Form.NFC);
-    String german =
-        whole.replaceAll("[äÄ]", "ae").replaceAll("[öÖ]", "oe").replaceAll("[üÜ]", "ue");
-    return Stream.of(whole, german).map(PersonName::withoutAccents).distinct().toList();
+  private static List<String> joined(List<String> words) {
+    if (words.size() < 2) {
+      return words;
+    }
+    List<String> all = new ArrayList<>();
+    List<String> turned = new ArrayList<>(words);
+    for (int i = 0; i < words.size(); i++) {
+      if (words.size() > MOST_PERMUTED) {
+        all.add(String.join("", turned));
+      } else {
+        joined(turned.subList(1, turned.size())).forEach(rest -> all.add(turned.get(0) + rest));
+      }
+      Collections.rotate(turned, 1);
+    }
+    return all;
   }
 
-  private static String withoutAccents(String text) {
-    String marked =
-        Normalizer.normalize(text, Normalizer.Form.NFKD)
-            .replace("ß", "ss")
-            .replaceAll("[øØ]", "o")
-            .replaceAll("[łŁ]", "l")
-            .replaceAll("[æÆ]", "ae");
-    return ACCENTS.matcher(marked).replaceAll("");
+  /** The words of a text without accents; {@code Jörg} may also have become {@code Joerg}. */
+  private static List<List<String>> spellings(String text) {
+    String whole = RosterColumn.caseless(Normalizer.normalize(text, Normalizer.Form.NFKC));
+    String german = whole.replace("ä", "ae").replace("ö", "oe").replace("ü", "ue");
+    return Stream.of(whole, german).distinct().map(PersonName::words).toList();
+  }
+
+  private static List<String> words(String text) {
+    String plain =
+        ACCENTS
+            .matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
+            .replaceAll("")
+            .replace('ø', 'o')
+            .replace('ł', 'l')
+            .replace("æ", "ae");
+    return BETWEEN.splitAsStream(plain).filter(word -> !word.isEmpty()).toList();
   }
 }

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.RosterColumn;
 import paxoslab.course.people.PersonFacts.Fit;
 import paxoslab.course.people.PersonLine.Key;
 import paxoslab.course.people.PersonLine.Kind;
@@ -92,7 +93,7 @@ final class SamePerson {
       List<Object> keys = new ArrayList<>(line.keys());
       keys.removeIf(shared::contains);
       if (line.name().isEmpty() && !line.folder().isEmpty()) {
-        keys.add(line.folder());
+        keys.add(RosterColumn.caseless(line.folder()));
       }
       for (Object key : keys) {
         alike.computeIfAbsent(key, k -> new ArrayList<>()).add(i);
@@ -282,7 +283,7 @@ final class SamePerson {
       SubmissionNameMatcher.Found found = texts.find(get(one).folders);
       List<Integer> who =
           found.people().stream().filter(p -> !areApart(one, p) && !differ(one, p)).toList();
-      if (who.size() == 1) {
+      if (who.size() == 1 && !found.isGuess()) {
         claims.computeIfAbsent(who.get(0), w -> new LinkedHashMap<>()).put(one, found.rank());
       } else if (!found.isTeam()) {
         who.forEach(other -> ask(one, other));

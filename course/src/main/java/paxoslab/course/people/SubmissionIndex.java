@@ -1,5 +1,7 @@
 package paxoslab.course.people;
 
+import static paxoslab.course.RosterColumn.caseless;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterColumn;
@@ -263,13 +266,15 @@ public final class SubmissionIndex {
   private List<Integer> team(String folder) {
     List<Integer> team = List.of();
     for (Work work : works.values()) {
-      team = work.folder.equals(folder) && work.by.size() > 1 ? work.by : team;
+      team = work.by.size() > 1 && caseless(work.folder).equals(caseless(folder)) ? work.by : team;
     }
     return team;
   }
 
   private static Set<String> groups(List<PersonLine> lines) {
-    return lines.stream().flatMap(line -> line.groups().stream()).collect(Collectors.toSet());
+    Set<String> groups = new TreeSet<>(Comparator.comparing(RosterColumn::caseless));
+    lines.forEach(line -> groups.addAll(line.groups()));
+    return groups;
   }
 
   /**

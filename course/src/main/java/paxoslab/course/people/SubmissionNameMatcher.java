@@ -2,15 +2,14 @@ package paxoslab.course.people;
 
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import paxoslab.course.RosterColumn;
 
 /**
  * Finds people by the names of submissions, such as {@code paxos-jdoe} or {@code Jane Doe -
@@ -26,6 +25,10 @@ final class SubmissionNameMatcher {
   private static final int MAIL = 3;
   private static final int NAME = 5;
   private static final int LETTERS = 6;
+  private static final int INSIDE = 7;
+
+  /** A shorter name is inside too many words by chance. */
+  private static final int SHORTEST_INSIDE = 6;
 
   private final Map<Text, Set<Integer>> people = new HashMap<>();
   private final Map<Integer, Set<String>> names = new HashMap<>();
@@ -36,17 +39,22 @@ final class SubmissionNameMatcher {
    * @param rank the less, the surer
    * @param isTeam true if a table says that all of them handed it in
    */
-  record Found(Set<Integer> people, int rank, boolean isTeam) {}
+  record Found(Set<Integer> people, int rank, boolean isTeam) {
+    /** True if the staff must confirm it. */
+    boolean isGuess() {
+      return rank == INSIDE;
+    }
+  }
 
   void add(int person, PersonLine line) {
     if (!line.folder().isEmpty()) {
       put(FOLDER, PersonLine.number(line.folder()), person);
     }
-    String mail = line.email().toLowerCase(Locale.ROOT);
+    String mail = RosterColumn.caseless(line.email());
     Stream.of(line.login(), mail.replaceFirst("@.*", ""), line.sisId(), line.id())
         .forEach(
             key -> {
-              put(KEY, key.toLowerCase(Locale.ROOT), person);
+              put(KEY, RosterColumn.caseless(key), person);
               put(PLAIN_KEY, PersonLine.number(key), person);
             });
     put(MAIL, mail.contains("@") ? mail : "", person);
@@ -54,6 +62,7 @@ final class SubmissionNameMatcher {
       put(NAME, name, person);
       Stream.of(name.split(" ")).forEach(word -> put(LETTERS, word, person));
     }
+    PersonName.joined(line.name()).forEach(name -> put(INSIDE, name, person));
     names.computeIfAbsent(person, p -> new TreeSet<>()).add(line.name());
   }
 
@@ -78,7 +87,7 @@ final class SubmissionNameMatcher {
   }
 
   private Found find(String folder) {
-    String whole = folder.toLowerCase(Locale.ROOT);
+    String whole = RosterColumn.caseless(folder);
     Set<Integer> named = get(FOLDER, PersonLine.number(folder));
     if (named.isEmpty()) {
       // Gradescope's table of grades has the number alone.
@@ -127,14 +136,11 @@ final class SubmissionNameMatcher {
 
   /** Files that were mailed, or shared in a folder, begin or end with their owner's name. */
   private Found byLetters(String folder) {
-    Map<Integer, Integer> words = new HashMap<>();
-    for (String name : PersonName.keys(folder)) {
-      for (String word : new HashSet<>(List.of(name.split(" ")))) {
-        get(LETTERS, word).forEach(who -> words.merge(who, 1, Integer::sum));
-      }
-    }
+    Set<String> pieces = PersonName.pieces(folder);
+    Set<Integer> candidates = new TreeSet<>();
+    pieces.forEach(piece -> candidates.addAll(get(LETTERS, piece)));
     TreeMap<Integer, Set<Integer>> found = new TreeMap<>();
-    for (int who : words.keySet()) {
+    for (int who : candidates) {
       int letters =
           names.getOrDefault(who, Set.of()).stream()
               .mapToInt(name -> PersonName.lettersIn(folder, name))
@@ -143,7 +149,19 @@ final class SubmissionNameMatcher {
       found.computeIfAbsent(letters, l -> new TreeSet<>()).add(who);
     }
     return found.isEmpty() || found.lastKey() == 0
-        ? new Found(Set.of(), Integer.MAX_VALUE, false)
+        ? insideAWord(pieces)
         : new Found(found.lastEntry().getValue(), LETTERS, false);
+  }
+
+  /** The file janedoehw3 may be Jane Doe's, but joannlee need not be Ann Lee's. */
+  private Found insideAWord(Set<String> pieces) {
+    Set<Integer> who = new TreeSet<>();
+    for (String piece : pieces) {
+      for (int length = SHORTEST_INSIDE; length < piece.length(); length++) {
+        who.addAll(get(INSIDE, piece.substring(0, length)));
+        who.addAll(get(INSIDE, piece.substring(piece.length() - length)));
+      }
+    }
+    return new Found(who, who.isEmpty() ? Integer.MAX_VALUE : INSIDE, false);
   }
 }

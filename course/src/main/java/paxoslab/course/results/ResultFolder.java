@@ -42,6 +42,7 @@ public record ResultFolder(Path root) {
   private static final int VERSION = 1;
   private static final int MOST_NAMED = 3;
   private static final String LOCK = ".lock";
+  private static final String EARLIER = "earlier";
 
   public boolean exists() {
     return Files.exists(root.resolve(LOCK)) || Files.isDirectory(root.resolve("submissions"));
@@ -256,12 +257,20 @@ public record ResultFolder(Path root) {
     return free;
   }
 
+  /** True if the other folder holds results that were here before: see {@link #earlier}. */
+  public boolean hasReplaced(ResultFolder other) throws IOException {
+    Path all = root.resolve(EARLIER);
+    return Files.isDirectory(all)
+        && Files.isDirectory(other.root)
+        && all.toRealPath().equals(other.root.toRealPath().getParent());
+  }
+
   /**
    * The folder for results that new ones replace: the last folder below {@code earlier} that has
    * none of these submissions, so that an interrupted grading that continues fills one folder.
    */
   public ResultFolder earlier(Collection<String> submissions) {
-    Path all = root.resolve("earlier");
+    Path all = root.resolve(EARLIER);
     int last = 1;
     while (Files.exists(all.resolve(String.valueOf(last + 1)))) {
       last++;

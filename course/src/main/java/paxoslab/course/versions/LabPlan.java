@@ -46,7 +46,7 @@ public final class LabPlan {
 
   private final HandIns.Lab lab;
   private final HandIns handIns;
-  private final LabStudents students;
+  public final LabStudents students;
   private final List<SubmittedVersion> versions = new ArrayList<>();
 
   /** The students whose new version counts, with its dates. */

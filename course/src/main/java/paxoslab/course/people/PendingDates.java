@@ -1,0 +1,122 @@
+package paxoslab.course.people;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import paxoslab.course.DateNotes;
+import paxoslab.course.Student;
+
+/**
+ * The dates in a roster whose submission hasn't been graded yet. They belong to no lab until it
+ * arrives, because only its content shows which labs it is for.
+ */
+final class PendingDates {
+  /**
+   * The dates of one row, as they are saved.
+   *
+   * @param line the row's place among all lines
+   * @param moodleNumber the student's number in Moodle's assignment; empty for other tables
+   */
+  record Entry(
+      int line,
+      String submission,
+      String moodleNumber,
+      @Nullable String submitted,
+      @Nullable String due,
+      @Nullable Integer lateDays,
+      DateNotes notes) {
+    Student dates() {
+      return new Student(submission, submission, "", "", "", "", "", null, null, lateDays, "")
+          .withDates(instant(submitted), instant(due), notes);
+    }
+
+    private static @Nullable Instant instant(@Nullable String text) {
+      return text == null ? null : Instant.parse(text);
+    }
+
+    boolean isEmpty() {
+      return submitted == null && due == null && lateDays == null && notes.equals(DateNotes.NONE);
+    }
+
+    /** Moodle's worksheet has the times of one assignment, and not of another one's download. */
+    boolean fits(Student delivered) {
+      return moodleNumber.isEmpty()
+          || !delivered.isFromMoodle()
+          || moodleNumber.equals(delivered.number());
+    }
+
+    Entry at(int otherLine) {
+      return new Entry(otherLine, submission, moodleNumber, submitted, due, lateDays, notes);
+    }
+  }
+
+  final Set<Entry> entries = new LinkedHashSet<>();
+  private final KnownPeople known;
+
+  PendingDates(KnownPeople known) {
+    this.known = known;
+  }
+
+  private List<Entry> of(int person) {
+    return entries.stream().filter(entry -> known.same().of(entry.line) == person).toList();
+  }
+
+  /** The dates that wait for one of a person's submissions. */
+  List<Student> of(int person, List<Student> delivered) {
+    return of(person).stream()
+        .filter(entry -> delivered.stream().anyMatch(entry::fits))
+        .map(Entry::dates)
+        .toList();
+  }
+
+  /** Adds the rows of a table. A date stays if the table has no column for it. */
+  void add(RosterFile table) {
+    List<Integer> lines = known.rows(known.table(table));
+    boolean isMoodles = table.source() == RosterFile.Source.MOODLE;
+    List<Entry> added = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      Student row = table.rows().get(i).student();
+      String number = isMoodles ? row.number() : "";
+      List<Entry> earlier = of(known.same().of(lines.get(i)));
+      for (Entry old : earlier) {
+        boolean isSameWork = earlier.size() == 1 || old.submission.equals(row.submission());
+        if (isSameWork && (old.moodleNumber.isEmpty() || old.moodleNumber.equals(number))) {
+          row = row.dated(old.dates(), table.told());
+          entries.remove(old);
+        }
+      }
+      added.add(
+          new Entry(
+              lines.get(i),
+              row.submission(),
+              number,
+              Objects.toString(row.submitted(), null),
+              Objects.toString(row.due(), null),
+              row.lateDays(),
+              row.dateNotes()));
+    }
+    added.stream().filter(entry -> !entry.isEmpty()).forEach(entries::add);
+  }
+
+  /** Forgets the dates of the submissions that a person has handed in now. */
+  void arrived(int person, List<Student> delivered) {
+    Collection<String> names = delivered.stream().map(Student::submission).toList();
+    List<Entry> its = of(person).stream().filter(e -> delivered.stream().anyMatch(e::fits)).toList();
+    List<Entry> named = its.stream().filter(entry -> names.contains(entry.submission)).toList();
+    (named.isEmpty() ? its : named).forEach(entries::remove);
+  }
+
+  /** Forgets a time that a result has, so that the person's next version doesn't inherit it. */
+  void graded(Student student) {
+    if (student.submitted() != null && !student.submission().isEmpty()) {
+      of(student.person()).stream()
+          .filter(entry -> student.submitted().equals(entry.dates().submitted()))
+          .forEach(entries::remove);
+    }
+  }
+}
