@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
@@ -32,6 +35,7 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreComparison;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.StageSum;
+import paxoslab.intake.Intake;
 import paxoslab.store.Assignment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -179,7 +183,7 @@ public final class GradeCommand extends LabCommand {
     ResultFolder results = new ResultFolder(file(out));
     boolean isNamed = options.hasRubric();
     if (!SavedGradingInputs.takeNamedRubric(results, options, out())) {
-      options.takeCourseFile(merge ? List.of() : paths.stream().map(this::file).toList());
+      options.takeCourseFile(submissionFolders());
     }
     boolean isCourse = isCourse(results);
     int status = isCourse ? gradeCourse(settings, results) : gradeLab(settings, results);
@@ -188,6 +192,19 @@ public final class GradeCommand extends LabCommand {
       new SavedGradingInputs(results, graded).nameRubric();
     }
     return status;
+  }
+
+  /** The paths whose content students control. */
+  private List<Path> submissionFolders() throws IOException {
+    List<Path> all = new ArrayList<>(merge ? List.of() : paths.stream().map(this::file).toList());
+    for (Path directory : in) {
+      if (Files.isDirectory(file(directory))) {
+        try (Stream<Path> entries = Files.list(file(directory))) {
+          entries.forEach(all::add);
+        }
+      }
+    }
+    return all;
   }
 
   /** True if all labs of a course are to be graded, and not one lab into a folder of its own. */
@@ -225,7 +242,7 @@ public final class GradeCommand extends LabCommand {
     }
     Path old = compare == null ? null : file(compare);
     try (CourseGrading course =
-        new CourseGrading(settings, options, results, old, merge ? parts() : List.of())) {
+        new CourseGrading(settings, options, results, old, parts())) {
       CourseZone zone = course.rubric().zone();
       List<Submission> submissions = merge ? List.of() : submissions(results, zone);
       RosterFile given = roster(zone);
@@ -243,7 +260,7 @@ public final class GradeCommand extends LabCommand {
       throws IOException, InterruptedException {
     // Before anything is graded: it may be the same folder.
     ScoreComparison.Before old = compare == null ? null : ScoreComparison.Before.in(file(compare));
-    List<ResultFolder> parts = merge ? parts() : List.of();
+    List<ResultFolder> parts = parts();
     try (LabGrading grading = new LabGrading(settings, options, results, old, parts, false)) {
       // A table that can't be filled in is refused before anything changes.
       Optional<Worksheet> worksheet = worksheet().map(one -> one.of(grading.rubric.assignment()));
@@ -255,7 +272,9 @@ public final class GradeCommand extends LabCommand {
       }
       CoursePeople people = people(grading, parts);
       List<String> merged = merge ? grading.merge(parts) : List.of();
-      merged.forEach(name -> handedIn.add(Student.of(name)));
+      if (!ResultMerge.isUndo(grading.results, parts)) {
+        merged.forEach(name -> handedIn.add(Student.of(name)));
+      }
       RosterFile given = roster(grading.rubric.zone());
       if (given != null) {
         people.list(given);
@@ -283,6 +302,7 @@ public final class GradeCommand extends LabCommand {
               .toList();
       List<String> names = merge ? merged : LabGrading.names(submissions);
       int status = grading.write(names, students, people, newest).status();
+      people.keepDates(results, Map.of(lookedUp, students));
       if (!after.isEmpty()) {
         List<Path> all = new ArrayList<>(after.stream().map(this::file).toList());
         all.add(results.root());
@@ -298,7 +318,9 @@ public final class GradeCommand extends LabCommand {
       throws IOException {
     CoursePeople people = grading.memory.people(Map.of(grading.name(), grading.results));
     for (ResultFolder part : parts) {
-      people.add(new SavedGradingInputs(part, "").people(Map.of(grading.name(), part)));
+      if (!grading.results.hasReplaced(part)) {
+        people.add(new SavedGradingInputs(part, "").people(Map.of(grading.name(), part)));
+      }
     }
     return people;
   }
@@ -331,6 +353,9 @@ public final class GradeCommand extends LabCommand {
     List<Path> all = new ArrayList<>(paths.stream().map(this::file).toList());
     for (Path path : all) {
       Submissions.requireApart(path, file(out));
+      if (new ResultFolder(path).hasOwnFiles()) {
+        tell(surroundings().named(path) + " is graded as a submission; --merge combines results");
+      }
     }
     for (Path directory : in) {
       Submissions.requireApart(file(directory), file(out));
@@ -352,11 +377,13 @@ public final class GradeCommand extends LabCommand {
 
   /** The names in a list between commas, which names such as {@code Doe, Jane} have as well. */
   private static List<String> named(List<String> parts, List<String> names) {
+    Map<String, String> known = new TreeMap<>(Comparator.comparing(Intake::folded));
+    names.forEach(name -> known.put(name, name));
     List<String> found = new ArrayList<>();
     int from = 0;
     while (from < parts.size()) {
       int to = parts.size();
-      while (to > from && !names.contains(String.join(",", parts.subList(from, to)))) {
+      while (to > from && !known.containsKey(String.join(",", parts.subList(from, to)))) {
         to--;
       }
       if (to == from) {
@@ -364,7 +391,7 @@ public final class GradeCommand extends LabCommand {
         throw new UserError(
             "no submission %s; did you mean %s?".formatted(name, Nearest.of(name, names)));
       }
-      found.add(String.join(",", parts.subList(from, to)));
+      found.add(Objects.requireNonNull(known.get(String.join(",", parts.subList(from, to)))));
       from = to;
     }
     return found;
@@ -393,8 +420,9 @@ public final class GradeCommand extends LabCommand {
     return read;
   }
 
+  /** The folders to merge. Without {@code --merge} the paths are submissions, whatever they hold. */
   private List<ResultFolder> parts() {
-    return paths.stream().map(this::file).map(ResultFolder::new).toList();
+    return merge ? paths.stream().map(this::file).map(ResultFolder::new).toList() : List.of();
   }
 
   /** Without them late students would get all their points, and names would be gone. */

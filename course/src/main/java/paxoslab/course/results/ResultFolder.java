@@ -42,9 +42,15 @@ public record ResultFolder(Path root) {
   private static final int VERSION = 1;
   private static final int MOST_NAMED = 3;
   private static final String LOCK = ".lock";
+  private static final String EARLIER = "earlier";
 
   public boolean exists() {
     return Files.exists(root.resolve(LOCK)) || Files.isDirectory(root.resolve("submissions"));
+  }
+
+  /** True if it has a file that only a grading writes, and not just a folder of the right name. */
+  public boolean hasOwnFiles() {
+    return Files.isRegularFile(root.resolve(LOCK)) || Files.isRegularFile(root.resolve(CHANGES));
   }
 
   /** True if the folder was copied by a program that leaves hidden files out. */
@@ -251,12 +257,20 @@ public record ResultFolder(Path root) {
     return free;
   }
 
+  /** True if the other folder holds results that were here before: see {@link #earlier}. */
+  public boolean hasReplaced(ResultFolder other) throws IOException {
+    Path all = root.resolve(EARLIER);
+    return Files.isDirectory(all)
+        && Files.isDirectory(other.root)
+        && all.toRealPath().equals(other.root.toRealPath().getParent());
+  }
+
   /**
    * The folder for results that new ones replace: the last folder below {@code earlier} that has
    * none of these submissions, so that an interrupted grading that continues fills one folder.
    */
   public ResultFolder earlier(Collection<String> submissions) {
-    Path all = root.resolve("earlier");
+    Path all = root.resolve(EARLIER);
     int last = 1;
     while (Files.exists(all.resolve(String.valueOf(last + 1)))) {
       last++;
