@@ -30,6 +30,9 @@
     <!-- The tests that a solution has of its own. To play one recorded run again, under a debugger
          perhaps, only the lessons matter. -->
     <lab.skipOwnTests>false</lab.skipOwnTests>
+    <!-- -DskipTests skips the slow tests too. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <!-- How javac compiles "+" of strings. The modules of the program use "inline", with which a
          JVM starts faster. Solutions keep javac's default, as in the grader. -->
     <lab.stringConcat>indyWithConstants</lab.stringConcat>
@@ -224,7 +227,6 @@
               <include>**/*IT.java</include>
             </includes>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-            <skipITs>${skipTests}</skipITs>
             <argLine>${lab.lineFeed} ${lab.jvmArguments} ${lab.staffJvmArguments} ${lab.headless}</argLine>
             <forkCount>${lab.forks}</forkCount>
             <forkedProcessTimeoutInSeconds>${lab.testSeconds}</forkedProcessTimeoutInSeconds>

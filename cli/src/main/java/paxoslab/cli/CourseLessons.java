@@ -6,9 +6,7 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -76,32 +74,34 @@ final class CourseLessons {
     return outcome.tests();
   }
 
-  /** The tests in {@code lessons/src} that the course doesn't grade. */
+  /**
+   * The ungraded tests in {@code lessons/src}. Only those of the graded lab run, because the
+   * student may not have begun the others.
+   */
   @TestFactory
   List<DynamicTest> ownTests() throws IOException {
     if (!only.isEmpty()) {
       return List.of();
     }
     CourseFile course = CourseFile.in(root);
-    Map<String, List<LessonMethod>> byLab = new LinkedHashMap<>();
+    Assignment lab = gradedLab();
+    List<String> ids = new ArrayList<>();
     for (LessonMethod test : OwnLessons.of(root)) {
-      if (!course.grades(test)) {
-        byLab.computeIfAbsent(labOf(test).name(), name -> new ArrayList<>()).add(test);
+      if (!course.grades(test) && belongsTo(lab, test)) {
+        ids.add(test.id());
       }
     }
-    List<DynamicTest> tests = new ArrayList<>();
-    for (List<LessonMethod> ofOneLab : byLab.values()) {
-      String solution =
-          Objects.requireNonNullElseGet(
-              properties.solution(), () -> DefaultSolution.of(labOf(ofOneLab.get(0)), root));
-      String ids = String.join(",", ofOneLab.stream().map(LessonMethod::id).toList());
-      Outcome outcome = run(solution, List.of("--only", ids));
-      tests.addAll(outcome.tests());
-      if (outcome.status() == ExitStatus.CANNOT_RUN) {
-        tests.add(test(ids, new AssertionFailedError(ids + ": " + outcome.report().strip())));
-      }
+    if (ids.isEmpty()) {
+      return List.of();
     }
-    return tests;
+    String solution =
+        Objects.requireNonNullElseGet(properties.solution(), () -> DefaultSolution.of(lab, root));
+    Outcome outcome = run(solution, List.of("--only", String.join(",", ids)));
+    if (outcome.status() == ExitStatus.CANNOT_RUN) {
+      String reason = String.join(", ", ids) + " can't run: " + outcome.report().strip();
+      return List.of(test("Own tests", new AssertionFailedError(reason)));
+    }
+    return outcome.tests();
   }
 
   private Assignment gradedLab() throws IOException {
@@ -112,6 +112,11 @@ final class CourseLessons {
       return labOf(LessonChoice.of(root, only, OptionSyntax.MAVEN).get(0));
     }
     return course.latest(DefaultSolution.STUB, root);
+  }
+
+  /** All parts of Paxos are one solution. */
+  private static boolean belongsTo(Assignment lab, LessonMethod test) {
+    return test.lab() == null ? lab.lab() == null : test.lab().name().equals(lab.name());
   }
 
   private static Assignment labOf(LessonMethod test) {

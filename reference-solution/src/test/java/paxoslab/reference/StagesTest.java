@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.faults.FaultVerdict;
@@ -18,7 +18,7 @@ class StagesTest {
   private static final Path MODULE = Path.of(System.getProperty("lab.root"), "reference-solution");
 
   @Test
-  @EnabledIfSystemProperty(named = "lab.nightly", matches = "true")
+  @Tag("nightly")
   void noTopicBeforeForgettingNeedsForgetting() throws IOException {
     int forgetting =
         GradedSuite.lessons().stream()

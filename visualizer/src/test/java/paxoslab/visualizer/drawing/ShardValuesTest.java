@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -210,7 +210,7 @@ class ShardValuesTest {
   }
 
   /** The test swaps three keys and appends "+" to the third, but a diagram has room for two. */
-  @EnabledIfSystemProperty(named = "lab.nightly", matches = "true")
+  @Tag("nightly")
   @Test
   void aSwapBringsTheValueOfAKeyThatIsNotDrawn(@TempDir Path folder) throws IOException {
     FaultFile fault = FaultFile.read(Files.writeString(folder.resolve("own.fault"), FAULT));

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,7 +38,7 @@ class BundleGalleryRecorderTest {
     assertThat(recordedOn("raft")).isEmpty();
   }
 
-  @EnabledIfSystemProperty(named = "lab.nightly", matches = "true")
+  @Tag("nightly")
   @ParameterizedTest
   @CsvSource({"multipaxos, ballot", "paxos, ''"})
   void anotherCourseGetsEveryFileAgainWithoutRaft(String base, String leaders) throws IOException {

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
 import paxoslab.rules.Severity;
@@ -188,7 +188,7 @@ class ReplayPageTest {
     assertThat(doms.get(2)).contains("because p0 broke its promise<small>", "event 62 of 62");
   }
 
-  @EnabledIfSystemProperty(named = "lab.nightly", matches = "true")
+  @Tag("nightly")
   @Test
   void aRunWithManyLanesHasALargerPicture() throws IOException {
     Path many = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8.jsonl");

@@ -16,7 +16,7 @@ import javax.imageio.ImageReader;
 import javax.imageio.metadata.IIOMetadataNode;
 import javax.imageio.stream.ImageInputStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
 import paxoslab.config.ProjectRoot;
@@ -243,7 +243,7 @@ class RunExporterTest {
     assertThat(first.leftOut().orElseThrow()).contains("are shown, the first:");
   }
 
-  @EnabledIfSystemProperty(named = "lab.nightly", matches = "true")
+  @Tag("nightly")
   @Test
   void aLongRunMakesAPageThatSaysWhichPartItIs() throws IOException {
     Path file = directory.resolve("long.html");

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,7 +33,7 @@ class WordingDecidesNothingTest {
     compare(Decisions.ofBug(lab, fault, tests), scrambled("ofBug", lab, fault, tests));
   }
 
-  @EnabledIfSystemProperty(named = "lab.nightly", matches = "true")
+  @Tag("nightly")
   @ParameterizedTest
   @CsvSource({
     "A, acceptor-refuses-after-own-done, F01 F21",

@@ -1,0 +1,72 @@
+package paxoslab.endtoend;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/**
+ * A fresh copy of the project, which {@code ./lab} builds once for all tests. The property {@code
+ * lab.checkout} names another project to copy, such as an earlier commit.
+ */
+@SuppressWarnings("try") // JUnit closes it, and passes an interrupt on.
+final class Checkout implements AutoCloseable {
+  private final Terminal built;
+
+  private Checkout() throws IOException, InterruptedException {
+    String project = System.getProperty("lab.checkout", System.getProperty("lab.root"));
+    built = new Terminal(Files.createTempDirectory("checkout"));
+    built.succeed(
+        "tar -C '%s' --exclude=.git --exclude=target --exclude=./course.json -cf - . | tar -xf -"
+            .formatted(project));
+    // The first bundle also fetches JavaFX for all systems.
+    built.succeed("./lab bundle target/first.zip && rm target/first.zip");
+  }
+
+  /** An instructor's own copy, in the subfolder {@code staff}. */
+  Terminal copyTo(Path folder) throws IOException, InterruptedException {
+    Terminal parent = new Terminal(folder);
+    parent.succeed("cp -a '%s' staff".formatted(built.folder()));
+    return parent.in("staff");
+  }
+
+  /** Makes the students' zip, and unpacks it to the subfolder {@code student}. */
+  static Terminal handOut(Terminal staff) throws IOException, InterruptedException {
+    staff.succeed("./lab bundle ../paxos-lab.zip");
+    Terminal parent = new Terminal(staff.folder().getParent());
+    parent.succeed("unzip -q paxos-lab.zip && mv paxos-lab-*/ student");
+    return parent.in("student");
+  }
+
+  @Override
+  public void close() throws IOException, InterruptedException {
+    built.succeed("rm -r \"$PWD\"");
+  }
+
+  /** Passes the shared copy to a parameter of this type. */
+  static final class Shared implements ParameterResolver {
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+      return parameter.getParameter().getType() == Checkout.class;
+    }
+
+    @Override
+    public Checkout resolveParameter(ParameterContext parameter, ExtensionContext context) {
+      return context
+          .getRoot()
+          .getStore(ExtensionContext.Namespace.GLOBAL)
+          .computeIfAbsent(Checkout.class, key -> build(), Checkout.class);
+    }
+
+    private static Checkout build() {
+      try {
+        return new Checkout();
+      } catch (IOException | InterruptedException e) {
+        throw new ParameterResolutionException("the project can't be copied", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package paxoslab.endtoend;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+
+/** A course that teaches only part B of Paxos. */
+@Tag("nightly")
+class OnePartCourseIT extends CourseScenario {
+  OnePartCourseIT() {
+    super(
+        new Solution(
+            "B",
+            "KvServer.java",
+            "return state.answer(op);",
+            "return Optional.of(state.answer(op).orElse(\"\"));"),
+        65);
+  }
+
+  @Override
+  void setUp(Terminal instructor) throws IOException {
+    writeCourse(
+        instructor,
+        """
+        "labs": [{"lab": "B", "leaveOut": "M N O"}], "paxos": "reference"
+        """);
+  }
+}

@@ -1,0 +1,35 @@
+package paxoslab.endtoend;
+
+import java.io.IOException;
+
+/** A course that grades a test of its own, for 15 more points. */
+class OwnTestCourseIT extends CourseScenario {
+  OwnTestCourseIT() {
+    super(Solution.PAXOS, 85);
+  }
+
+  @Override
+  void setUp(Terminal instructor) throws IOException {
+    instructor.write(
+        "lessons/src/OurLessons.java",
+        """
+        import paxoslab.junit.Cluster;
+        import paxoslab.junit.Lesson;
+        import paxoslab.junit.Peers;
+
+        class OurLessons {
+          @Lesson(id = "Y01", title = "The last peer proposes")
+          void lastPeerProposes(@Peers(3) Cluster cluster) {
+            cluster.peer(2).start(0, "a");
+            cluster.awaitDecided(0, 3);
+          }
+        }
+        """);
+    writeCourse(
+        instructor,
+        """
+        "labs": "A", "leaveOut": "%s", "lessons": [{"id": "Y01", "points": 15}]
+        """
+            .formatted(MOST_OF_A));
+  }
+}

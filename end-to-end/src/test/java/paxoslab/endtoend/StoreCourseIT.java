@@ -1,0 +1,21 @@
+package paxoslab.endtoend;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+
+/** A course whose students build a store on the Raft that they are given. */
+@Tag("nightly")
+class StoreCourseIT extends CourseScenario {
+  StoreCourseIT() {
+    super(new Solution("kv", "Values.java", "List.copyOf(latest.values())", "List.of()"), 8);
+  }
+
+  @Override
+  void setUp(Terminal instructor) throws IOException {
+    writeCourse(
+        instructor,
+        """
+        "labs": [{"lab": "kv", "leaveOut": "J03 J04 J05 J06 J07 J08 J09 J1"}], "raft": "reference"
+        """);
+  }
+}
