@@ -1,5 +1,8 @@
 package paxoslab.report;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +17,10 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.sim.Choices;
 import paxoslab.sim.Losses;
+import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceReader;
 
 /** One failure in full: the breach, the rule, the line, the story, and how to replay it. */
 record FailureBlock(RunAgain again, Hints hints) {
@@ -48,14 +54,27 @@ record FailureBlock(RunAgain again, Hints hints) {
       if (again.hasPeers() && mistake.finding().rule().equals(HostRules.DETERMINISTIC.id())) {
         debug = debug.subList(0, 1); // The remark promises the same run every time.
       }
-      told =
-          told.withWatch(again.watch(trace.get(), mistake.finding().at()))
-              .withDebug(debug.toArray(String[]::new));
+      Header.Omitted omitted = omitted(trace.get());
+      int at = omitted.events() > 0 ? TraceEvent.NONE : mistake.finding().at();
+      List<String> remarks = new ArrayList<>(debug);
+      omitted.notice().ifPresent(notice -> remarks.add("(" + notice + ")"));
+      told = told.withWatch(again.watch(trace.get(), at)).withDebug(remarks.toArray(String[]::new));
       if (again.hasPeers()) {
         told = told.withVariables(again.vars(trace.get()));
       }
     }
     return told;
+  }
+
+  /** The file's header is the only record of it: the run in memory is whole. */
+  private static Header.Omitted omitted(Path trace) {
+    try {
+      return Files.isRegularFile(trace)
+          ? TraceReader.header(trace).omitted()
+          : Header.Omitted.NOTHING;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Empty if the run's length is unknown. */

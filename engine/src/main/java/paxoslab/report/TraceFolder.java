@@ -15,6 +15,7 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.OutputFolder;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
 
 /**
@@ -22,12 +23,26 @@ import paxoslab.trace.TraceWriter;
  * shortest run, if one was made, and then the original run as {@code A07-42-whole.jsonl}.
  */
 public final class TraceFolder {
+  /** The bytes that the traces of one grading share, because a bug may inflate every test's. */
+  private static final long SHARED_BYTES = 2 * TraceWriter.MOST_BYTES;
+
+  /** The limit of each trace after that. */
+  private static final long LEAST_BYTES = 20_000_000;
+
   private final Path directory;
+  private final long leastBytes;
+  private long bytesLeft;
   private final Map<String, Path> written = new LinkedHashMap<>();
 
   /** A folder of traces, which is created when the first one is written. */
   public TraceFolder(Path directory) {
+    this(directory, SHARED_BYTES, LEAST_BYTES);
+  }
+
+  TraceFolder(Path directory, long sharedBytes, long leastBytes) {
     this.directory = directory;
+    this.bytesLeft = sharedBytes;
+    this.leastBytes = leastBytes;
   }
 
   public static Path of(Path root) {
@@ -53,16 +68,24 @@ public final class TraceFolder {
           written.put(result.lesson().id(), file);
         }
         ShrinkResult shortest = run == told ? result.shortest() : null;
-        TraceWriter.write(file, shortest == null ? run.trace() : shortest.trace());
+        write(file, shortest == null ? run.trace() : shortest.trace());
         fresh.add(file);
         if (shortest != null) {
           Path whole = directory.resolve(name + "-whole.jsonl");
-          TraceWriter.write(whole, run.trace());
+          write(whole, run.trace());
           fresh.add(whole);
         }
       }
     }
     removeStale(result.lesson(), fresh);
+  }
+
+  private void write(Path file, Trace trace) throws IOException {
+    if (!TraceWriter.writeWithin(file, trace, Math.max(leastBytes, bytesLeft))) {
+      // A replay needs all choices, so they get the usual limit.
+      TraceWriter.write(file, trace);
+    }
+    bytesLeft -= Files.size(file);
   }
 
   /** The trace of the run that a report shows: the failing one, or else the first. */

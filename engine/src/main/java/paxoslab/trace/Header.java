@@ -1,9 +1,12 @@
 package paxoslab.trace;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     if the trace does not tell
  * @param rpcTimeoutMicros after how much virtual time a call without reply fails
  * @param version that of the format: {@link #SIMULATED}, {@link #REAL} or {@link #DISKS}
+ * @param omitted what the trace lacks because of a size limit
  */
 public record Header(
     String scenario,
@@ -28,7 +32,8 @@ public record Header(
     @Nullable String solution,
     @Nullable String solutionSha256,
     long rpcTimeoutMicros,
-    int version) {
+    int version,
+    Omitted omitted) {
   /** After how much virtual time a call without reply fails in the lab's own runs. */
   public static final long RPC_TIMEOUT_MICROS = 500_000;
 
@@ -78,13 +83,61 @@ public record Header(
             solution,
             solutionSha256,
             rpcTimeoutMicros,
-            needed);
+            needed,
+            omitted);
   }
 
   /** The same header for other nodes. */
   public Header with(List<Node> others) {
     return new Header(
-        scenario, title, seed, params, others, solution, solutionSha256, rpcTimeoutMicros, version);
+        scenario,
+        title,
+        seed,
+        params,
+        others,
+        solution,
+        solutionSha256,
+        rpcTimeoutMicros,
+        version,
+        omitted);
+  }
+
+  Header with(Omitted other) {
+    return new Header(
+        scenario,
+        title,
+        seed,
+        params,
+        nodes,
+        solution,
+        solutionSha256,
+        rpcTimeoutMicros,
+        version,
+        other);
+  }
+
+  /** The header of a whole run. */
+  public Header(
+      String scenario,
+      String title,
+      long seed,
+      Map<String, String> params,
+      List<Node> nodes,
+      @Nullable String solution,
+      @Nullable String solutionSha256,
+      long rpcTimeoutMicros,
+      int version) {
+    this(
+        scenario,
+        title,
+        seed,
+        params,
+        nodes,
+        solution,
+        solutionSha256,
+        rpcTimeoutMicros,
+        version,
+        Omitted.NOTHING);
   }
 
   /** The header of a run in virtual time. */
@@ -112,6 +165,37 @@ public record Header(
   public Header {
     params = Collections.unmodifiableMap(new LinkedHashMap<>(params));
     nodes = List.copyOf(nodes);
+  }
+
+  /**
+   * The parts of a run that were left out to keep its file within a size limit.
+   *
+   * @param limit the limit in bytes
+   * @param diskValues true if placeholders replace the long values of disk events
+   * @param events the number of events that are missing at the end
+   */
+  public record Omitted(long limit, boolean diskValues, int events) {
+    public static final Omitted NOTHING = new Omitted(0, false, 0);
+
+    /** A clause for the user; empty if the trace is whole. */
+    public Optional<String> notice() {
+      List<String> parts = new ArrayList<>();
+      if (diskValues) {
+        parts.add("long values written to disk");
+      }
+      if (events > 0) {
+        parts.add(
+            events == 1
+                ? "the last event"
+                : String.format(Locale.ROOT, "the last %,d events", events));
+      }
+      String text = "the trace omits %s, to stay within %d MB";
+      return parts.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              String.format(
+                  Locale.ROOT, text, String.join(" and ", parts), Math.max(1, limit / 1_000_000)));
+    }
   }
 
   /** A participant: its address and its role: {@code peer}, {@code server} or {@code client}. */

@@ -203,6 +203,10 @@ public final class JsonLines implements Closeable {
     }
   }
 
+  String file() {
+    return file;
+  }
+
   public JsonValue line() {
     return line;
   }

@@ -62,7 +62,15 @@ final class LineDecoder {
         line.stringOrNull("solution"),
         line.stringOrNull("solutionSha256"),
         line.whole("rpcTimeoutMicros"),
-        (int) version);
+        (int) version,
+        line.has("omitted") ? omitted(line.get("omitted").object()) : Header.Omitted.NOTHING);
+  }
+
+  private static Header.Omitted omitted(JsonValue omitted) throws TraceFormatException {
+    return new Header.Omitted(
+        omitted.whole("limit"),
+        isSet(omitted, "diskValues"),
+        omitted.has("events") ? omitted.get("events").integer() : 0);
   }
 
   Finding finding(JsonValue line) throws TraceFormatException {

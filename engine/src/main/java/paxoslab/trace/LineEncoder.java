@@ -55,7 +55,14 @@ final class LineEncoder {
       textOrNothing("solution", header.solution());
       textOrNothing("solutionSha256", header.solutionSha256());
     }
-    return number("rpcTimeoutMicros", header.rpcTimeoutMicros()).end();
+    number("rpcTimeoutMicros", header.rpcTimeoutMicros());
+    Header.Omitted omitted = header.omitted();
+    if (!comparable && !omitted.equals(Header.Omitted.NOTHING)) {
+      key("omitted").append('{');
+      number("limit", omitted.limit()).flag("diskValues", omitted.diskValues());
+      numberUnlessZero("events", omitted.events()).end();
+    }
+    return end();
   }
 
   StringBuilder choice(Choice choice) {

@@ -1,8 +1,8 @@
 package paxoslab.trace;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Iterator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Compares two traces in the comparable form ({@link LineEncoder}). The header is compared first,
@@ -33,9 +33,16 @@ public final class TraceDiff {
       Part part, int index, int leftId, int rightId, String left, String right) {}
 
   /** A line in comparable form, and the id of its event. */
-  record Line(int id, String text) {}
+  record Line(int id, String text, String abbreviated) {
+    Line(int id, String text) {
+      this(id, text, text);
+    }
+  }
 
-  /** The first difference, or empty if the traces are the same. */
+  /**
+   * The first difference, or empty if the traces are the same. A placeholder in the left trace
+   * equals the disk value that it replaces.
+   */
   public static Optional<Difference> first(Trace left, Trace right) {
     for (Part part : Part.values()) {
       // Most runs that are compared are the same, and then there is no line to write.
@@ -49,37 +56,42 @@ public final class TraceDiff {
     return Optional.empty();
   }
 
-  private static Optional<Difference> compare(Part part, List<Line> left, List<Line> right) {
+  private static Optional<Difference> compare(
+      Part part, Iterator<Line> left, Iterator<Line> right) {
     Line none = new Line(TraceEvent.NONE, NOTHING);
-    for (int i = 0; i < Math.max(left.size(), right.size()); i++) {
-      Line a = i < left.size() ? left.get(i) : none;
-      Line b = i < right.size() ? right.get(i) : none;
-      if (!a.text.equals(b.text)) {
+    for (int i = 0; left.hasNext() || right.hasNext(); i++) {
+      Line a = left.hasNext() ? left.next() : none;
+      Line b = right.hasNext() ? right.next() : none;
+      if (!a.text.equals(b.text) && !a.text.equals(b.abbreviated)) {
         return Optional.of(new Difference(part, i, a.id, b.id, a.text, b.text));
       }
     }
     return Optional.empty();
   }
 
-  static List<Line> lines(Part part, Trace trace) {
+  /** Encodes each line on demand, because all together may be far larger than the run in memory. */
+  static Iterator<Line> lines(Part part, Trace trace) {
     LineEncoder encoder = LineEncoder.comparable();
-    List<Line> lines = new ArrayList<>();
-    switch (part) {
-      case HEADER ->
-          lines.add(new Line(TraceEvent.NONE, encoder.header(trace.header()).toString()));
-      case EVENT -> {
-        for (TraceEvent event : trace.events()) {
-          StringBuilder text = encoder.event(event);
-          if (text != null) {
-            lines.add(new Line(event.id(), text.toString()));
-          }
-        }
-      }
-      case CHOICE ->
-          trace
-              .choices()
-              .forEach(c -> lines.add(new Line(TraceEvent.NONE, encoder.choice(c).toString())));
+    Stream<Line> lines =
+        switch (part) {
+          case HEADER ->
+              Stream.of(new Line(TraceEvent.NONE, encoder.header(trace.header()).toString()));
+          case EVENT -> trace.events().stream().flatMap(event -> line(encoder, event).stream());
+          case CHOICE ->
+              trace.choices().stream()
+                  .map(c -> new Line(TraceEvent.NONE, encoder.choice(c).toString()));
+        };
+    return lines.iterator();
+  }
+
+  private static Optional<Line> line(LineEncoder encoder, TraceEvent event) {
+    StringBuilder encoded = encoder.event(event);
+    if (encoded == null) {
+      return Optional.empty();
     }
-    return lines;
+    String text = encoded.toString();
+    TraceEvent shorter = TruncatedTrace.abbreviated(event);
+    String abbreviated = shorter.equals(event) ? text : String.valueOf(encoder.event(shorter));
+    return Optional.of(new Line(event.id(), text, abbreviated));
   }
 }

@@ -3,6 +3,7 @@ package paxoslab.trace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,6 +55,13 @@ public final class TraceReader {
     }
   }
 
+  /** Reads only the header, however long the file is. */
+  public static Header header(Path file) throws IOException {
+    try (JsonLines lines = JsonLines.open(file)) {
+      return LineDecoder.header(lines.first());
+    }
+  }
+
   /** Reads a whole trace from a file that was opened, and leaves it open. */
   public static Result read(JsonLines lines) throws IOException {
     TraceCollector collector = new TraceCollector();
@@ -91,19 +99,21 @@ public final class TraceReader {
     Header header = LineDecoder.header(lines.first());
     sink.header(header);
     TraceReader reader = new TraceReader(sink, header);
+    List<String> warnings = new ArrayList<>();
+    header.omitted().notice().ifPresent(notice -> warnings.add(lines.file() + ": " + notice));
     try {
       while (lines.next()) {
         reader.line(lines.line());
       }
-      return List.of();
     } catch (TraceFormatException e) {
       if (!lines.isCutShort()) {
         throw e;
       }
       int last = reader.lastId;
       String read = last == TraceEvent.NONE ? "no event" : "as far as event " + last;
-      return List.of(e.file() + " is cut short: it ends in line " + e.line() + "; read " + read);
+      warnings.add(e.file() + " is cut short: it ends in line " + e.line() + "; read " + read);
     }
+    return warnings;
   }
 
   private void line(JsonValue line) throws TraceFormatException {

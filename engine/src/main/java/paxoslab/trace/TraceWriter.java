@@ -10,11 +10,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.GZIPOutputStream;
 
 /** Writes trace files. A file appears under its name only when it is complete. */
 public final class TraceWriter implements TraceSink {
+  /** The size limit of a trace. {@code docs/formats/trace.md} lists what correct solutions need. */
+  public static final long MOST_BYTES = 500_000_000;
+
+  /** A compressed file holds at most this multiple of its limit, which bounds the time for gzip. */
+  private static final int MOST_COMPRESSION = 50;
+
   private static final int BUFFER_CHARS = 1 << 16;
 
   private final Writer out;
@@ -25,22 +32,95 @@ public final class TraceWriter implements TraceSink {
   }
 
   /**
-   * Writes a whole trace; replaces an earlier file.
+   * Writes a trace, abbreviated if it exceeds {@link #MOST_BYTES}; replaces an earlier file.
    *
    * @param file compressed with gzip if its name ends in {@code .gz}
    * @throws IOException naming the file and the reason
    */
   public static void write(Path file, Trace trace) throws IOException {
-    write(file, sink -> sink.accept(trace));
+    if (!writeWithin(file, trace, MOST_BYTES)) {
+      throw new IOException(
+          "cannot write trace %s: it exceeds %d MB even without its events; replay the run by its seed"
+              .formatted(file, MOST_BYTES / 1_000_000));
+    }
   }
 
-  /** The same line by line, so that a long run needs little memory. */
+  /**
+   * The same with a lower limit. The trace is measured first, so no more than the limit is ever
+   * written.
+   *
+   * @param mostBytes the limit on the file's size, after compression
+   * @return false, with nothing written, if even the abbreviated trace is too large
+   */
+  public static boolean writeWithin(Path file, Trace trace, long mostBytes) throws IOException {
+    long limit = Math.min(mostBytes, MOST_BYTES);
+    Optional<Trace> stored = TruncatedTrace.fitting(trace, limit, it -> fits(file, it, limit));
+    if (stored.isPresent()) {
+      write(file, sink -> sink.accept(stored.get()));
+    }
+    return stored.isPresent();
+  }
+
+  private static boolean fits(Path file, Trace trace, long limit) {
+    if (!isCompressed(file)) {
+      return fits(trace, false, limit);
+    }
+    return fits(trace, false, Math.min(MOST_BYTES, MOST_COMPRESSION * limit))
+        && fits(trace, true, limit);
+  }
+
+  private static boolean fits(Trace trace, boolean compressed, long limit) {
+    try (Writer out = writer(new SizeCheck(limit, !compressed), compressed)) {
+      new TraceWriter(out).accept(trace);
+    } catch (IOException | UncheckedIOException tooLarge) {
+      return false; // Only the size check can fail here.
+    }
+    return true;
+  }
+
+  /**
+   * Discards its bytes, and fails as soon as there are too many, or too many for a reader's line.
+   */
+  private static final class SizeCheck extends OutputStream {
+    private final boolean isText;
+    private long left;
+    private int line;
+
+    SizeCheck(long limit, boolean isText) {
+      this.left = limit;
+      this.isText = isText;
+    }
+
+    @Override
+    public void write(int one) throws IOException {
+      write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      int lineEnd = offset + length;
+      while (isText && lineEnd > offset && bytes[lineEnd - 1] != '\n') {
+        lineEnd--;
+      }
+      left -= length;
+      if (left < 0 || line + length > Lines.LONGEST) {
+        throw new IOException("too large");
+      }
+      line = lineEnd > offset ? offset + length - lineEnd : line + length;
+    }
+  }
+
+  private static boolean isCompressed(Path file) {
+    return file.toString().endsWith(".gz");
+  }
+
+  /** Writes line by line, so that a generated run needs little memory. No size limit applies. */
   public static void write(Path file, Consumer<TraceSink> run) throws IOException {
     try {
       WholeFile.write(
           file,
           bytes -> {
-            try (Writer out = writer(bytes, file.toString().endsWith(".gz"))) {
+            try (Writer out = writer(bytes, isCompressed(file))) {
               run.accept(new TraceWriter(out));
             }
           });

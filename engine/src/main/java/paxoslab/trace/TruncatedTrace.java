@@ -2,12 +2,19 @@ package paxoslab.trace;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import paxoslab.rules.HostRules;
 import paxoslab.wire.Messages;
+import paxoslab.wire.Value;
 
 /**
- * The beginning of a run that reached a limit: enough to see what fills it, while the whole run
- * would fill memory and disk.
+ * The part of a run that is kept if the whole would fill memory or disk: because the run reached a
+ * limit, or because its file would. The choices are always kept, so the whole run can be replayed.
  */
 public final class TruncatedTrace {
   private static final int MOST_EVENTS = 10_000;
@@ -17,6 +24,12 @@ public final class TruncatedTrace {
 
   private static final int MOST_LETTERS = 200_000;
 
+  /** The most bytes of events in the beginning of a run whose file would be too large. */
+  private static final long MOST_BYTES = 10_000_000;
+
+  /** A placeholder is shorter than this, so it is never replaced again. */
+  private static final int LONGEST_DISK_VALUE = 200;
+
   private TruncatedTrace() {}
 
   /** The trace itself, or its beginning if its run was too long. */
@@ -24,14 +37,126 @@ public final class TruncatedTrace {
     if (!reachedLimit(trace)) {
       return trace;
     }
-    List<TraceEvent> events = trace.events().subList(0, length(trace.events()));
+    int length = length(trace.events(), TruncatedTrace::letters, MOST_LETTERS);
+    List<TraceEvent> events = trace.events().subList(0, length);
     RunIndex whole = new RunIndex(trace.events());
     List<Finding> findings = trace.findings().stream().map(f -> within(events, whole, f)).toList();
     return new Trace(trace.header(), trace.choices(), List.copyOf(events), findings);
   }
 
-  /** True for a trace that holds as much of a run at its limit as is ever stored. */
+  /**
+   * The first of these that fits: the trace itself, the trace without long disk values, and the
+   * beginning of that. Disk values go first, because the run is readable without them.
+   *
+   * @param limit the bytes that the file may have
+   */
+  static Optional<Trace> fitting(Trace trace, long limit, Predicate<Trace> fits) {
+    if (fits.test(trace)) {
+      return Optional.of(trace);
+    }
+    List<TraceEvent> events = trace.events().stream().map(TruncatedTrace::abbreviated).toList();
+    Trace allEvents = withEvents(trace, events, limit);
+    if (!events.equals(trace.events()) && fits.test(allEvents)) {
+      return Optional.of(allEvents);
+    }
+    return Optional.of(withEvents(trace, beginning(events, limit), limit)).filter(fits);
+  }
+
+  /** The event itself, or a disk event with a placeholder for its long value. */
+  static TraceEvent abbreviated(TraceEvent event) {
+    if (!(event instanceof TraceEvent.Disk disk)) {
+      return event;
+    }
+    Value value = disk.value();
+    if (value == null || value.letters() <= LONGEST_DISK_VALUE) {
+      return event;
+    }
+    // With the hash, a replay still notices if it writes another value.
+    String text = "(omitted: length %d, hash %08x)";
+    Value placeholder =
+        new Value.Text(
+            String.format(Locale.ROOT, text, value.letters(), value.unqualified().hashCode()));
+    return new TraceEvent.Disk(
+        disk.id(),
+        disk.t(),
+        disk.peer(),
+        disk.op(),
+        disk.name(),
+        placeholder,
+        disk.cause(),
+        disk.at());
+  }
+
+  private static List<TraceEvent> beginning(List<TraceEvent> events, long limit) {
+    LineEncoder encoder = LineEncoder.full();
+    ToLongFunction<TraceEvent> size =
+        event -> Objects.requireNonNull(encoder.event(event)).length();
+    // A character takes up to three bytes, and the choices and findings need room too.
+    long most = Math.min(MOST_BYTES, limit / 4);
+    List<TraceEvent> first = events.subList(0, length(events, size, most));
+    // The event that crosses the bound may be of any size.
+    return first.stream().mapToLong(size).sum() > most ? first.subList(0, first.size() - 1) : first;
+  }
+
+  private static Trace withEvents(Trace whole, List<TraceEvent> stored, long limit) {
+    Header.Omitted before = whole.header().omitted();
+    Header.Omitted omitted =
+        new Header.Omitted(
+            limit,
+            before.diskValues() || !stored.equals(whole.events().subList(0, stored.size())),
+            before.events() + whole.events().size() - stored.size());
+    int last = stored.isEmpty() ? TraceEvent.NONE : stored.get(stored.size() - 1).id();
+    List<Finding> findings = whole.findings().stream().map(one -> upTo(last, one)).toList();
+    return new Trace(whole.header().with(omitted), whole.choices(), stored, findings);
+  }
+
+  /**
+   * A finding that needs a later event keeps only its text and line. Unlike in a flood of equal
+   * messages, no earlier event can represent the missing one.
+   */
+  private static Finding upTo(int last, Finding finding) {
+    Stream<Integer> steps =
+        Stream.concat(finding.steps().stream(), finding.summary().captions().stream())
+            .map(Finding.Step::event);
+    Stream<Integer> others =
+        Stream.of(
+                List.of(finding.at(), finding.origin().event()),
+                finding.evidence(),
+                finding.marks())
+            .flatMap(List::stream);
+    if (Stream.concat(steps, others).allMatch(id -> id <= last)) {
+      return finding;
+    }
+    Summary summary = finding.summary();
+    return new Finding(
+        finding.rule(),
+        finding.severity(),
+        TraceEvent.NONE,
+        finding.peer(),
+        finding.text(),
+        List.of(),
+        finding.line(),
+        finding.cause(),
+        List.of(),
+        finding.law(),
+        List.of(),
+        finding.facts(),
+        new Summary(
+            summary.headline(), summary.brief(), summary.symptom(), summary.asides(), List.of()),
+        new Origin(finding.origin().proved(), TraceEvent.NONE, finding.origin().source()));
+  }
+
+  /** True if the trace has a violation, but the size limit has removed its events. */
+  public static boolean omitsViolation(Trace trace) {
+    return trace.header().omitted().events() > 0
+        && trace.failure().filter(failure -> failure.at() == TraceEvent.NONE).isPresent();
+  }
+
+  /** True for a trace that holds only the beginning of its run. */
   public static boolean isTruncated(Trace trace) {
+    if (trace.header().omitted().events() > 0) {
+      return true;
+    }
     List<TraceEvent> events = trace.events();
     return reachedLimit(trace)
         && (events.size() >= MOST_EVENTS
@@ -42,13 +167,13 @@ public final class TruncatedTrace {
     return trace.failure().filter(f -> f.rule().equals(HostRules.RUN_LIMITS.id())).isPresent();
   }
 
-  private static int length(List<TraceEvent> events) {
-    long letters = 0;
+  private static int length(List<TraceEvent> events, ToLongFunction<TraceEvent> size, long most) {
+    long total = 0;
     int length = 0;
     while (length < Math.min(events.size(), MOST_EVENTS + MOST_OF_A_STEP)
         && (length < MOST_EVENTS || continuesStep(events.get(length)))
-        && letters <= MOST_LETTERS) {
-      letters += letters(events.get(length));
+        && total <= most) {
+      total += size.applyAsLong(events.get(length));
       length++;
     }
     return length;

@@ -11,11 +11,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
+import paxoslab.runner.SeedRun;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 
 class TraceFolderTest {
@@ -39,6 +43,36 @@ class TraceFolderTest {
     assertThat(folder.traceOf(lesson)).contains(directory.resolve("A01-2.jsonl"));
     assertThat(TraceReader.read(directory.resolve("A01-2.jsonl")).trace().header().seed())
         .isEqualTo(2);
+  }
+
+  /** Fails at the last of 100 events, which take about 100,000 bytes. */
+  private static LessonResult large(LessonMethod test) {
+    Trace small = Runs.run(test, 1, 100, finding("agreement", "x", null).at(99, 0)).trace();
+    List<TraceEvent> events =
+        IntStream.range(0, 100)
+            .<TraceEvent>mapToObj(id -> new TraceEvent.Note(id, id, "x".repeat(1_000)))
+            .toList();
+    Trace trace = new Trace(small.header(), List.of(), events, small.findings());
+    return new LessonResult(test, List.of(new SeedRun(trace, 100, 0)));
+  }
+
+  @Test
+  void tracesShareALimitAndTheReportSaysWhichAreAbbreviated() throws IOException {
+    TraceFolder folder = new TraceFolder(directory, 110_000, 20_000);
+    LessonResult first = large(lesson);
+    LessonResult second = large(lesson("A02", "One proposer", 1));
+
+    folder.put(first, false);
+    folder.put(second, false);
+
+    Path abbreviated = directory.resolve("A02-1.jsonl");
+    assertThat(Files.size(directory.resolve("A01-1.jsonl"))).isGreaterThan(100_000);
+    assertThat(Files.size(abbreviated)).isLessThan(20_000);
+    String notice = TraceReader.header(abbreviated).omitted().notice().orElseThrow();
+    Report report =
+        new Report(Palette.PLAIN, new RunAgain(directory, directory, "skeleton"), folder::traceOf);
+    assertThat(report.failure(first)).contains("--at 99").doesNotContain("omits");
+    assertThat(report.failure(second)).containsIgnoringWhitespaces(notice).doesNotContain("--at");
   }
 
   @Test

@@ -34,7 +34,8 @@ class TraceFormatDocTest {
 
   @Test
   void headerTableListsExactlyTheFieldsThatAreWritten() {
-    JsonObject header = parse(Samples.text(Samples.everything()).lines().findFirst().orElseThrow());
+    Header all = Samples.header().with(new Header.Omitted(1, true, 1));
+    JsonObject header = parse(LineEncoder.full().header(all).toString());
 
     assertThat(rows("## The header", FIELD_ROW)).containsExactlyElementsOf(header.keySet());
   }

@@ -14,9 +14,9 @@ public final class TraceHash {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       for (TraceDiff.Part part : TraceDiff.Part.values()) {
-        for (TraceDiff.Line line : TraceDiff.lines(part, trace)) {
-          digest.update((line.text() + '\n').getBytes(StandardCharsets.UTF_8));
-        }
+        TraceDiff.lines(part, trace)
+            .forEachRemaining(
+                line -> digest.update((line.text() + '\n').getBytes(StandardCharsets.UTF_8)));
       }
       return HexFormat.of().formatHex(digest.digest());
     } catch (NoSuchAlgorithmException e) {

@@ -123,8 +123,14 @@ public final class CheckCommand extends LabCommand {
       throw new UserError(file + " is a trace; --configurations is for histories");
     }
     TraceReader.Result read = TraceReader.read(lines);
-    read.warnings().forEach(w -> tell("warning: " + w));
     Trace trace = read.trace();
+    if (trace.header().omitted().diskValues()) {
+      // An invariant about saved state would take a placeholder for lost state.
+      throw new UserError(
+          file
+              + " omits long values written to disk, so it can't be checked; ./lab replay checks the whole run");
+    }
+    read.warnings().forEach(w -> tell("warning: " + w));
     if (trace.events().isEmpty()) {
       throw new UserError(file + " holds no event, so there is nothing to check");
     }

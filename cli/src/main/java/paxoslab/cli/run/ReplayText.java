@@ -14,6 +14,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceDiff.Difference;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TruncatedTrace;
 
 /** Reports whether a replayed run is the same. */
 public final class ReplayText {
@@ -25,6 +26,9 @@ public final class ReplayText {
   }
 
   private static boolean sameFinding(Trace recorded, Trace again) {
+    if (TruncatedTrace.omitsViolation(recorded)) {
+      return recorded.failure().map(Finding::rule).equals(again.failure().map(Finding::rule));
+    }
     return rule(recorded).equals(rule(again));
   }
 
@@ -59,7 +63,12 @@ public final class ReplayText {
   private static String told(Trace trace) {
     return trace
         .failure()
-        .map(f -> f.rule() + " at event " + f.at() + ": " + f.text())
+        .map(
+            f ->
+                f.rule()
+                    + (f.at() == TraceEvent.NONE ? "" : " at event " + f.at())
+                    + ": "
+                    + f.text())
         .orElse("none");
   }
 
@@ -110,8 +119,9 @@ public final class ReplayText {
     Difference first = difference(recorded, again).orElse(null);
     if (first == null) {
       int events = recorded.events().size();
+      String part = recorded.header().omitted().events() > 0 ? "the first " : "";
       return String.format(
-          Locale.ROOT, "same trace (%,d events), %s", events, finding(recorded, again));
+          Locale.ROOT, "same trace (%s%,d events), %s", part, events, finding(recorded, again));
     }
     String left = first.left();
     String right = first.right();

@@ -40,6 +40,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Folders;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -145,6 +146,7 @@ public final class RunCommand extends LabCommand {
         Trace trace = new Trace(ran.header(), ran.choices(), ran.events(), findings);
         TraceWriter.write(RunFolder.trace(folder), trace);
         progress.clear();
+        TraceReader.header(RunFolder.trace(folder)).omitted().notice().ifPresent(this::tell);
         return report(trace, RunFolder.trace(folder));
       }
     }

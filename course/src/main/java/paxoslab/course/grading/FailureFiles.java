@@ -40,8 +40,12 @@ final class FailureFiles {
   /** Only a flood of messages leaves a longer trace, and drawing it would hold up the grader. */
   private static final int MOST_DRAWN_EVENTS = 20_000;
 
-  /** A longer trace helps nobody, and those of two hundred students would fill a disk. */
+  /** The bytes of a compressed trace. Larger ones of two hundred students would fill a disk. */
   private static final long LONGEST_TRACE = 2_000_000;
+
+  private static final String NO_TRACE =
+      "  No trace is stored, because even an abbreviated one exceeds %d MB.\n"
+          .formatted(LONGEST_TRACE / 1_000_000);
 
   /**
    * Rules whose breach only the process in which peers run can see. A hostile peer could keep it
@@ -136,8 +140,16 @@ final class FailureFiles {
 
   private Told told(LessonResult result, SeedRun run, Trace trace) throws IOException {
     String name = result.lesson().id() + "-" + run.seed();
-    String file = trace.events().isEmpty() ? null : traceFile(name, trace);
-    if (file == null || diagrams.isEmpty() || trace.events().size() > MOST_DRAWN_EVENTS) {
+    if (trace.events().isEmpty()) {
+      return new Told(blocks(result, null), null, null, null);
+    }
+    String file = name + ".jsonl.gz";
+    if (!TraceWriter.writeWithin(folder.resolve(file), trace, LONGEST_TRACE)) {
+      Map<String, String> blocks = blocks(result, null);
+      blocks.replaceAll((level, block) -> block + NO_TRACE);
+      return new Told(blocks, null, null, null);
+    }
+    if (diagrams.isEmpty() || trace.events().size() > MOST_DRAWN_EVENTS) {
       return new Told(blocks(result, file), file, null, null);
     }
     // A diagram shows the first finding, which must be the mistake and not a remark before it.
@@ -152,26 +164,15 @@ final class FailureFiles {
 
   /** Its commands are for readers who have the trace in the project's directory. */
   private Map<String, String> blocks(LessonResult result, @Nullable String trace) {
-    Path here = Path.of("").toAbsolutePath().resolve("lab-of-the-student");
-    RunAgain again = new RunAgain(here, here, "skeleton", null, !graded.isOnOtherPeers());
+    RunAgain again = new RunAgain(folder, folder, "skeleton", null, !graded.isOnOtherPeers());
     Map<String, String> blocks = new LinkedHashMap<>();
     for (Hints level : Hints.values()) {
       Function<LessonMethod, Optional<Path>> traces =
-          lesson -> Optional.ofNullable(trace).map(here::resolve);
+          lesson -> Optional.ofNullable(trace).map(folder::resolve);
       Report report = new Report(Palette.PLAIN, again, traces, level, CodeLines.NONE);
       blocks.put(level.toString(), report.failure(result).strip() + "\n");
     }
     return blocks;
-  }
-
-  private @Nullable String traceFile(String name, Trace trace) throws IOException {
-    Path file = folder.resolve(name + ".jsonl.gz");
-    TraceWriter.write(file, trace);
-    if (Files.size(file) > LONGEST_TRACE) {
-      Files.delete(file);
-      return null;
-    }
-    return file.getFileName().toString();
   }
 
   private @Nullable String textFile(String name, @Nullable String text) throws IOException {

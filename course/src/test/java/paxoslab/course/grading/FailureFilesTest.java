@@ -2,15 +2,21 @@ package paxoslab.course.grading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.results.GradeResult.PartResult;
+import paxoslab.course.results.GradeResult.Told;
 import paxoslab.course.results.GradedMistake;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.rubric.SeedKind;
@@ -25,9 +31,13 @@ import paxoslab.rules.Severity;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
+import paxoslab.trace.Choice;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceReader;
+import paxoslab.wire.Value;
 
 class FailureFilesTest {
   @TempDir private Path folder;
@@ -53,6 +63,69 @@ class FailureFilesTest {
   private static Trace trace(String lesson, Finding finding) {
     Header header = new Header(lesson, "Title", 1, Map.of(), List.of(), "skeleton", "abc", 500);
     return new Trace(header, List.of(), List.of(), List.of(finding));
+  }
+
+  /** 30 strings that take 3 MB even when compressed. */
+  private static List<String> noise() {
+    Random random = new Random(1);
+    byte[] bytes = new byte[100_000];
+    return Stream.generate(
+            () -> {
+              random.nextBytes(bytes);
+              return Base64.getEncoder().encodeToString(bytes);
+            })
+        .limit(30)
+        .toList();
+  }
+
+  private Told told(List<Choice> choices, List<String> written) {
+    LessonResult small = failed("B01", finding("agreement", "2", null), null);
+    Trace empty = small.told().orElseThrow();
+    List<TraceEvent> events =
+        IntStream.range(0, written.size())
+            .<TraceEvent>mapToObj(
+                id ->
+                    new TraceEvent.Disk(
+                        id,
+                        id,
+                        0,
+                        TraceEvent.DiskOp.WRITE,
+                        "state",
+                        new Value.Text(written.get(id)),
+                        -1,
+                        null))
+            .toList();
+    Header header = empty.header().with(List.of(new Header.Node("p0", "peer")));
+    SeedRun run = new SeedRun(new Trace(header, choices, events, empty.findings()), 30, 0);
+    return new FailureFiles(folder, GradedPart.A, Map.of())
+        .tell(new LessonResult(small.lesson(), List.of(run)), SeedKind.VISIBLE)
+        .failure()
+        .told();
+  }
+
+  @Test
+  void largeTraceIsAbbreviatedWithANotice() throws IOException {
+    Told told = told(List.of(), noise());
+
+    assertThat(told.trace()).isEqualTo("B01-1.jsonl.gz");
+    Path file = folder.resolve(told.trace());
+    assertThat(Files.size(file)).isLessThan(2_000_000);
+    String notice = TraceReader.header(file).omitted().notice().orElseThrow();
+    assertThat(told.blocks().values())
+        .allSatisfy(
+            block ->
+                assertThat(block)
+                    .containsIgnoringWhitespaces(notice)
+                    .doesNotContain(folder.toString()));
+  }
+
+  @Test
+  void feedbackSaysIfNoTraceFits() {
+    Told told = told(noise().stream().map(key -> new Choice(key, 1)).toList(), List.of("x"));
+
+    assertThat(told.trace()).isNull();
+    assertThat(folder).isEmptyDirectory();
+    assertThat(told.blocks().values()).allSatisfy(block -> assertThat(block).contains("2 MB"));
   }
 
   /**

@@ -1,8 +1,12 @@
 package paxoslab.visualizer.image;
 
 import java.awt.image.BufferedImage;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
@@ -71,13 +75,15 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       case HTML ->
           WholeFile.write(file, new HtmlExporter(timeline, code, shown, options).page(percent));
       case MMD -> WholeFile.write(file, new MermaidExporter(timeline).text(shown));
-      case SHIVIZ -> {
-        StringBuilder log = new StringBuilder();
-        ShivizLog.write(timeline.trace(), log);
-        WholeFile.write(file, log.toString());
-      }
+      case SHIVIZ -> WholeFile.write(file, this::shiviz);
     }
     return shown.leftOut();
+  }
+
+  private void shiviz(OutputStream out) throws IOException {
+    Writer log = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+    ShivizLog.write(timeline.trace(), log);
+    log.flush();
   }
 
   /** The events that a form has room for. */

@@ -19,6 +19,9 @@ public final class SavedPage {
   /** A longer run would make the page too large to be posted. */
   private static final int MOST_EVENTS = 20_000;
 
+  /** The same limit for a run with long values, in compressed bytes. */
+  private static final int MOST_BYTES = 2_000_000;
+
   private SavedPage() {}
 
   /**
@@ -34,7 +37,9 @@ public final class SavedPage {
     }
     Path file = Files.createTempFile("page", ".jsonl.gz");
     try {
-      TraceWriter.write(file, run);
+      if (!TraceWriter.writeWithin(file, run, MOST_BYTES)) {
+        return "";
+      }
       return BEGIN + Base64.getEncoder().encodeToString(Files.readAllBytes(file)) + END + "\n";
     } finally {
       Files.deleteIfExists(file);
