@@ -122,6 +122,7 @@ public final class Main implements Runnable, RootCommand {
     Leftovers.delete(process.root());
     // A peer's output must not mix with output that a program reads.
     System.setOut(System.err);
+    new OutOfMemory(process).install(args);
     int status = new Main(process).run(withoutComment(args, Shell.ofProcess()));
     process.out().flush();
     ClassArchive.makeAfterwards();
@@ -178,6 +179,7 @@ public final class Main implements Runnable, RootCommand {
                     ? CommandLine.Help.Ansi.ON
                     : CommandLine.Help.Ansi.OFF))
         .setHelpSectionMap(sections(line, help))
+        .setExecutionStrategy(this::execute)
         .setParameterExceptionHandler(this::misused)
         .setExecutionExceptionHandler(this::failed);
   }
@@ -311,6 +313,21 @@ public final class Main implements Runnable, RootCommand {
     return near.isEmpty() ? "" : "; did you mean " + String.join(" or ", near) + "?";
   }
 
+  /** Picocli passes only exceptions to {@link #failed}, and no errors. */
+  private int execute(CommandLine.ParseResult parsed) {
+    try {
+      return new CommandLine.RunLast().execute(parsed);
+    } catch (RuntimeException | Error e) {
+      if (!OutOfMemory.caused(e)) {
+        throw e;
+      }
+      List<CommandLine> commands = parsed.asCommandLineList();
+      CommandSpec command = commands.get(commands.size() - 1).getCommandSpec();
+      complain(e, command.qualifiedName(" "), OutOfMemory.text(command));
+      return ExitStatus.CANNOT_RUN;
+    }
+  }
+
   private int failed(Exception e, CommandLine at, CommandLine.ParseResult parsed) {
     String name = at.getCommandSpec().qualifiedName(" ");
     String where = debug() ? "" : "; --debug shows where";
@@ -340,7 +357,7 @@ public final class Main implements Runnable, RootCommand {
         : String.valueOf(e.getMessage());
   }
 
-  private void complain(Exception e, String name, String what) {
+  private void complain(Throwable e, String name, String what) {
     if (debug()) {
       e.printStackTrace(surroundings.err());
     }

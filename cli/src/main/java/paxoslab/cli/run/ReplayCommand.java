@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.child.ChildHosts;
@@ -26,6 +27,7 @@ import paxoslab.host.HostFactory;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.host.local.RestartableHost;
+import paxoslab.rules.Cause;
 import paxoslab.runner.EventBreakpoint;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
@@ -122,8 +124,20 @@ public final class ReplayCommand extends LabCommand {
       return ExitStatus.CANNOT_RUN;
     }
     Trace again = debugged ? debugged(recorded, found, stop) : printed(recorded, found);
+    boolean sameCode =
+        Objects.equals(recorded.header().solutionSha256(), again.header().solutionSha256());
+    if (sameCode && filledMemory(again) && !filledMemory(recorded)) {
+      // The simulator blames the peers, but the same code had enough memory in the recorded run.
+      throw new OutOfMemoryError("replaying " + file);
+    }
     out().println(ReplayText.of(recorded, again));
     return ReplayText.isSame(recorded, again) ? ExitStatus.PASSED : ExitStatus.FAILED;
+  }
+
+  private static boolean filledMemory(Trace run) {
+    return run.failure()
+        .filter(failure -> Cause.MEMORY_FILLED.id().equals(failure.cause()))
+        .isPresent();
   }
 
   private Optional<EventBreakpoint> breakpoint(Trace recorded) {

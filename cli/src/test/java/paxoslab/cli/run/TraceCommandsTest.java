@@ -257,6 +257,24 @@ class TraceCommandsTest {
   }
 
   @Test
+  void aReplayThatRunsOutOfMemoryIsNotReportedAsAnotherRun() throws IOException {
+    Path full =
+        lab.solution(
+            "full", QuietPeer.with("max = Math.max(max, seq);", "throw new OutOfMemoryError();"));
+    lab.run("test", "--solution", full.toString(), "--only", "A01");
+    assertThat(lab.run("replay", TRACE)).isZero();
+    // As if the run had been recorded with a larger heap.
+    Files.write(
+        root.resolve("passed.jsonl"),
+        Files.readAllLines(root.resolve(TRACE)).stream()
+            .filter(line -> !line.contains("\"finding\""))
+            .toList());
+
+    assertThat(lab.run("replay", "passed.jsonl")).isEqualTo(2);
+    assertThat(lab.err()).contains("passed.jsonl", "-Xmx").hasLineCount(1);
+  }
+
+  @Test
   void aFileThatIsNoTraceIsRefused() throws IOException {
     Files.writeString(root.resolve("no.jsonl"), "hello\n");
 
