@@ -241,8 +241,7 @@ public final class GradeCommand extends LabCommand {
           "--after is for the results of a single lab; this folder has a whole course");
     }
     Path old = compare == null ? null : file(compare);
-    try (CourseGrading course =
-        new CourseGrading(settings, options, results, old, parts())) {
+    try (CourseGrading course = new CourseGrading(settings, options, results, old, parts())) {
       CourseZone zone = course.rubric().zone();
       List<Submission> submissions = merge ? List.of() : submissions(results, zone);
       RosterFile given = roster(zone);
@@ -420,7 +419,9 @@ public final class GradeCommand extends LabCommand {
     return read;
   }
 
-  /** The folders to merge. Without {@code --merge} the paths are submissions, whatever they hold. */
+  /**
+   * The folders to merge. Without {@code --merge} the paths are submissions, whatever they hold.
+   */
   private List<ResultFolder> parts() {
     return merge ? paths.stream().map(this::file).map(ResultFolder::new).toList() : List.of();
   }

@@ -3,7 +3,8 @@
  *
  * <p>Imports {@code child}, {@code cli.common}, {@code config}, {@code course}, {@code
  * course.download}, {@code course.grading}, {@code course.people}, {@code course.results}, {@code
- * course.rubric}, {@code course.scores}, {@code course.versions}, {@code gradebook}, {@code intake}, {@code junit},
- * {@code lab}, {@code runner}, {@code solution}, {@code store}, {@code trace}, {@code wire}.
+ * course.rubric}, {@code course.scores}, {@code course.versions}, {@code gradebook}, {@code
+ * intake}, {@code junit}, {@code lab}, {@code runner}, {@code solution}, {@code store}, {@code
+ * trace}, {@code wire}.
  */
 package paxoslab.cli.grade;

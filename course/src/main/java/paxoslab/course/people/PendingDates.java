@@ -106,7 +106,8 @@ final class PendingDates {
   /** Forgets the dates of the submissions that a person has handed in now. */
   void arrived(int person, List<Student> delivered) {
     Collection<String> names = delivered.stream().map(Student::submission).toList();
-    List<Entry> its = of(person).stream().filter(e -> delivered.stream().anyMatch(e::fits)).toList();
+    List<Entry> its =
+        of(person).stream().filter(e -> delivered.stream().anyMatch(e::fits)).toList();
     List<Entry> named = its.stream().filter(entry -> names.contains(entry.submission)).toList();
     (named.isEmpty() ? its : named).forEach(entries::remove);
   }

@@ -32,7 +32,9 @@ class PersonNameTest {
     for (String name : cases(listed)) {
       for (String file : cases(typed)) {
         assertThat(PersonName.alike(name, file)).as(name + " and " + file).isTrue();
-        assertThat(PersonName.lettersIn(file + " - v2", name)).as(name + " in " + file).isPositive();
+        assertThat(PersonName.lettersIn(file + " - v2", name))
+            .as(name + " in " + file)
+            .isPositive();
       }
     }
   }
