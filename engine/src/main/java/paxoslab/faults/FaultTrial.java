@@ -51,6 +51,10 @@ public final class FaultTrial {
           .map(RuleEntry::id)
           .toList();
 
+  /** The limits on messages and time that a livelock of proposers exceeds. */
+  private static final List<String> PAXOS_BOUNDS =
+      List.of(Rules.RPC_BUDGET.id(), Rules.DECIDES_AFTER_HEAL.id());
+
   private final Sources correct;
   private final List<LessonMethod> lessons;
   private @Nullable List<Turn> cheapFirst;
@@ -257,8 +261,8 @@ public final class FaultTrial {
 
     /**
      * True if a fault file that was right for an earlier version could have meant this finding: the
-     * file names a symptom whose cause a law or the snapshot check reports now, or a rule that now
-     * only warns.
+     * file names a symptom whose cause a law or the snapshot check reports now, a rule that now
+     * only warns, or a bound that another one now precedes.
      */
     private boolean isInPlace(LessonMethod lesson, Finding finding) {
       if (finding.severity() == Severity.ADVICE) {
@@ -269,6 +273,10 @@ public final class FaultTrial {
         return SYMPTOMS.contains(fault.rule())
             || (lesson.lab() != null
                 && lesson.lab().laws().stream().anyMatch(law -> law.id().equals(fault.rule())));
+      }
+      if (PAXOS_BOUNDS.contains(fault.rule())) {
+        // None names a cause, and which one a run exceeds first changes with the tests.
+        return PAXOS_BOUNDS.contains(finding.rule());
       }
       return SYMPTOMS.contains(fault.rule())
           && finding.law() != null

@@ -33,6 +33,17 @@ class ReleasedFaultsTest {
   private static final List<String> RELEASES =
       List.of("751631b69", "3e9a8d03", "c31cd0d3", "cf20d1da", "230b6fa3", "3b84161");
 
+  /** These edit code that 3e9a8d03 rewrote in the reference, so they can't be applied. */
+  private static final Set<String> WITHOUT_TARGET =
+      Set.of(
+          "c31cd0d3 backup replaced-primary-goes-on",
+          "c31cd0d3 shards comes-back-and-waits",
+          "c31cd0d3 shards configuration-outside-the-log",
+          "c31cd0d3 shards done-before-it-is-saved",
+          "c31cd0d3 shards master-answers-alone",
+          "c31cd0d3 shards master-repeats-a-change",
+          "c31cd0d3 shards shard-outside-the-log");
+
   record Released(String release, String lab, FaultFile fault) {
     @Override
     public String toString() {
@@ -59,6 +70,7 @@ class ReleasedFaultsTest {
         }
       }
     }
+    changed.removeIf(one -> WITHOUT_TARGET.contains(one.toString()));
     return changed;
   }
 

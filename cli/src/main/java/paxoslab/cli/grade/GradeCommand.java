@@ -4,22 +4,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.UserError;
-import paxoslab.config.Nearest;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.Student;
@@ -35,7 +31,6 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreComparison;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.StageSum;
-import paxoslab.intake.Intake;
 import paxoslab.store.Assignment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -370,30 +365,8 @@ public final class GradeCommand extends LabCommand {
     List<String> names = LabGrading.names(found);
     Set<String> known = new HashSet<>(handedIn.stream().map(Student::submission).toList());
     names.stream().filter(known::add).forEach(name -> handedIn.add(Student.of(name)));
-    regrade = named(regrade, names);
+    regrade = RegradeNames.resolve(regrade, names);
     return (shard == null ? Shard.WHOLE : Shard.parse(shard)).of(found);
-  }
-
-  /** The names in a list between commas, which names such as {@code Doe, Jane} have as well. */
-  private static List<String> named(List<String> parts, List<String> names) {
-    Map<String, String> known = new TreeMap<>(Comparator.comparing(Intake::folded));
-    names.forEach(name -> known.put(name, name));
-    List<String> found = new ArrayList<>();
-    int from = 0;
-    while (from < parts.size()) {
-      int to = parts.size();
-      while (to > from && !known.containsKey(String.join(",", parts.subList(from, to)))) {
-        to--;
-      }
-      if (to == from) {
-        String name = parts.get(from);
-        throw new UserError(
-            "no submission %s; did you mean %s?".formatted(name, Nearest.of(name, names)));
-      }
-      found.add(Objects.requireNonNull(known.get(String.join(",", parts.subList(from, to)))));
-      from = to;
-    }
-    return found;
   }
 
   private @Nullable RosterFile roster(CourseZone zone) throws IOException {

@@ -109,6 +109,15 @@ class LaterSubmissionTest {
   }
 
   @Test
+  void rowForAnotherSubmissionOfTheSameStudentKeepsWaiting() throws IOException {
+    HandedIn.store(root.resolve("in"), "zoe1");
+    roster("submission,email,submitted|zoe1,z@x,2020-10-01T10:00Z|zoe,z@x,2020-11-02T10:00Z");
+    grade("--in in --roster roster.csv");
+
+    assertThat(grade("stores/zoe --lab B")).contains("z@x,60,32,92");
+  }
+
+  @Test
   void datesSurviveAMerge() throws IOException {
     roster("submission,name,submitted|ada,Ada,|zoe,Zoe,2020-10-03T10:00Z");
     lab.run("grade", "--in", "in", "--roster", "roster.csv", "--out", "part");

@@ -63,6 +63,20 @@ class SubmissionContentTest {
   }
 
   @Test
+  void onlyFolderIsADownloadOnlyIfThePlatformsNamesHoldCode() throws IOException {
+    HandedIn.correct(root.resolve("one/kim"), "src/paxoslab");
+    Files.writeString(root.resolve("one/kim/plan, final (2)"), "");
+    HandedIn.correct(root.resolve("two/all"), "Kim Lee_17_assignsubmission_file");
+    Files.copy(ada.resolve("PaxosPeer.java"), root.resolve("two/all/mailed.java"));
+
+    lab.run("grade", "--in", "one", "--only", "A01", "--out", "r1");
+    lab.run("grade", "--in", "two", "--only", "A01", "--out", "r2");
+
+    assertThat(root.resolve("r1/grades.csv")).content().contains("kim,kim,,graded,5,");
+    assertThat(root.resolve("r2/grades.csv")).content().contains("Kim Lee,,graded,5,", "mailed,");
+  }
+
+  @Test
   void courseFileOfAStudentIsIgnoredInTheirDirectory() throws IOException {
     Files.writeString(ada.resolve("course.json"), FREE_POINTS);
 

@@ -88,7 +88,7 @@ final class UnpackedDownload {
       DownloadForm form = DownloadForm.of(names);
       String root = "";
       if (form == DownloadForm.PLAIN && names.size() == 1 && download.isDirectory(names.get(0))) {
-        DownloadForm inner = formOfOnlyFolder(download.in(names.get(0)));
+        DownloadForm inner = formOfOnlyFolder(path, download, names.get(0));
         boolean folderOfAll = inner != DownloadForm.PLAIN || !Files.isDirectory(path);
         if (folderOfAll && (inner != form || isCourse(path, download, names.get(0)))) {
           form = inner;
@@ -108,14 +108,26 @@ final class UnpackedDownload {
 
   /**
    * The only folder may be a download, or one student's project. A name in a project can look like
-   * a platform's by chance, so such names must outnumber the sources beside them.
+   * a platform's by chance, but then the code is elsewhere.
    */
-  private static DownloadForm formOfOnlyFolder(Download folder) {
-    DownloadForm form = DownloadForm.of(folder.names());
-    List<String> sources = new SubmissionFolderDetector(folder).sources();
-    long others = sources.size() - form.count(sources);
-    boolean isProject = sources.contains("pom.xml") || others >= form.count(folder.names());
-    return others > 0 && isProject ? DownloadForm.PLAIN : form;
+  private static DownloadForm formOfOnlyFolder(Path path, Download download, String folder)
+      throws IOException {
+    List<String> names = download.in(folder).names();
+    DownloadForm form = DownloadForm.of(names);
+    if (form == DownloadForm.PLAIN || names.contains("pom.xml")) {
+      return DownloadForm.PLAIN;
+    }
+    try (Download whole = Download.open(path, true)) {
+      Download inside = whole.in(folder);
+      List<String> code = names.stream().filter(name -> holdsCode(name, inside)).toList();
+      return code.isEmpty() || form.count(code) > 0 ? form : DownloadForm.PLAIN;
+    }
+  }
+
+  private static boolean holdsCode(String name, Download download) {
+    return download.files(name).keySet().stream()
+        .map(path -> path.isEmpty() ? name : path)
+        .anyMatch(path -> Intake.isSource(path) || Intake.isArchive(path));
   }
 
   /** True unless a folder is a single submission, with its sources on the first level. */
@@ -222,10 +234,7 @@ final class UnpackedDownload {
       return known.map(part -> blackboard == null ? part : blackboard.named(part));
     }
     boolean counts =
-        form == DownloadForm.PLAIN && download.isDirectory(name)
-            || download.files(name).keySet().stream()
-                .map(path -> path.isEmpty() ? name : path)
-                .anyMatch(path -> Intake.isSource(path) || Intake.isArchive(path));
+        (form == DownloadForm.PLAIN && download.isDirectory(name)) || holdsCode(name, download);
     return counts ? DownloadForm.PLAIN.read(name) : Optional.empty();
   }
 

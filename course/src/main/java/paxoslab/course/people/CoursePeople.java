@@ -180,11 +180,13 @@ public final class CoursePeople {
         .flatMap(lab -> Stream.ofNullable(lab.table))
         .findFirst()
         .ifPresent(pending::add);
-    labs.forEach(
-        (lab, roster) -> {
-          lab.download.forEach(pending::arrived);
-          roster.students().forEach(pending::graded);
-        });
+    Map<Integer, List<Student>> delivered = new TreeMap<>();
+    for (LabStudents lab : labs.keySet()) {
+      lab.download.forEach(
+          (who, its) -> delivered.computeIfAbsent(who, w -> new ArrayList<>()).addAll(its));
+    }
+    delivered.forEach(pending::arrived);
+    labs.values().forEach(roster -> roster.students().forEach(pending::graded));
     keep(results);
   }
 

@@ -114,9 +114,10 @@ final class PendingDates {
 
   /** Forgets a time that a result has, so that the person's next version doesn't inherit it. */
   void graded(Student student) {
-    if (student.submitted() != null && !student.submission().isEmpty()) {
+    Instant time = student.submitted();
+    if (time != null && !student.submission().isEmpty()) {
       of(student.person()).stream()
-          .filter(entry -> student.submitted().equals(entry.dates().submitted()))
+          .filter(entry -> time.equals(entry.dates().submitted()))
           .forEach(entries::remove);
     }
   }

@@ -1,0 +1,38 @@
+package paxoslab.cli.grade;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import paxoslab.cli.common.UserError;
+import paxoslab.config.Nearest;
+import paxoslab.intake.Intake;
+
+/** Finds the submissions that {@code --regrade} names, in any letter case. */
+final class RegradeNames {
+  private RegradeNames() {}
+
+  /** The names in a list between commas, which names such as {@code Doe, Jane} have as well. */
+  static List<String> resolve(List<String> parts, List<String> names) {
+    Map<String, String> known = new TreeMap<>(Comparator.comparing(Intake::folded));
+    names.forEach(name -> known.put(name, name));
+    List<String> found = new ArrayList<>();
+    int from = 0;
+    while (from < parts.size()) {
+      int to = parts.size();
+      while (to > from && !known.containsKey(String.join(",", parts.subList(from, to)))) {
+        to--;
+      }
+      if (to == from) {
+        String name = parts.get(from);
+        throw new UserError(
+            "no submission %s; did you mean %s?".formatted(name, Nearest.of(name, names)));
+      }
+      found.add(Objects.requireNonNull(known.get(String.join(",", parts.subList(from, to)))));
+      from = to;
+    }
+    return found;
+  }
+}
