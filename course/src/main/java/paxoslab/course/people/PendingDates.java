@@ -106,16 +106,18 @@ final class PendingDates {
   /** Forgets the dates of the submissions that a person has handed in now. */
   void arrived(int person, List<Student> delivered) {
     Collection<String> names = delivered.stream().map(Student::submission).toList();
-    List<Entry> its = of(person).stream().filter(e -> delivered.stream().anyMatch(e::fits)).toList();
+    List<Entry> its =
+        of(person).stream().filter(e -> delivered.stream().anyMatch(e::fits)).toList();
     List<Entry> named = its.stream().filter(entry -> names.contains(entry.submission)).toList();
     (named.isEmpty() ? its : named).forEach(entries::remove);
   }
 
   /** Forgets a time that a result has, so that the person's next version doesn't inherit it. */
   void graded(Student student) {
-    if (student.submitted() != null && !student.submission().isEmpty()) {
+    Instant time = student.submitted();
+    if (time != null && !student.submission().isEmpty()) {
       of(student.person()).stream()
-          .filter(entry -> student.submitted().equals(entry.dates().submitted()))
+          .filter(entry -> time.equals(entry.dates().submitted()))
           .forEach(entries::remove);
     }
   }
