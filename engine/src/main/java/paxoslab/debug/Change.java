@@ -1,12 +1,13 @@
 package paxoslab.debug;
 
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A change of a variable, or of a part of it.
  *
- * @param before null if it didn't exist
- * @param after null if it was removed
+ * @param differences the parts of the variable that differ, or else one for all of it
  * @param place null if the line is unknown
  * @param caller the line that called the method of that line, or null
  * @param restart true for the value that a constructor has left after a crash
@@ -14,14 +15,18 @@ import org.jspecify.annotations.Nullable;
 public record Change(
     int event,
     String path,
-    @Nullable String before,
-    @Nullable String after,
+    List<Difference> differences,
     @Nullable Place place,
     @Nullable Place caller,
     boolean restart) {
-  /** Such as {@code matchIndex[s1] 1 → 3}, or {@code log[2] = Entry(…)} for a new element. */
+
+  /** Such as {@code log[2].term 1 → 3, .command "a" → "b"}, or {@code log[2] removed}. */
   public String text() {
-    String now = after == null ? "(removed)" : after;
-    return before == null ? path + " = " + now : path + " " + before + " → " + now;
+    return path + differences.stream().map(Difference::text).collect(Collectors.joining(", "));
+  }
+
+  /** The same without the path of a variable that contains it, such as {@code [2] removed}. */
+  public String textWithin(String variable) {
+    return text().substring(HeapValue.contains(variable, path) ? variable.length() : 0).strip();
   }
 }

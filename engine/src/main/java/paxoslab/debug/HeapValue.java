@@ -164,6 +164,11 @@ record HeapValue(Heap heap, int value, int time) {
     return text(ROOM, true, new HashSet<>());
   }
 
+  /** A record gets room for all its fields, because any of them may be the one that matters. */
+  String longText() {
+    return text(has(Shape.RECORD) ? 3 * ROOM : ROOM, true, new HashSet<>());
+  }
+
   /**
    * About {@code room} characters; {@code named} adds the names of its own fields.
    *

@@ -131,7 +131,7 @@ final class OperationSearch {
     Applied reading = null;
     for (Turn turn : server.turns()) {
       for (int i = 0; turn.event > requests.get(0).id() && i < turn.lines.size(); i++) {
-        Turn.Ran line = turn.lines.get(i);
+        Ran line = turn.lines.get(i);
         if (line.entry() && arguments(line).anyMatch(this::hasValues)) {
           boolean exact = line.method().applies() && arguments(line).anyMatch(this::isRequest);
           Applied here = new Applied(server.node(), turn.event, line.place(), exact);
@@ -150,10 +150,10 @@ final class OperationSearch {
         byMachine != null ? byMachine : changing != null ? changing : reading);
   }
 
-  private static Stream<HeapValue> arguments(Turn.Ran line) {
-    return line.locals().stream()
-        .filter(Turn.Held::argument)
-        .map(Turn.Held::value)
+  private static Stream<HeapValue> arguments(Ran line) {
+    return line.values().stream()
+        .filter(held -> held.role() == Tape.Role.ARGUMENT)
+        .map(Ran.Held::value)
         .filter(value -> value.has(Shape.RECORD));
   }
 
@@ -171,10 +171,10 @@ final class OperationSearch {
   }
 
   /** True if the call that begins at a line, or one that it makes, changes a field. */
-  private static boolean changesFields(List<Turn.Ran> lines, int entry) {
+  private static boolean changesFields(List<Ran> lines, int entry) {
     int depth = lines.get(entry).depth();
     for (int i = entry; i < lines.size(); i++) {
-      Turn.Ran line = lines.get(i);
+      Ran line = lines.get(i);
       if (i > entry && (line.depth() < depth || (line.depth() == depth && line.entry()))) {
         return false;
       } else if (!line.writes().isEmpty()) {

@@ -84,20 +84,20 @@ public final class Recording {
   }
 
   private Step step(Turn turn) {
-    Stream<Turn.Ran> lines = turn.lines.stream();
+    Stream<Ran> lines = turn.lines.stream();
     if (failed != null && turn.events.contains(failed.event)) {
       // That query asks for min and max again.
       lines =
           Stream.concat(
-              lines.filter(line -> !line.asked()), failed.lines.stream().filter(Turn.Ran::asked));
+              lines.filter(line -> !line.asked()), failed.lines.stream().filter(Ran::asked));
     }
     String cut =
         "This step is too long to record in full: some of its lines are missing, and its later changes have no line.";
     return new Step(
         turn.event,
         turn.events,
-        turn.earlier.stream().map(Turn.Ran::line).toList(),
-        lines.map(Turn.Ran::line).toList(),
+        turn.earlier.stream().map(Ran::line).toList(),
+        lines.map(Ran::line).toList(),
         turn.writes.stream().map(Write::change).toList(),
         turn.cut ? List.of(new Notice(Notice.Kind.TRUNCATED, cut)) : List.of());
   }
@@ -146,16 +146,14 @@ public final class Recording {
           turn.writes.stream().map(write -> write.of(own)).filter(Objects::nonNull).toList();
       HeapValue first = turn.constructs ? value(turn, own) : null;
       if (first != null || (turn.constructs && !history.isEmpty())) {
-        Turn.Ran line = writes.isEmpty() ? null : writes.get(writes.size() - 1).line();
-        Change made = new Write(turn, line, List.of(own), null, first).change();
+        Ran line = writes.isEmpty() ? null : writes.get(writes.size() - 1).line();
         history.add(
             new Change(
                 turn.event,
                 path,
-                null,
-                made.after(),
-                made.place(),
-                made.caller(),
+                Difference.between(null, first),
+                line == null ? null : line.place(),
+                line == null ? null : line.caller(),
                 turn.event >= 0));
       } else {
         writes.forEach(write -> history.add(write.change()));
@@ -214,7 +212,7 @@ public final class Recording {
     return turns.stream()
         .flatMap(turn -> turn.lines.stream())
         .filter(line -> line.place().equals(place))
-        .map(Turn.Ran::line)
+        .map(Ran::line)
         .toList();
   }
 

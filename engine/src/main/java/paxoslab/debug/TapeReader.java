@@ -20,6 +20,7 @@ import paxoslab.solution.bytecode.TracedClasses;
  */
 final class TapeReader {
   private static final Tape.Op[] OPS = Tape.Op.values();
+  private static final Tape.Role[] ROLES = Tape.Role.values();
 
   /** A step shows the lines before so many waits of its task. */
   private static final int EARLIER_PIECES = 3;
@@ -43,7 +44,7 @@ final class TapeReader {
     final @Nullable String request;
 
     /** The lines between its latest waits; a sleep begins a new piece of work, and clears them. */
-    final List<List<Turn.Ran>> pieces = new ArrayList<>(List.of(new ArrayList<>()));
+    final List<List<Ran>> pieces = new ArrayList<>(List.of(new ArrayList<>()));
 
     @Nullable Waiting waiting;
 
@@ -65,7 +66,7 @@ final class TapeReader {
   private final List<Replay.Received> input;
   private final List<Heap.Type> types = new ArrayList<>();
   private final List<Task> tasks = new ArrayList<>();
-  private final List<Turn.Ran> lines = new ArrayList<>();
+  private final List<Ran> lines = new ArrayList<>();
   private final Map<Integer, Place> places = new HashMap<>();
   private List<Turn.Root> roots = List.of();
   private @Nullable Turn turn;
@@ -123,8 +124,13 @@ final class TapeReader {
       case LINE -> line(words.get(), words.get(), words.get(), words.get() == 1);
       case LOCAL ->
           local(
-              lines.get(words.get()), code.names().get(words.get()), words.get(), words.get() == 1);
-      case THROWS -> local(lines.get(words.get()), Local.THROWS, ~words.get(), false);
+              lines.get(words.get()),
+              code.names().get(words.get()),
+              words.get(),
+              ROLES[words.get()],
+              words.get());
+      case THROWS ->
+          local(lines.get(words.get()), Local.THROWS, ~words.get(), Tape.Role.RESULT, Tape.NONE);
       case TYPE -> type(Tape.Shape.values()[words.get()], heap.text(words.get()), list());
       case OBJECT -> heap.add(types.get(words.get()));
       case SET -> set(words.get(), words.get(), words.get(), words.get(), words.get(), list());
@@ -214,8 +220,8 @@ final class TapeReader {
   }
 
   private void line(int site, int caller, int depth, boolean entry) {
-    Turn.Ran line =
-        new Turn.Ran(
+    Ran line =
+        new Ran(
             turn(),
             method(site),
             place(site),
@@ -230,9 +236,12 @@ final class TapeReader {
     task.pieces.get(task.pieces.size() - 1).add(line);
   }
 
-  private void local(Turn.Ran line, String name, int value, boolean argument) {
+  private void local(Ran line, String name, int value, Tape.Role role, int owner) {
     heap.check(value);
-    line.locals().add(new Turn.Held(name, heap.now(value), argument));
+    if (owner != Tape.NONE) {
+      heap.check(owner);
+    }
+    line.values().add(new Ran.Held(name, heap.now(value), role, owner));
   }
 
   private void type(Tape.Shape shape, String name, int[] fields) {
@@ -248,7 +257,7 @@ final class TapeReader {
         now.slots().length,
         (now.hasFields() ? now.type().fields().size() : 2 * Tape.MOST_ITEMS) + 1);
     if (isChange) {
-      Turn.Ran ran = line == Tape.NONE ? null : lines.get(line);
+      Ran ran = line == Tape.NONE ? null : lines.get(line);
       List<Write> writes = WriteFinder.writes(turn(), ran, old, now, head, tail);
       turn().writes.addAll(writes);
       if (ran != null) {

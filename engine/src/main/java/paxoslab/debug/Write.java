@@ -7,11 +7,13 @@ import org.jspecify.annotations.Nullable;
  * A change as the tape has it; its texts are made when somebody looks.
  *
  * @param paths the ways from the node's roots to the changed variable, the shortest first
+ * @param object the object whose slots changed
  * @param line null if no traced line made it
  */
 record Write(
     Turn turn,
-    Turn.@Nullable Ran line,
+    @Nullable Ran line,
+    int object,
     List<String> paths,
     @Nullable HeapValue before,
     @Nullable HeapValue after) {
@@ -25,12 +27,14 @@ record Write(
   @Nullable Write of(String path) {
     for (String own : paths) {
       if (HeapValue.contains(path, own)) {
-        return new Write(turn, line, List.of(own), before, after);
+        return new Write(turn, line, object, List.of(own), before, after);
       } else if (HeapValue.contains(own, path)) {
         String rest = path.substring(own.length());
         HeapValue old = before == null ? null : before.find(rest);
         HeapValue now = after == null ? null : after.find(rest);
-        return HeapValue.same(old, now) ? null : new Write(turn, line, List.of(path), old, now);
+        return HeapValue.same(old, now)
+            ? null
+            : new Write(turn, line, object, List.of(path), old, now);
       }
     }
     return null;
@@ -40,8 +44,7 @@ record Write(
     return new Change(
         turn.event,
         paths.get(0).substring(1),
-        before == null ? null : before.text(),
-        after == null ? null : after.text(),
+        Difference.between(before, after),
         line == null ? null : line.place(),
         line == null ? null : line.caller(),
         false);

@@ -23,7 +23,7 @@ final class WriteFinder {
 
   private record Way(int from, String path) {}
 
-  private record Difference(String label, @Nullable HeapValue before, @Nullable HeapValue after) {}
+  private record Part(String label, @Nullable HeapValue before, @Nullable HeapValue after) {}
 
   private WriteFinder() {}
 
@@ -31,7 +31,7 @@ final class WriteFinder {
    * The writes of a new version, which has kept {@code head} and {@code tail} slots of the old one.
    */
   static List<Write> writes(
-      Turn turn, Turn.@Nullable Ran line, HeapValue old, HeapValue now, int head, int tail) {
+      Turn turn, @Nullable Ran line, HeapValue old, HeapValue now, int head, int tail) {
     List<String> paths = paths(now, turn.roots);
     return paths.isEmpty()
         ? List.of()
@@ -41,16 +41,17 @@ final class WriteFinder {
                     new Write(
                         turn,
                         line,
+                        now.value(),
                         paths.stream().map(path -> path + part.label).toList(),
                         part.before,
                         part.after))
             .toList();
   }
 
-  private static List<Difference> differences(HeapValue old, HeapValue now, int head, int tail) {
+  private static List<Part> differences(HeapValue old, HeapValue now, int head, int tail) {
     int[] before = old.slots();
     int[] after = now.slots();
-    List<Difference> whole = List.of(new Difference("", old, now));
+    List<Part> whole = List.of(new Part("", old, now));
     boolean shifted = now.has(Shape.LIST) && tail > 0 && before.length != after.length;
     if (shifted || now.has(Shape.SET) || now.has(Shape.BOX)) {
       return whole;
@@ -60,16 +61,16 @@ final class WriteFinder {
     Map<String, HeapValue> gone = new LinkedHashMap<>();
     old.parts(before, from, before.length - kept)
         .forEach(part -> gone.put(part.label(), part.value()));
-    List<Difference> found = new ArrayList<>();
+    List<Part> found = new ArrayList<>();
     for (HeapValue.Part part : now.parts(after, from, after.length - kept)) {
       HeapValue was = gone.remove(part.label());
       // An object that stays in its slot reports its own changes.
       if (was == null
           || (was.value() != part.value().value() && !HeapValue.same(was, part.value()))) {
-        found.add(new Difference(part.label(), was, part.value()));
+        found.add(new Part(part.label(), was, part.value()));
       }
     }
-    gone.forEach((label, was) -> found.add(new Difference(label, was, null)));
+    gone.forEach((label, was) -> found.add(new Part(label, was, null)));
     boolean beyond = found.isEmpty() && old.size() != now.size();
     return beyond || (found.size() > MOST_PARTS && !now.hasFields()) ? whole : found;
   }

@@ -27,6 +27,11 @@ public final class Traced {
     tracer().local(value, name);
   }
 
+  public static void read(
+      @Nullable Object value, @Nullable Object owner, int name, boolean passedOn) {
+    tracer().read(value, owner, name, passedOn);
+  }
+
   public static void wrote(@Nullable Object target) {
     tracer().wrote(target);
   }

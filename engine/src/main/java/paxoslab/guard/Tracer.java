@@ -25,6 +25,14 @@ public interface Tracer {
   /** An argument, a local variable or a result has this value; {@code name} numbers its name. */
   void local(@Nullable Object value, int name);
 
+  /**
+   * The running line reads a variable, a field, an element or the result of a call.
+   *
+   * @param owner the object whose field it is, if that field or its content can change; else null
+   * @param passedOn true if the line only stores it in a local variable, or returns it
+   */
+  void read(@Nullable Object value, @Nullable Object owner, int name, boolean passedOn);
+
   /** An object, array or collection may have changed; null if it isn't known which. */
   void wrote(@Nullable Object target);
 

@@ -88,6 +88,19 @@ final class HeapMirror {
     return mirror == null ? Tape.NONE : mirror.id;
   }
 
+  /**
+   * False for an object that has nothing to show, such as a stream, and for a temporary collection,
+   * which would have to be copied.
+   */
+  boolean isWorthReading(@Nullable Object object) {
+    if (object == null) {
+      return true;
+    } else if (reader.layout(object).shape() == null) {
+      return ObjectReader.isPlain(object);
+    }
+    return find(object) != null || !ObjectReader.isCollection(object);
+  }
+
   /** Rises whenever the object's own slots change. */
   int version(@Nullable Object object) {
     Mirror mirror = find(object);

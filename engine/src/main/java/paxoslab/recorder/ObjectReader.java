@@ -118,6 +118,16 @@ final class ObjectReader {
         : type != Object.class && !Modifier.isAbstract(type.getModifiers());
   }
 
+  /** True for a value without parts whose text says more than its type. */
+  static boolean isPlain(Object value) {
+    return value instanceof String
+        || PRINTABLE.contains(value.getClass())
+        || value instanceof Printed
+        || value instanceof Character
+        || value instanceof Enum
+        || value instanceof Duration;
+  }
+
   static boolean isCollection(Object object) {
     return object instanceof Collection || object instanceof Map;
   }

@@ -38,7 +38,10 @@ public record Tape(IntBuffer words, List<String> texts) {
     RESUME,
     /** A line runs: its site, its caller's site, its depth, and 1 if it begins a method. */
     LINE,
-    /** A local variable: the line, the number of its name, its value, and 1 for an argument. */
+    /**
+     * A value in a line: the line, the number of its name, the value, the ordinal of its role, and
+     * the object whose field it is, or NONE.
+     */
     LOCAL,
     /** A line throws: the line, and the text that names the exception. */
     THROWS,
@@ -55,6 +58,16 @@ public record Tape(IntBuffer words, List<String> texts) {
     SET,
     /** An object is one of the node's roots: its number. */
     ROOT
+  }
+
+  /** How a line came by a value. */
+  public enum Role {
+    ARGUMENT,
+    /** The line stores it in a local variable, returns it or throws it. */
+    RESULT,
+    READ,
+    /** The line reads it, and it becomes a result unchanged. */
+    PASSED_ON
   }
 
   /** How an object's slots are read. */

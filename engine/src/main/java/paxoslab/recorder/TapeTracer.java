@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.host.Stimulus;
 import paxoslab.host.local.TaskTracer;
 import paxoslab.recorder.Tape.Op;
+import paxoslab.recorder.Tape.Role;
 
 /** Writes the steps of traced classes to a tape, and keeps each task's stack for that. */
 final class TapeTracer implements TaskTracer {
@@ -252,16 +253,28 @@ final class TapeTracer implements TaskTracer {
   @Override
   public void local(@Nullable Object value, int name) {
     if (isRecording()) {
-      if (value != null && isView(value)) {
-        heap.update(value, Tape.NONE);
-      }
-      int number = heap.value(value);
-      long state = (long) heap.version(value) << Integer.SIZE | Integer.toUnsignedLong(number);
-      Long before = top().shown.put(name, state);
-      if (before == null || before != state) {
-        int line = presentLine();
-        tape.op(Op.LOCAL).add(line).add(name).add(number).add(top().entering ? 1 : 0);
-      }
+      show(value, name, top().entering ? Role.ARGUMENT : Role.RESULT, null);
+    }
+  }
+
+  @Override
+  public void read(@Nullable Object value, @Nullable Object owner, int name, boolean passedOn) {
+    if (isRecording() && heap.isWorthReading(value)) {
+      show(value, name, passedOn ? Role.PASSED_ON : Role.READ, owner);
+    }
+  }
+
+  private void show(@Nullable Object value, int name, Role role, @Nullable Object owner) {
+    if (value != null && isView(value)) {
+      heap.update(value, Tape.NONE);
+    }
+    int number = heap.value(value);
+    long state = (long) heap.version(value) << Integer.SIZE | Integer.toUnsignedLong(number);
+    Long before = top().shown.put(name, state);
+    if (before == null || before != state) {
+      int line = presentLine();
+      tape.op(Op.LOCAL).add(line).add(name).add(number).add(role.ordinal());
+      tape.add(owner == null ? Tape.NONE : heap.knownNumber(owner));
     }
   }
 
@@ -293,7 +306,7 @@ final class TapeTracer implements TaskTracer {
           .forEach(
               (name, state) -> {
                 if (state.intValue() == number) {
-                  local(changed, name);
+                  show(changed, name, Role.READ, null);
                 }
               });
     }

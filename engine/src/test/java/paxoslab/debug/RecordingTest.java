@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static paxoslab.debug.DebuggedRun.named;
 
 import java.util.List;
-import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import paxoslab.junit.Nightly;
 import paxoslab.trace.TraceEvent;
@@ -40,8 +40,7 @@ class RecordingTest {
     assertThat(server.executions(server.history("sum").get(1).place()))
         .extracting(Line::locals)
         .containsExactly(
-            List.of(new Local("args", "AddArgs(clientId=0, opId=1, by=5)")),
-            List.of(new Local("args", "AddArgs(clientId=0, opId=2, by=2)")));
+            List.of(new Local("args.by()", "5")), List.of(new Local("args.by()", "2")));
   }
 
   @Test
@@ -54,7 +53,7 @@ class RecordingTest {
     assertThat(named(server.fields(arrivals.get(0)), "sum").changed()).isTrue();
     assertThat(server.values("sum")).extracting(Sample::text).containsExactly("0", "5", "7");
     assertThat(server.history("latest[0].reply.sum"))
-        .extracting(Change::after)
+        .extracting(RecordingTest::after)
         .containsExactly("5", "7");
   }
 
@@ -82,9 +81,11 @@ class RecordingTest {
 
     Recording server = run.debugger().record(0);
 
-    assertThat(server.history("last[0]")).extracting(Change::after).containsExactly("0", "5", "7");
+    assertThat(server.history("last[0]"))
+        .extracting(RecordingTest::after)
+        .containsExactly("0", "5", "7");
     Change removal = server.history("m[5]").get(1);
-    assertThat(removal.after()).isNull();
+    assertThat(after(removal)).isNull();
     assertThat(run.code(removal.place())).isEqualTo("m.keySet().remove(sum);");
   }
 
@@ -157,7 +158,7 @@ class RecordingTest {
                 + " m.put(new Key(1), List.of(new Key(sum))); m.put(new Key(1), List.of(new Key(sum)));");
 
     assertThat(run.debugger().record(0).history("m[Key(1)]"))
-        .extracting(Change::after)
+        .extracting(RecordingTest::after)
         .containsExactly("[Key(5)]", "[Key(7)]");
   }
 
@@ -171,7 +172,7 @@ class RecordingTest {
         .isNotEmpty()
         .containsExactlyElementsOf(run.events(TraceEvent.Restart.class, 1));
     assertThat(history)
-        .filteredOn(change -> change.before() != null)
+        .filteredOn(change -> change.differences().get(0).before() != null)
         .isNotEmpty()
         .allMatch(change -> run.code(change.place()).equals("currentTerm = term;"));
   }
@@ -185,13 +186,14 @@ class RecordingTest {
     assertThat(results).hasSizeGreaterThan(1);
     for (int i = 0; i < results.size(); i++) {
       Applied applied = debugger.applied(results.get(i)).orElseThrow();
+      int opId = i + 1;
       Step step = debugger.record(applied.node()).step(applied.event()).orElseThrow();
 
       assertThat(applied.exact()).isTrue();
       assertThat(applied.place().file()).isEqualTo("Values.java");
       assertThat(step.changes())
-          .extracting(Change::after)
-          .anyMatch(startsWith("Done(clientId=0, opId=" + (i + 1) + ","));
+          .extracting(Change::text)
+          .anyMatch(text -> text.matches(".*latest.*opId(=| \\d+ → )%d\\b.*".formatted(opId)));
     }
   }
 
@@ -217,7 +219,7 @@ class RecordingTest {
     assertThat(applied.exact()).isTrue();
   }
 
-  private static Predicate<String> startsWith(String prefix) {
-    return text -> text != null && text.startsWith(prefix);
+  private static @Nullable String after(Change change) {
+    return change.differences().get(0).after();
   }
 }

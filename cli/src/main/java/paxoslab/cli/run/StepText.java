@@ -56,7 +56,7 @@ record StepText(Map<String, List<String>> sources, boolean all) {
    */
   private record Row(Line line, @Nullable Place next, List<Line> hidden) {}
 
-  /** The lines of a step in the order of execution, each with its local values and changes. */
+  /** The lines of a step in the order of execution, each with its values and changes. */
   String lines(Step step) {
     List<Line> lines = Stream.concat(step.earlier().stream(), step.lines().stream()).toList();
     List<Row> rows = folded(lines, local -> true);

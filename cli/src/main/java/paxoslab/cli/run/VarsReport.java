@@ -191,7 +191,7 @@ final class VarsReport {
         + (step.events().contains(at.event) && at.event != step.event() ? sentence(at.event) : "")
         + "\n"
         + title.formatted(name)
-        + " (│ local values, * changed fields)\n"
+        + " (│ values, * changed fields)\n"
         + text.lines(step);
   }
 
@@ -296,7 +296,7 @@ final class VarsReport {
     String node = index.name(until.node);
     String summary =
         !lines.isEmpty()
-            ? node + " ran this line at these events, and read or set these local variables"
+            ? node + " ran this line at these events, and read or set these values"
             : debugger.record(until.node).hasCode(place)
                 ? node + " never ran this line"
                 : "The compiler made no code for this line. Choose another one.";

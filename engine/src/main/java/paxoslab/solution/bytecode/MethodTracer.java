@@ -62,6 +62,8 @@ final class MethodTracer {
   private final int number;
   private final List<String> names;
   private final boolean isRoot;
+  private final StudentClasses types;
+  private final Expressions expressions;
 
   // Inserted at the end, because the scopes of local variables are looked up by index.
   private final Map<AbstractInsnNode, MethodNode> before = new LinkedHashMap<>();
@@ -72,8 +74,11 @@ final class MethodTracer {
 
   private int uninitializedObjects;
 
-  /** Numbers the names of local variables by adding them to {@code names}. */
-  MethodTracer(MethodNode method, int number, List<String> names, boolean isRoot) {
+  /** Numbers the names of variables and expressions by adding them to {@code names}. */
+  MethodTracer(
+      MethodNode method, int number, List<String> names, boolean isRoot, StudentClasses types) {
+    this.types = types;
+    this.expressions = new Expressions(method);
     this.method = method;
     this.number = number;
     this.names = names;
@@ -107,7 +112,8 @@ final class MethodTracer {
     code.push(site(Lines.first(method)));
     call(piece, "enter", "(Ljava/lang/Object;I)V");
     int slots = (Type.getArgumentsAndReturnSizes(method.desc) >> 2) - (isStatic ? 1 : 0);
-    variables()
+    expressions
+        .variables()
         .filter(local -> local.index < slots)
         .sorted((a, b) -> a.index - b.index)
         .forEach(local -> report(piece, local));
@@ -120,8 +126,8 @@ final class MethodTracer {
       lineBegins(start(line), line.line);
     } else if (insn instanceof JumpInsnNode jump) {
       jumps(jump);
-    } else if (insn instanceof VarInsnNode access) {
-      local(insn, access.var);
+    } else if (insn instanceof VarInsnNode store && op >= Opcodes.ISTORE) {
+      local(insn, store.var);
     } else if (insn instanceof IincInsnNode step) {
       local(insn, step.var);
     } else if (op == Opcodes.NEW) {
@@ -134,6 +140,10 @@ final class MethodTracer {
       returns(insn);
     } else if (insn instanceof MethodInsnNode call) {
       visitCall(call);
+    }
+    Expressions.Read read = expressions.at(insn);
+    if (read != null) {
+      read(insn, read);
     }
   }
 
@@ -175,21 +185,45 @@ final class MethodTracer {
     }
   }
 
-  /** Reports a variable that is read or written. A store before the scope begins declares it. */
   private void local(AbstractInsnNode insn, int slot) {
-    InsnList all = method.instructions;
-    int at = all.indexOf(insn) + 1;
-    variables()
-        .filter(local -> local.index == slot)
-        .filter(local -> all.indexOf(local.start) <= at && at <= all.indexOf(local.end))
-        .findFirst()
-        .ifPresent(local -> report(piece(after, insn), local));
+    expressions.variable(insn, slot).ifPresent(local -> report(piece(after, insn), local));
   }
 
-  private Stream<LocalVariableNode> variables() {
-    return Stream.ofNullable(method.localVariables)
-        .flatMap(List::stream)
-        .filter(local -> !local.name.matches("this|.*\\$\\d*\\w*"));
+  /** Reports the value that an instruction leaves on the stack, unless the code discards it. */
+  private void read(AbstractInsnNode insn, Expressions.Read read) {
+    AbstractInsnNode next = Expressions.consumer(insn);
+    int consumer = next.getOpcode();
+    if (consumer == Opcodes.POP || consumer == Opcodes.POP2) {
+      return;
+    }
+    MethodNode piece = piece(after, insn);
+    GeneratorAdapter code = code(piece);
+    boolean wide = read.type().getSize() == 2;
+    if (insn instanceof FieldInsnNode field && !isConstant(field)) {
+      piece(before, insn).visitInsn(Opcodes.DUP);
+      piece.visitInsn(wide ? Opcodes.DUP2_X1 : Opcodes.DUP_X1);
+      code.valueOf(read.type());
+      code.swap();
+    } else {
+      piece.visitInsn(wide ? Opcodes.DUP2 : Opcodes.DUP);
+      code.valueOf(read.type());
+      piece.visitInsn(Opcodes.ACONST_NULL);
+    }
+    code.push(number(read.name()));
+    boolean isStored =
+        next instanceof VarInsnNode store
+            && consumer >= Opcodes.ISTORE
+            && expressions.variable(store, store.var).isPresent();
+    code.push(isStored || (consumer >= Opcodes.IRETURN && consumer <= Opcodes.ARETURN));
+    call(piece, "read", "(Ljava/lang/Object;Ljava/lang/Object;IZ)V");
+  }
+
+  private boolean isConstant(FieldInsnNode field) {
+    boolean isPlain = field.desc.length() == 1 || field.desc.equals("Ljava/lang/String;");
+    return isPlain
+        && types.find(field.owner).stream()
+            .flatMap(owner -> owner.fields.stream())
+            .anyMatch(one -> one.name.equals(field.name) && (one.access & Opcodes.ACC_FINAL) != 0);
   }
 
   private void report(MethodNode piece, LocalVariableNode local) {
@@ -199,12 +233,16 @@ final class MethodTracer {
   }
 
   private void reportTop(MethodNode piece, Type type, String name) {
+    code(piece).valueOf(type);
+    code(piece).push(number(name));
+    call(piece, "local", "(Ljava/lang/Object;I)V");
+  }
+
+  private int number(String name) {
     if (!names.contains(name)) {
       names.add(name);
     }
-    code(piece).valueOf(type);
-    code(piece).push(names.indexOf(name));
-    call(piece, "local", "(Ljava/lang/Object;I)V");
+    return names.indexOf(name);
   }
 
   private void returns(AbstractInsnNode insn) {

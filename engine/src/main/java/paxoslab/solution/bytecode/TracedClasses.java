@@ -25,7 +25,7 @@ import paxoslab.guard.Tracer;
  *
  * @param classes class files by binary name, including the untraced ones
  * @param methods the traced methods, by their numbers in sites
- * @param names the names of local variables, by their numbers
+ * @param names the names of variables and expressions, by their numbers
  * @param tooLarge the methods that have no room for tracing, such as {@code Server.handle}
  */
 public record TracedClasses(
@@ -75,7 +75,7 @@ public record TracedClasses(
         } else if (isGenerated(node, method) || skipped.contains(method.name + method.desc)) {
           MethodTracer.markEntry(method);
         } else {
-          new MethodTracer(method, methods.size(), names, isRoot(node, types)).trace();
+          new MethodTracer(method, methods.size(), names, isRoot(node, types), types).trace();
           methods.add(describe(node, method, types));
         }
       }

@@ -165,14 +165,7 @@ final class VariableList extends RowList {
   }
 
   private Row row(Watch of, Change change, int now, int depth) {
-    String name =
-        change.path().startsWith(of.path())
-            ? change.path().substring(of.path().length())
-            : change.path();
-    String text =
-        new Change(change.event(), name, change.before(), change.after(), null, null, false)
-            .text()
-            .strip();
+    String text = change.textWithin(of.path());
     String when = change.event() == now ? " here" : change.event() > now ? " future" : "";
     Span what = new Span(text, change.event() == now ? "changed" : "code");
     return Row.of(

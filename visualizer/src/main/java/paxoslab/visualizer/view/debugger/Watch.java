@@ -101,17 +101,10 @@ record Watch(int node, String path, List<Change> changes, List<Sample> values) {
         !own.isEmpty()
             && own.stream()
                 .allMatch(
-                    change ->
-                        change.path().length() > path.length() && change.path().startsWith(path));
+                    change -> !path.equals(change.path() + change.differences().get(0).label()));
     return parts
         ? Optional.of(
-            own.stream()
-                .map(
-                    change ->
-                        change.path().substring(path.length())
-                            + " = "
-                            + Objects.requireNonNullElse(change.after(), "(removed)"))
-                .collect(Collectors.joining(", ")))
+            own.stream().map(change -> change.textWithin(path)).collect(Collectors.joining(", ")))
         : Optional.empty();
   }
 

@@ -1,0 +1,85 @@
+package paxoslab.debug;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import paxoslab.recorder.Tape.Role;
+import paxoslab.recorder.Tape.Shape;
+import paxoslab.solution.bytecode.TracedClasses;
+
+/**
+ * One execution of a line, as the tape has it.
+ *
+ * @param entry true if it begins its method
+ * @param asked true if it answers the host's question for status, min or max
+ */
+record Ran(
+    Turn turn,
+    TracedClasses.Method method,
+    Place place,
+    @Nullable Place caller,
+    int depth,
+    boolean entry,
+    boolean asked,
+    List<Held> values,
+    List<Write> writes) {
+
+  /**
+   * The value of a variable or an expression.
+   *
+   * @param owner the object whose field it is; negative if it is no field, or a constant
+   */
+  record Held(String name, HeapValue value, Role role, int owner) {
+    /** The last label of a field's path, such as {@code .term}. */
+    String label() {
+      return "." + name.substring(name.lastIndexOf('.') + 1);
+    }
+  }
+
+  Line line() {
+    Map<String, List<Held>> byName = new LinkedHashMap<>();
+    values.forEach(held -> byName.computeIfAbsent(held.name, any -> new ArrayList<>()).add(held));
+    List<Local> locals = new ArrayList<>();
+    byName.forEach(
+        (name, held) -> {
+          String first = held.get(0).value.text();
+          String last = held.size() == 1 ? first : held.get(held.size() - 1).value.text();
+          boolean stays = first.equals(last);
+          boolean hasPart = stays && byName.keySet().stream().anyMatch(part -> isPart(part, name));
+          if (held.stream().anyMatch(one -> isShown(one, hasPart))) {
+            locals.add(new Local(name, last, stays ? null : first));
+          }
+        });
+    return new Line(
+        place,
+        method.name(),
+        depth,
+        turn.event,
+        asked,
+        List.copyOf(locals),
+        writes.stream().map(Write::change).toList());
+  }
+
+  private static boolean isPart(String part, String whole) {
+    return !part.equals(whole) && HeapValue.contains(whole, part);
+  }
+
+  /** A value that the line reads is left out if a part of it, a result or a change says more. */
+  private boolean isShown(Held held, boolean hasPart) {
+    return switch (held.role) {
+      case ARGUMENT, RESULT -> true;
+      case PASSED_ON -> false;
+      case READ ->
+          !hasPart
+              && !held.value.has(Shape.OBJECT)
+              && writes.stream().noneMatch(write -> shows(write, held));
+    };
+  }
+
+  private static boolean shows(Write write, Held held) {
+    return write.object() == held.value.value()
+        || (write.object() == held.owner && write.paths().get(0).endsWith(held.label()));
+  }
+}
