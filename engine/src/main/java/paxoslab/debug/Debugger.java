@@ -25,6 +25,8 @@ import paxoslab.host.local.LocalHosts;
 import paxoslab.recorder.NodeInput;
 import paxoslab.recorder.Recorder;
 import paxoslab.recorder.Tape;
+import paxoslab.rules.Cause;
+import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
 import paxoslab.sim.PeerSeeds;
 import paxoslab.solution.Solution;
@@ -111,6 +113,17 @@ public final class Debugger {
     int event = outdated ? failure.at() : ran;
     return OptionalInt.of(
         event == TraceEvent.NONE ? trace.events().get(trace.events().size() - 1).id() : event);
+  }
+
+  /**
+   * The step to look at first; empty if there is no {@link #failingEvent}. It records nodes, so it
+   * takes up to seconds.
+   */
+  public Optional<FailingStep> failingStep() throws DebugException {
+    OptionalInt event = failingEvent();
+    return event.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new FailureSearch(this, trace).from(event.getAsInt()));
   }
 
   /** The line that the report names; empty if there is none, the hints withhold it, or it moved. */
@@ -219,6 +232,10 @@ public final class Debugger {
   private Recording record(int node, Replayed run) throws DebugException {
     List<Replay.Received> all = run.replay.of(node);
     List<Replay.Received> own = all.stream().takeWhile(turn -> !turn.beginsScript()).toList();
+    List<Replay.Received> played = new ArrayList<>(own);
+    if (!own.isEmpty() && failedTwinCheck(node)) {
+      played.add(own.get(own.size() - 1).thenTwinCheck());
+    }
     NodeList nodes = nodes();
     NodeInput input =
         new NodeInput(
@@ -226,9 +243,9 @@ public final class Debugger {
             node,
             PeerSeeds.of(trace.header().seed(), node),
             openPackages,
-            own.stream().map(Replay.Received::turn).toList());
+            played.stream().map(Replay.Received::turn).toList());
     TapeReader tape =
-        new TapeReader(tape(run, input), run.code, mainClass(run.solution, nodes, node), own);
+        new TapeReader(tape(run, input), run.code, mainClass(run.solution, nodes, node), played);
     tape.read();
 
     List<Notice> notices = new ArrayList<>();
@@ -258,7 +275,17 @@ public final class Debugger {
     }
     run.replay.divergence.ifPresent(event -> notices.add(divergence(event)));
     notices.addAll(aboutCode(run));
-    return new Recording(node, tape, end, notices, failingLine().orElse(null));
+    return new Recording(
+        node, tape, new RunIndex(trace.events()), end, notices, failingLine().orElse(null));
+  }
+
+  boolean failedTwinCheck(int node) {
+    return trace
+        .failure()
+        .filter(
+            failure -> failure.peer() == node && failure.rule().equals(LabRules.SAVE_RESTORE.id()))
+        .filter(failure -> !Cause.MACHINE_UNFIT.id().equals(failure.cause()))
+        .isPresent();
   }
 
   private static Tape tape(Replayed run, NodeInput input) {

@@ -5,6 +5,7 @@ import java.util.List;
 /**
  * One execution of a line.
  *
+ * @param task the number of the task or callback that ran it
  * @param depth the number of the task's methods around this one
  * @param event the event of the step in which it ran
  * @param asked true if it answers the simulator's question for status, min or max
@@ -14,6 +15,7 @@ import java.util.List;
 public record Line(
     Place place,
     String method,
+    int task,
     int depth,
     int event,
     boolean asked,

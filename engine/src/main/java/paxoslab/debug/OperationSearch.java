@@ -151,10 +151,7 @@ final class OperationSearch {
   }
 
   private static Stream<HeapValue> arguments(Ran line) {
-    return line.values().stream()
-        .filter(held -> held.role() == Tape.Role.ARGUMENT)
-        .map(Ran.Held::value)
-        .filter(value -> value.has(Shape.RECORD));
+    return line.arguments().filter(value -> value.has(Shape.RECORD));
   }
 
   private boolean isRequest(HeapValue argument) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.recorder.Tape.Role;
 import paxoslab.recorder.Tape.Shape;
@@ -20,6 +21,7 @@ record Ran(
     TracedClasses.Method method,
     Place place,
     @Nullable Place caller,
+    int task,
     int depth,
     boolean entry,
     boolean asked,
@@ -36,6 +38,14 @@ record Ran(
     String label() {
       return "." + name.substring(name.lastIndexOf('.') + 1);
     }
+  }
+
+  Stream<HeapValue> arguments() {
+    return values.stream().filter(held -> held.role == Role.ARGUMENT).map(Held::value);
+  }
+
+  boolean beginsRestore() {
+    return entry && method.restores();
   }
 
   Line line() {
@@ -55,6 +65,7 @@ record Ran(
     return new Line(
         place,
         method.name(),
+        task,
         depth,
         turn.event,
         asked,

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.solution.bytecode.TracedClasses;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
 
 /**
  * One node's lines and variables throughout a run. Immutable. Events are the ids of the trace that
@@ -21,6 +23,8 @@ public final class Recording {
   private final List<TracedClasses.Method> methods;
   private final Heap heap;
   private final List<Turn> turns;
+  private final RunIndex run;
+  private final @Nullable Place failure;
   private final List<TapeReader.Waiting> waits;
   private final List<Notice> notices;
   private final int firstUncovered;
@@ -33,13 +37,16 @@ public final class Recording {
   Recording(
       int node,
       TapeReader tape,
+      RunIndex run,
       int firstUncovered,
       List<Notice> notices,
       @Nullable Place failure) {
     this.node = node;
     this.methods = tape.code.methods();
     this.heap = tape.heap;
-    this.turns = tape.turns;
+    this.turns = tape.turns.stream().filter(turn -> !turn.isTwinCheck()).toList();
+    this.run = run;
+    this.failure = failure;
     this.waits = tape.waits;
     this.firstUncovered = firstUncovered;
     this.notices = List.copyOf(notices);
@@ -49,7 +56,7 @@ public final class Recording {
             && last.events.isEmpty()
             && last.lines.stream().anyMatch(line -> line.asked() && line.place().equals(failure));
     this.failed = unseen ? last : null;
-    for (Turn turn : turns) {
+    for (Turn turn : tape.turns) {
       turn.events.forEach(event -> byOwnEvent.put(event, turn));
       if (turn.constructs || !turn.events.isEmpty() || !turn.writes.isEmpty()) {
         byStart.put(turn.event, turn);
@@ -78,12 +85,15 @@ public final class Recording {
         : Optional.empty();
   }
 
-  /** The node's step that contains the event, or else its last one before the event. */
+  /**
+   * The node's step that contains the event, or else its last one before the event. It has a call
+   * of status, min or max only if that matters to the event or the failure.
+   */
   public Optional<Step> step(int event) {
-    return turn(event).map(this::step);
+    return turn(event).map(turn -> step(turn, run.event(event).orElse(null)));
   }
 
-  private Step step(Turn turn) {
+  private Step step(Turn turn, @Nullable TraceEvent chosen) {
     Stream<Ran> lines = turn.lines.stream();
     if (failed != null && turn.events.contains(failed.event)) {
       // That query asks for min and max again.
@@ -97,7 +107,7 @@ public final class Recording {
         turn.event,
         turn.events,
         turn.earlier.stream().map(Ran::line).toList(),
-        lines.map(Ran::line).toList(),
+        Polls.without(lines.toList(), chosen, failure).stream().map(Ran::line).toList(),
         turn.writes.stream().map(Write::change).toList(),
         turn.cut ? List.of(new Notice(Notice.Kind.TRUNCATED, cut)) : List.of());
   }
@@ -105,7 +115,7 @@ public final class Recording {
   /** The events at which the node's steps with at least one line begin, in order. */
   public List<Integer> steps() {
     return byStart.values().stream()
-        .filter(turn -> turn.cut || !turn.lines.isEmpty())
+        .filter(turn -> turn.cut || turn.lines.stream().anyMatch(line -> !line.asked()))
         .map(turn -> turn.event)
         .toList();
   }
@@ -209,7 +219,7 @@ public final class Recording {
 
   /** Each execution of a line, like the hits of a breakpoint. */
   public List<Line> executions(Place place) {
-    return turns.stream()
+    return Stream.concat(turns.stream(), Stream.ofNullable(byStart.get(Step.TWIN_CHECK)))
         .flatMap(turn -> turn.lines.stream())
         .filter(line -> line.place().equals(place))
         .map(Ran::line)
@@ -223,6 +233,12 @@ public final class Recording {
             turn -> waits.stream().filter(one -> one.from <= turn.index && turn.index < one.until))
         .map(one -> one.wait)
         .toList();
+  }
+
+  /** True if the twin check is recorded, with a restore. */
+  boolean hasTwinCheck() {
+    Turn check = covers(Step.TWIN_CHECK) ? byStart.get(Step.TWIN_CHECK) : null;
+    return check != null && check.lines.stream().anyMatch(Ran::beginsRestore);
   }
 
   List<Turn> turns() {

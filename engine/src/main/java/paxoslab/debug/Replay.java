@@ -29,6 +29,12 @@ final class Replay {
           || turn.stimulus() instanceof Stimulus.Restart;
     }
 
+    /** The twin check is no part of the run, so no replay has its stimulus. */
+    Received thenTwinCheck() {
+      var check = new NodeInput.Turn(turn.nowMicros(), new Stimulus.CompareTwins(false), false);
+      return new Received(check, Step.TWIN_CHECK, List.of(Step.TWIN_CHECK), List.of());
+    }
+
     /** True if the test scripts the node from here on. */
     boolean beginsScript() {
       return turn.stimulus() instanceof Stimulus.Kill && events.isEmpty();

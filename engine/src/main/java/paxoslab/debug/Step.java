@@ -1,6 +1,7 @@
 package paxoslab.debug;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a node did after one stimulus, until all its tasks waited.
@@ -18,4 +19,17 @@ public record Step(
     List<Line> earlier,
     List<Line> lines,
     List<Change> changes,
-    List<Notice> notices) {}
+    List<Notice> notices) {
+
+  /**
+   * Stands for the event of the twin check, which follows the run. Its step begins with the restore
+   * that failed the check, and has the fields of that twin.
+   */
+  public static final int TWIN_CHECK = Integer.MAX_VALUE - 1;
+
+  /** True if the step has an execution of the line, perhaps among its earlier lines. */
+  public boolean ran(Place place) {
+    return Stream.concat(earlier.stream(), lines.stream())
+        .anyMatch(line -> line.place().equals(place));
+  }
+}

@@ -41,6 +41,7 @@ final class TapeReader {
   }
 
   private static final class Task {
+    final int number;
     final @Nullable String request;
 
     /** The lines between its latest waits; a sleep begins a new piece of work, and clears them. */
@@ -48,7 +49,8 @@ final class TapeReader {
 
     @Nullable Waiting waiting;
 
-    Task(@Nullable String request) {
+    Task(int number, @Nullable String request) {
+      this.number = number;
       this.request = request;
     }
   }
@@ -62,6 +64,7 @@ final class TapeReader {
   boolean differs;
 
   private final IntBuffer words;
+  private final List<String> names;
   private final String mainClass;
   private final List<Replay.Received> input;
   private final List<Heap.Type> types = new ArrayList<>();
@@ -70,7 +73,7 @@ final class TapeReader {
   private final Map<Integer, Place> places = new HashMap<>();
   private List<Turn.Root> roots = List.of();
   private @Nullable Turn turn;
-  private Task task = new Task(null);
+  private Task task = new Task(Tape.NONE, null);
   private boolean asked;
 
   /** {@code mainClass} is the simple name of the class whose fields go by their own names. */
@@ -78,6 +81,7 @@ final class TapeReader {
     this.words = tape.words().duplicate();
     this.heap = new Heap(tape.texts().stream().map(TapeReader::printable).toList());
     this.code = code;
+    this.names = code.names().stream().map(TapeReader::printable).toList();
     this.mainClass = mainClass;
     this.input = input;
   }
@@ -125,7 +129,7 @@ final class TapeReader {
       case LOCAL ->
           local(
               lines.get(words.get()),
-              code.names().get(words.get()),
+              names.get(words.get()),
               words.get(),
               ROLES[words.get()],
               words.get());
@@ -178,7 +182,7 @@ final class TapeReader {
   }
 
   private void task(int request) {
-    task = new Task(request == Tape.NONE ? null : heap.text(request));
+    task = new Task(tasks.size(), request == Tape.NONE ? null : heap.text(request));
     tasks.add(task);
   }
 
@@ -226,11 +230,17 @@ final class TapeReader {
             method(site),
             place(site),
             caller == Tape.NONE ? null : place(caller),
+            task.number,
             depth,
             entry,
             asked,
             new ArrayList<>(0),
             new ArrayList<>(0));
+    if (turn().isTwinCheck() && line.beginsRestore()) {
+      // The check ends with the first twin that differs, so only the last restore matters.
+      turn().lines.clear();
+      turn().writes.clear();
+    }
     lines.add(line);
     turn().lines.add(line);
     task.pieces.get(task.pieces.size() - 1).add(line);
@@ -267,6 +277,9 @@ final class TapeReader {
   }
 
   private void root(int id) {
+    if (turn().isTwinCheck()) {
+      roots = List.of();
+    }
     String name = heap.type(id).name();
     long like = roots.stream().filter(root -> heap.type(root.id()).name().equals(name)).count();
     String label =

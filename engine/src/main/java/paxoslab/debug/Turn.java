@@ -22,6 +22,10 @@ final class Turn {
 
   boolean cut;
 
+  boolean isTwinCheck() {
+    return event == Step.TWIN_CHECK;
+  }
+
   Turn(int index, Replay.Received received) {
     this.index = index;
     this.event = received.event();

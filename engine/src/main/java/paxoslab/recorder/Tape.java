@@ -56,7 +56,7 @@ public record Tape(IntBuffer words, List<String> texts) {
      * its beginning and at its end, and the list of the values between them.
      */
     SET,
-    /** An object is one of the node's roots: its number. */
+    /** An object is one of the node's roots, or in the twin check its only one: its number. */
     ROOT
   }
 

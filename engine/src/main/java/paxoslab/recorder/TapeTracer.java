@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import paxoslab.api.StateMachine;
 import paxoslab.host.Stimulus;
 import paxoslab.host.local.TaskTracer;
 import paxoslab.recorder.Tape.Op;
@@ -59,6 +60,7 @@ final class TapeTracer implements TaskTracer {
   private long steps;
   private int firstLineOfTurn;
   private boolean answers;
+  private boolean comparesTwins;
   private boolean withLines;
   private boolean cut;
   private long checksLeft = 1_000L * CHECKS_OF_TURN;
@@ -79,6 +81,7 @@ final class TapeTracer implements TaskTracer {
     firstLineOfTurn = lines;
     steps = 0;
     answers = turn.answers();
+    comparesTwins = turn.stimulus() instanceof Stimulus.CompareTwins;
     withLines = true;
     cut = false;
     inTurn = true;
@@ -180,6 +183,9 @@ final class TapeTracer implements TaskTracer {
   @Override
   public void enter(@Nullable Object self, int site) {
     enterUntraced();
+    if (comparesTwins && self instanceof StateMachine) {
+      twinRuns(self);
+    }
     if (isRecording()) {
       heap.value(self);
       if (!stack.isEmpty()) {
@@ -189,6 +195,17 @@ final class TapeTracer implements TaskTracer {
     stack.add(new Frame(site));
     if (isRecording()) {
       writeLine(true);
+    }
+  }
+
+  /** The twin check calls many machines. The one that runs stands for the node's whole state. */
+  private void twinRuns(Object machine) {
+    if (stack.isEmpty()) {
+      steps = 0;
+    }
+    if (inTurn && (roots.size() != 1 || roots.get(0) != machine)) {
+      roots.clear();
+      addRoot(machine);
     }
   }
 
@@ -341,12 +358,16 @@ final class TapeTracer implements TaskTracer {
 
   @Override
   public void constructing(Object root) {
-    if (inTurn && roots.stream().noneMatch(known -> known == root)) {
-      roots.add(root);
-      int number = heap.value(root);
-      if (number >= 0) {
-        tape.op(Op.ROOT).add(number);
-      }
+    if (inTurn && !comparesTwins && roots.stream().noneMatch(known -> known == root)) {
+      addRoot(root);
+    }
+  }
+
+  private void addRoot(Object root) {
+    roots.add(root);
+    int number = heap.value(root);
+    if (number >= 0) {
+      tape.op(Op.ROOT).add(number);
     }
   }
 }

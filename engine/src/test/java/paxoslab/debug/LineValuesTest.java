@@ -15,6 +15,7 @@ class LineValuesTest {
       record Vote(int ballot, String by, List<Integer> slots) {}
       static class Box { long size = 3; Vote vote = new Vote(9, "a", List.of()); }
       Box box = new Box();
+      int peek() { return box.vote.slots().size(); }
       Vote none;
       int[] marks = {4, 6};
       int one = 2;
@@ -37,6 +38,8 @@ class LineValuesTest {
       seen.add(150 + 850);
       queue.remove(0);
       votes.put(7, new Vote(1, "x".repeat(90), List.of(1, 2, 3, 4, 5, 6, 7, 8, 77)));
+      above = !box.vote.by().equals("\\u001b");
+      peek();
       none.ballot();
       """;
 
@@ -81,7 +84,13 @@ class LineValuesTest {
   @Test
   void aValueIsShownOnce() {
     assertThat(notesOf("int copy")).containsExactly("copy = 9");
+    assertThat(notesOf("int peek")).containsExactly("returns 0");
     assertThat(notesOf("sum +=")).containsExactly("args.by() = 5", "sum 0 → 5");
+  }
+
+  @Test
+  void aStringInAnExpressionCannotControlTheTerminal() {
+    assertThat(notesOf("by().equals")).contains("box.vote.by().equals(\"\\u001b\") = false");
   }
 
   @Test

@@ -28,11 +28,12 @@ import paxoslab.wire.Brief;
  * The debugger's lines, fields, changes and waits, laid out for 80 columns.
  *
  * @param sources lines by file name
+ * @param named the line that the report names, which gets a mark
  * @param all true to leave nothing out
  */
-record StepText(Map<String, List<String>> sources, boolean all) {
+record StepText(Map<String, List<String>> sources, @Nullable Place named, boolean all) {
   private static final int WIDTH = 79;
-  private static final int MOST_LINES = 70;
+  private static final int MOST_LINES = 30;
   private static final int MOST_ROWS = 40;
   private static final int MOST_ITEMS = 8;
   private static final int MOST_ELEMENTS = 12;
@@ -42,8 +43,8 @@ record StepText(Map<String, List<String>> sources, boolean all) {
   /** So many of a line's first executions are shown, besides its last and those with news. */
   private static final int MOST_REPEATS = 3;
 
-  /** A step that is too long keeps so many of its first lines: its end matters more. */
-  private static final int FIRST_LINES = 5;
+  /** A step that is too long keeps so many of its first lines, and of those after its focus. */
+  private static final int CONTEXT = 5;
 
   private static final int NAME = 20;
   private static final String GAP = "     …\n";
@@ -56,22 +57,29 @@ record StepText(Map<String, List<String>> sources, boolean all) {
    */
   private record Row(Line line, @Nullable Place next, List<Line> hidden) {}
 
-  /** The lines of a step in the order of execution, each with its values and changes. */
-  String lines(Step step) {
+  /**
+   * The lines of a step in the order of execution, each with its values and changes.
+   *
+   * @param focus the line that matters: the listing begins with its task, and what follows it is
+   *     abbreviated first. Null if the end of the step matters most
+   */
+  String lines(Step step, @Nullable Place focus) {
     List<Line> lines = Stream.concat(step.earlier().stream(), step.lines().stream()).toList();
+    Line target =
+        lines.stream().filter(line -> line.place().equals(focus)).reduce((a, b) -> b).orElse(null);
+    if (target != null && !all) {
+      lines =
+          lines.stream()
+              .filter(line -> line.event() == step.event() || line.task() == target.task())
+              .toList();
+    }
     List<Row> rows = folded(lines, local -> true);
     if (!all && rows.size() > MOST_LINES) {
       // A long loop has new values in every round, and would crowd out the lines around it.
       rows = folded(lines, Local::isOutcome);
     }
     int repeats = rows.stream().mapToInt(row -> row.hidden.size()).sum();
-    int more = all ? 0 : rows.size() - MOST_LINES;
-    String shown =
-        more <= 1
-            ? rows(rows, step)
-            : rows(rows.subList(0, FIRST_LINES), step)
-                + "  … %d more lines; add --all to ./lab vars TRACE\n".formatted(more)
-                + rows(rows.subList(FIRST_LINES + more, rows.size()), step);
+    String shown = all ? rows(rows, step) : abbreviated(rows, step, focus);
     String hidden =
         repeats == 0
             ? ""
@@ -90,6 +98,26 @@ record StepText(Map<String, List<String>> sources, boolean all) {
                     MOST_ROWS,
                     "changes");
     return shown + hidden + others + notices(step.notices());
+  }
+
+  private String abbreviated(List<Row> rows, Step step, @Nullable Place focus) {
+    int target = rows.stream().map(row -> row.line.place()).toList().lastIndexOf(focus);
+    int end = target < 0 ? rows.size() : Math.max(MOST_LINES, target + 1 + CONTEXT);
+    if (end + 1 >= rows.size()) {
+      end = rows.size();
+    }
+    int skipped = end - MOST_LINES;
+    String upToEnd =
+        skipped <= 1
+            ? rows(rows.subList(0, end), step)
+            : rows(rows.subList(0, CONTEXT), step)
+                + moreLines(skipped)
+                + rows(rows.subList(CONTEXT + skipped, end), step);
+    return upToEnd + (end < rows.size() ? moreLines(rows.size() - end) : "");
+  }
+
+  private static String moreLines(int count) {
+    return "  … %d more lines; add --all to ./lab vars TRACE\n".formatted(count);
   }
 
   /** Hides a line's further executions, unless one has new values among those that count. */
@@ -174,7 +202,8 @@ record StepText(Map<String, List<String>> sources, boolean all) {
     String code = code(place) + Brief.oneLine(rest);
     String indent = " ".repeat(Math.min(line.depth(), MOST_INDENTS));
     String margin = " ".repeat(8) + indent;
-    return wrap("%6d  %s".formatted(place.line(), indent), margin + "    ", code)
+    String mark = place.equals(named) ? ">" : " ";
+    return wrap("%s%5d  %s".formatted(mark, place.line(), indent), margin + "    ", code)
         + notes.stream()
             .map(note -> wrap(margin + "  ", margin + "      ", note))
             .collect(Collectors.joining());
@@ -185,6 +214,7 @@ record StepText(Map<String, List<String>> sources, boolean all) {
     List<String> notes = new ArrayList<>();
     for (Local local : line.locals()) {
       if (all
+          || line.place().equals(named)
           || local.isOutcome()
           || local.before() != null
           || !local.text().equals(known.get(local.name()))) {
@@ -348,6 +378,9 @@ record StepText(Map<String, List<String>> sources, boolean all) {
   }
 
   private static String event(int id) {
+    if (id == Step.TWIN_CHECK) {
+      return "check";
+    }
     return id < 0 ? "start" : String.valueOf(id);
   }
 

@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.UserError;
-import paxoslab.cli.run.VarsReport.Position;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
+import paxoslab.debug.FailingStep;
 import paxoslab.debug.Notice;
 import paxoslab.debug.Place;
+import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
+import paxoslab.debug.Step;
 import paxoslab.diagnose.Hints;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
@@ -117,42 +119,62 @@ public final class VarsCommand extends LabCommand {
   private String text(Trace trace, int last, Debugger debugger) throws DebugException {
     VarsReport report = new VarsReport(trace, debugger, all);
     int named = peer == null ? TraceEvent.NONE : node(trace, peer);
-    Optional<Position> failing = at == null ? report.failing() : Optional.empty();
-    int event = at != null ? at : name != null ? last : failing.map(Position::event).orElse(last);
-    int node =
-        named >= 0 ? named : at != null ? report.nodeOf(at) : failing.map(Position::node).orElse(0);
-    Recording recording = debugger.record(node);
+    boolean isChosen = at != null || (name != null && peer != null);
+    FailingStep failing = isChosen ? null : debugger.failingStep().orElse(null);
+    Position position = position(trace, report, failing, named, last);
+    Recording recording = debugger.record(position.node());
     if (name != null && at == null) {
       // A history is useful as far as the recording goes.
-      event =
+      int end =
           trace.events().stream()
               .mapToInt(TraceEvent::id)
               .filter(recording::covers)
               .max()
-              .orElse(event);
+              .orElse(last);
+      position = new Position(position.node(), end, null);
     }
-    if (!recording.covers(event)) {
+    if (!recording.covers(position.event())) {
       throw new UserError(recording.notices().get(0).text());
     }
     List<Notice> notices = new ArrayList<>(debugger.notices());
     notices.removeIf(notice -> notice.kind() == Notice.Kind.HINTS && (at != null || name != null));
     notices.addAll(recording.notices());
     String head = StepText.notices(notices) + (notices.isEmpty() ? "" : "\n");
-    Position position = new Position(node, event);
     if (name != null) {
       Optional<Place> line = Place.of(name);
       return head
           + (line.isPresent()
-              ? report.executions(position, line.get())
+              ? report.executions(position.node(), at == null ? Step.TWIN_CHECK : at, line.get())
               : report.history(position, name));
     }
-    boolean withheld = at == null && failing.isEmpty() && trace.failure().isPresent();
-    boolean everyNode = at == null && peer == null && report.madeNoProgress() && !withheld;
+    String lines = "";
+    if (failing != null && failing.at().equals(position)) {
+      lines = report.lines(failing);
+    } else if (failing != null || at != null || trace.failure().isEmpty()) {
+      lines = report.lines(position);
+    }
+    boolean everyNode = failing != null && peer == null && report.madeNoProgress();
     return head
-        + (withheld ? "" : report.lines(position))
+        + lines
         + report.fields(position)
         + (everyNode ? report.waitsOfAllNodes() : report.waits(position))
         + report.neighbours(position);
+  }
+
+  /** The position that the options choose; the failing step supplies what they leave open. */
+  private Position position(
+      Trace trace, VarsReport report, @Nullable FailingStep failing, int named, int last) {
+    if (at != null) {
+      int node = named >= 0 ? named : report.nodeOf(at);
+      Optional<TraceEvent> own =
+          new RunIndex(trace.events()).event(at).filter(event -> event.peer() == node);
+      return new Position(node, at, own.flatMap(event -> Place.of(event.at())).orElse(null));
+    } else if (failing == null) {
+      return new Position(Math.max(0, named), last, null);
+    } else if (named < 0 || named == failing.at().node()) {
+      return failing.at();
+    }
+    return new Position(named, Math.min(last, failing.at().event()), null);
   }
 
   private static int node(Trace trace, String name) {

@@ -4,26 +4,25 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.cli.common.UserError;
-import paxoslab.debug.Applied;
 import paxoslab.debug.Change;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
+import paxoslab.debug.FailingStep;
 import paxoslab.debug.Line;
 import paxoslab.debug.Place;
+import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Step;
 import paxoslab.debug.Variable;
 import paxoslab.debug.Wait;
 import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
-import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
@@ -34,14 +33,8 @@ import paxoslab.trace.TraceEvent;
 
 /** The sections that {@code ./lab vars} and {@code ./lab why} print about a run. */
 final class VarsReport {
-  /** A node at an event. */
-  record Position(int node, int event) {}
-
   private static final Set<String> WAITS_FOREVER =
       Set.of(HostRules.STUCK.id(), HostRules.HANDLER_DEADLOCK.id(), HostRules.TASK_LEAK.id());
-
-  private static final Set<String> LIMITS =
-      Set.of(HostRules.RUN_LIMITS.id(), HostRules.TASK_LEAK.id());
 
   private final Trace trace;
   private final Debugger debugger;
@@ -52,67 +45,13 @@ final class VarsReport {
     this.trace = trace;
     this.debugger = debugger;
     this.index = new TraceIndex(trace);
-    this.text = new StepText(debugger.sources(), all);
+    this.text = new StepText(debugger.sources(), debugger.failingLine().orElse(null), all);
   }
 
   /** The node at which an event happens; for an event of the network, the one that failed. */
   int nodeOf(int event) {
     int own = index.event(event).map(TraceEvent::peer).orElse(TraceEvent.NONE);
     return own >= 0 ? own : Math.max(0, trace.failure().map(Finding::peer).orElse(0));
-  }
-
-  /**
-   * The failing step. Clients and handlers only pass a wrong result on, so that is where it was
-   * applied, unless the client made it up.
-   */
-  Optional<Position> failing() throws DebugException {
-    if (debugger.failingEvent().isEmpty()) {
-      return Optional.empty();
-    }
-    int event = debugger.failingEvent().getAsInt();
-    Finding failure = trace.failure().orElseThrow();
-    int node = failure.blamed().isEmpty() && failure.peer() >= 0 ? failure.peer() : nodeOf(event);
-    if (isTimeUp(failure, event)) {
-      return Optional.of(related(failure, node).orElse(new Position(node, event)));
-    }
-    boolean isResult =
-        index
-            .event(event)
-            .filter(own -> own instanceof TraceEvent.Result || own instanceof TraceEvent.Reply)
-            .filter(own -> own.peer() == node)
-            .isPresent();
-    boolean passedOn = isResult && !Cause.MADE_UP.id().equals(failure.cause());
-    Optional<Applied> applied = passedOn ? debugger.applied(event) : Optional.empty();
-    return Optional.of(
-        applied.map(at -> new Position(at.node(), at.event())).orElse(new Position(node, event)));
-  }
-
-  /** True if the event only happens to be the last one before a deadline or a limit. */
-  private static boolean isTimeUp(Finding failure, int event) {
-    return (failure.facts().waited() > 0 || LIMITS.contains(failure.rule()))
-        && event == failure.at()
-        && failure.blamed().isEmpty()
-        && !failure.evidence().contains(event);
-  }
-
-  /**
-   * The step of such a finding's last evidence, at its node if it names one; or else the node's
-   * last step that ran its line.
-   */
-  private Optional<Position> related(Finding failure, int node) throws DebugException {
-    Optional<Position> last =
-        failure.evidence().stream()
-            .flatMap(id -> index.event(id).stream())
-            .filter(event -> failure.peer() < 0 ? event.peer() >= 0 : event.peer() == node)
-            .max(Comparator.comparingInt(TraceEvent::id))
-            .map(event -> new Position(event.peer(), event.id()));
-    Place place = debugger.failingLine().orElse(null);
-    return last.isPresent() || place == null
-        ? last
-        : debugger.record(node).executions(place).stream()
-            .filter(line -> line.event() >= 0)
-            .reduce((earlier, later) -> later)
-            .map(line -> new Position(node, line.event()));
   }
 
   /** True if the run failed because something didn't happen in time. */
@@ -130,26 +69,41 @@ final class VarsReport {
 
   /** What {@code ./lab why} adds: the failing step's lines, and the waits if nothing progresses. */
   String failingStep() throws DebugException {
-    Position at = failing().orElse(null);
     Finding failure = trace.failure().orElse(null);
-    if (at == null || failure == null || isMeasured(failure) || namesNoStep(failure)) {
+    if (failure == null || isMeasured(failure) || namesNoStep(failure)) {
       return "";
     }
-    Recording recording = debugger.record(at.node);
-    if (!recording.covers(at.event)) {
+    FailingStep step = debugger.failingStep().orElse(null);
+    if (step == null) {
+      return "";
+    }
+    Position at = step.at();
+    Recording recording = debugger.record(at.node());
+    if (!recording.covers(at.event())) {
       throw new DebugException(recording.notices().get(0));
     }
-    boolean timeUp = isTimeUp(failure, debugger.failingEvent().orElseThrow());
     // A wait that ended before a deadline isn't stuck.
-    int waitsAfter = failure.facts().waited() > 0 ? lastEvent() : timeUp ? failure.at() : at.event;
-    String waits = madeNoProgress() ? waits(new Position(at.node, waitsAfter)) : "";
-    if (timeUp && related(failure, at.node).isEmpty()) {
+    int waitsAfter =
+        failure.facts().waited() > 0 ? lastEvent() : Math.max(failure.at(), at.event());
+    String waits = madeNoProgress() ? waits(new Position(at.node(), waitsAfter, null)) : "";
+    if (step.arbitrary()) {
       return waits;
     }
     return "\nThe bug may be on another line. Here is the code that ran, with its variables.\n"
         + StepText.notices(debugger.notices())
-        + lines(at)
+        + lines(step)
         + waits;
+  }
+
+  /** The lines of the failing step, and of the restart or restore that belongs to it. */
+  String lines(FailingStep step) throws DebugException {
+    Position restore = step.restore();
+    if (restore == null) {
+      return lines(step.at());
+    }
+    return restore.event() < step.at().event()
+        ? lines(restore) + "\n" + lines(step.at())
+        : lines(step.at()) + "\n" + lines(restore);
   }
 
   /** Such a check measures the servers after their steps, so the last step has no part in it. */
@@ -171,31 +125,36 @@ final class VarsReport {
 
   /** The lines of the step at a position; if it has none, of the node's last step that has any. */
   String lines(Position at) throws DebugException {
-    Recording recording = debugger.record(at.node);
-    Step own = recording.step(at.event).orElse(null);
+    Recording recording = debugger.record(at.node());
+    Step own = recording.step(at.event()).orElse(null);
     int latest =
         recording.steps().stream()
-            .filter(step -> step <= at.event)
+            .filter(step -> step <= at.event())
             .reduce((a, b) -> b)
-            .orElse(at.event);
+            .orElse(at.event());
     Step step = own != null && own.lines().isEmpty() ? recording.step(latest).orElse(own) : own;
-    String name = index.name(at.node);
+    String name = index.name(at.node());
     if (step == null || (step.lines().isEmpty() && step.notices().isEmpty())) {
-      return "None of your code has run at %s by event %d.\n".formatted(name, at.event);
+      return "None of your code has run at %s by event %d.\n".formatted(name, at.event());
     }
     String title =
-        step.events().contains(at.event) || step.event() == at.event
+        step.events().contains(at.event()) || step.event() == at.event()
             ? "Lines that %s ran"
-            : "Lines that %s last ran before event " + at.event;
+            : "Lines that %s last ran before event " + at.event();
     return sentence(step.event())
-        + (step.events().contains(at.event) && at.event != step.event() ? sentence(at.event) : "")
+        + (step.events().contains(at.event()) && at.event() != step.event()
+            ? sentence(at.event())
+            : "")
         + "\n"
         + title.formatted(name)
         + " (│ values, * changed fields)\n"
-        + text.lines(step);
+        + text.lines(step, at.line());
   }
 
   private String sentence(int event) {
+    if (event == Step.TWIN_CHECK) {
+      return "In the separate check, another state machine restores a snapshot\n";
+    }
     return index
         .event(event)
         .map(
@@ -206,26 +165,29 @@ final class VarsReport {
   }
 
   String fields(Position at) throws DebugException {
-    List<Variable> fields = debugger.record(at.node).fields(at.event);
+    List<Variable> fields = debugger.record(at.node()).fields(at.event());
+    String whose =
+        at.event() == Step.TWIN_CHECK
+            ? "that state machine"
+            : index.name(at.node()) + " after event " + at.event();
     return fields.isEmpty()
         ? ""
-        : "\nFields of %s after event %d (* changed in this step)\n%s"
-            .formatted(index.name(at.node), at.event, text.fields(fields));
+        : "\nFields of %s (* changed in this step)\n%s".formatted(whose, text.fields(fields));
   }
 
   String waits(Position at) throws DebugException {
-    List<Wait> waits = debugger.record(at.node).waits(at.event);
-    return waits.isEmpty()
+    List<Wait> waits = debugger.record(at.node()).waits(at.event());
+    return waits.isEmpty() || at.event() == Step.TWIN_CHECK
         ? ""
         : "\nTasks of %s that wait after event %d\n%s"
-            .formatted(index.name(at.node), at.event, text.waits(waits));
+            .formatted(index.name(at.node()), at.event(), text.waits(waits));
   }
 
   /** Where the tasks of every node wait at the end of the run. */
   String waitsOfAllNodes() throws DebugException {
     StringBuilder out = new StringBuilder();
     for (int node = 0; node < trace.header().nodes().size(); node++) {
-      out.append(waits(new Position(node, lastEvent())));
+      out.append(waits(new Position(node, lastEvent(), null)));
     }
     return out.toString();
   }
@@ -236,10 +198,11 @@ final class VarsReport {
 
   /** The options that lead from a position to related steps. */
   String neighbours(Position at) throws DebugException {
-    Recording recording = debugger.record(at.node);
-    int event = recording.step(at.event).map(Step::event).orElse(at.event);
+    Recording recording = debugger.record(at.node());
+    int event = recording.step(at.event()).map(Step::event).orElse(at.event());
     List<String> rows = new ArrayList<>();
-    List<Integer> steps = recording.steps().stream().filter(step -> step >= 0).toList();
+    List<Integer> steps =
+        recording.steps().stream().filter(step -> step >= 0 && step <= lastEvent()).toList();
     steps.stream()
         .filter(step -> step < event)
         .reduce((a, b) -> b)
@@ -249,7 +212,7 @@ final class VarsReport {
                     option(
                         step,
                         "the previous step of %s that ran your code"
-                            .formatted(index.name(at.node)))));
+                            .formatted(index.name(at.node())))));
     steps.stream()
         .filter(step -> step > event)
         .findFirst()
@@ -265,8 +228,8 @@ final class VarsReport {
                         sent.id(),
                         "where %s sent this message".formatted(index.name(sent.peer())))));
     debugger
-        .applied(at.event)
-        .filter(applied -> nodeOf(at.event) == at.node && applied.event() != event)
+        .applied(at.event())
+        .filter(applied -> nodeOf(at.event()) == at.node() && applied.event() != event)
         .ifPresent(
             applied ->
                 rows.add(
@@ -283,22 +246,22 @@ final class VarsReport {
   }
 
   /** Every execution of a line up to an event. */
-  String executions(Position until, Place place) throws DebugException {
+  String executions(int node, int until, Place place) throws DebugException {
     if (text.code(place).isEmpty()) {
       throw new UserError(
           "%s is not a line of code; the files are %s"
               .formatted(place, String.join(", ", debugger.sources().keySet())));
     }
     List<Line> lines =
-        debugger.record(until.node).executions(place).stream()
-            .filter(line -> line.event() <= until.event)
+        debugger.record(node).executions(place).stream()
+            .filter(line -> line.event() <= until)
             .toList();
-    String node = index.name(until.node);
+    String name = index.name(node);
     String summary =
         !lines.isEmpty()
-            ? node + " ran this line at these events, and read or set these values"
-            : debugger.record(until.node).hasCode(place)
-                ? node + " never ran this line"
+            ? name + " ran this line at these events, and read or set these values"
+            : debugger.record(node).hasCode(place)
+                ? name + " never ran this line"
                 : "The compiler made no code for this line. Choose another one.";
     return StepText.wrap(place + "  ", "    ", text.code(place))
         + "\n%s\n".formatted(summary)
@@ -307,16 +270,16 @@ final class VarsReport {
 
   /** The changes of a variable up to an event, and its value then. */
   String history(Position until, String name) throws DebugException {
-    Recording recording = debugger.record(until.node);
+    Recording recording = debugger.record(until.node());
     Set<String> paths = pathsEndingIn(name, recording);
     if (!recording.history(name).isEmpty()) {
       paths.removeIf(path -> path.startsWith(name + ".") || path.startsWith(name + "["));
       paths.add(name);
     }
-    String node = index.name(until.node);
+    String node = index.name(until.node());
     if (paths.isEmpty()) {
       String known =
-          recording.fields(until.event).stream()
+          recording.fields(until.event()).stream()
               .map(Variable::name)
               .collect(Collectors.joining(", "));
       throw new UserError(
@@ -329,14 +292,14 @@ final class VarsReport {
     List<Change> changes =
         paths.stream()
             .flatMap(path -> recording.history(path).stream())
-            .filter(change -> change.event() <= until.event)
+            .filter(change -> change.event() <= until.event())
             .sorted(Comparator.comparingInt(Change::event))
             .toList();
     List<Variable> now =
-        find(recording.fields(until.event), paths.size() > 1 ? name : paths.iterator().next())
+        find(recording.fields(until.event()), paths.size() > 1 ? name : paths.iterator().next())
             .toList();
     return "Changes of %s at %s, by event\n%s".formatted(name, node, text.history(changes))
-        + (now.isEmpty() ? "" : "\nAfter event %d\n%s".formatted(until.event, text.fields(now)));
+        + (now.isEmpty() ? "" : "\nAfter event %d\n%s".formatted(until.event(), text.fields(now)));
   }
 
   /** Finds {@code promised} in {@code instances[3].acceptor.promised}. */

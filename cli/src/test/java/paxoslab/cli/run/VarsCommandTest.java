@@ -20,6 +20,9 @@ import paxoslab.junit.Nightly;
 import paxoslab.report.QuietPeer;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.StaffPeers;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceReader;
 
 /** {@code ./lab vars} and the step in {@code ./lab why}, in a student's tree. */
 class VarsCommandTest {
@@ -64,6 +67,26 @@ class VarsCommandTest {
 
     assertThat(lab.run("vars", TRACE, "PaxosPeer.java:11")).isZero();
     assertThat(lab.out()).contains(BUG, "seq = 0");
+  }
+
+  @Test
+  void theSimulatorsPollingIsListedOnlyForTheResultThatItGave() throws IOException {
+    fail();
+    Trace trace = TraceReader.read(root.resolve(TRACE)).trace();
+    TraceEvent max =
+        trace.events().stream()
+            .filter(
+                event ->
+                    event instanceof TraceEvent.Result one
+                        && one.op().equals("max")
+                        && one.number() == 1)
+            .reduce((earlier, later) -> later)
+            .orElseThrow();
+
+    assertThat(lab.run("vars", TRACE, "--at", "0")).isZero();
+    assertThat(lab.out()).contains(BUG).doesNotContain("Fate.PENDING");
+    assertThat(lab.run("vars", TRACE, "--at", "" + max.id())).isZero();
+    assertThat(lab.out()).contains(BUG, "return max;").doesNotContain("Fate.PENDING");
   }
 
   @Test

@@ -16,11 +16,14 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LocalVariableNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
+import paxoslab.guard.Guard;
 
 /**
  * Names the values that a method reads as its source does, such as {@code log.get(i).term()}. It
@@ -28,6 +31,7 @@ import org.objectweb.asm.tree.VarInsnNode;
  */
 final class Expressions {
   private static final String UNKNOWN = "…";
+  private static final String GUARD = Type.getInternalName(Guard.class);
   private static final String THIS = "this";
   private static final int LONGEST_ARGUMENTS = 24;
 
@@ -48,13 +52,29 @@ final class Expressions {
     return reads.get(insn);
   }
 
-  /** The instruction that follows a value's casts and boxing. */
+  /** The instruction that takes a value, apart from casts and boxing. */
   static AbstractInsnNode consumer(AbstractInsnNode insn) {
     AbstractInsnNode next = Lines.next(insn);
     while (next != null && converts(next)) {
       next = Lines.next(next);
     }
-    return Objects.requireNonNull(next, "a method ends with a return or a throw");
+    // The guard's code comes between a result and its return.
+    AbstractInsnNode later = next;
+    while (later != null && mayBeGuards(later)) {
+      later = Lines.next(later);
+    }
+    boolean returns =
+        later != null
+            && later.getOpcode() >= Opcodes.IRETURN
+            && later.getOpcode() <= Opcodes.ARETURN;
+    return Objects.requireNonNull(returns ? later : next, "a method ends with a return or a throw");
+  }
+
+  private static boolean mayBeGuards(AbstractInsnNode insn) {
+    int op = insn.getOpcode();
+    return op <= Opcodes.ALOAD
+        || op == Opcodes.DUP
+        || (insn instanceof MethodInsnNode call && call.owner.equals(GUARD));
   }
 
   /** The method's parameters and local variables, without those that the compiler added. */
@@ -88,13 +108,23 @@ final class Expressions {
     } else if (insn instanceof InvokeDynamicInsnNode call) {
       arguments(call.desc);
       stack.push(UNKNOWN);
-    } else if (op >= Opcodes.ICONST_M1 && op <= Opcodes.ICONST_5) {
-      stack.push(String.valueOf(op - Opcodes.ICONST_0));
     } else if ((op >= Opcodes.ACONST_NULL && op <= Opcodes.LDC) || op == Opcodes.GETSTATIC) {
-      stack.push(UNKNOWN);
+      stack.push(constant(insn));
     } else {
       operate(insn);
     }
+  }
+
+  private static String constant(AbstractInsnNode insn) {
+    int op = insn.getOpcode();
+    if (op >= Opcodes.ICONST_M1 && op <= Opcodes.ICONST_5) {
+      return String.valueOf(op - Opcodes.ICONST_0);
+    } else if (insn instanceof IntInsnNode number) {
+      return String.valueOf(number.operand);
+    } else if (insn instanceof LdcInsnNode load && load.cst instanceof String text) {
+      return '"' + text + '"';
+    }
+    return insn instanceof FieldInsnNode field ? field.name : UNKNOWN;
   }
 
   private void operate(AbstractInsnNode insn) {

@@ -39,10 +39,16 @@ public record TracedClasses(
    *
    * @param name as in the source; a lambda has the name of the method around it
    * @param applies true for {@code StateMachine.apply}
+   * @param restores true for {@code StateMachine.restore}
    * @param lines the lines that have instructions
    */
   public record Method(
-      String file, String name, boolean lambda, boolean applies, List<Integer> lines) {}
+      String file,
+      String name,
+      boolean lambda,
+      boolean applies,
+      boolean restores,
+      List<Integer> lines) {}
 
   /**
    * Adds the tracing calls, which cost no fuel.
@@ -99,6 +105,7 @@ public record TracedClasses(
         name.equals("<init>") || name.equals("new") ? Lines.simpleName(node.name) : name,
         method.name.startsWith("lambda$"),
         method.name.equals("apply") && types.isSubtype(node.name, MACHINE),
+        method.name.equals("restore") && types.isSubtype(node.name, MACHINE),
         lines(method));
   }
 

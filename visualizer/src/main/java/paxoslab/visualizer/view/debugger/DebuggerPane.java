@@ -22,6 +22,7 @@ import paxoslab.debug.Applied;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
 import paxoslab.debug.Place;
+import paxoslab.debug.Position;
 import paxoslab.debug.Step;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;

@@ -15,6 +15,7 @@ import paxoslab.debug.Change;
 import paxoslab.debug.Line;
 import paxoslab.debug.Local;
 import paxoslab.debug.Place;
+import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Step;
 import paxoslab.trace.TraceEvent;

@@ -5,6 +5,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import paxoslab.debug.Debugger;
 import paxoslab.debug.Place;
+import paxoslab.debug.Position;
 import paxoslab.debug.Step;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;

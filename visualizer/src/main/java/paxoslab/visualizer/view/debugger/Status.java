@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.debug.Notice;
+import paxoslab.debug.Position;
 import paxoslab.debug.Step;
 import paxoslab.visualizer.playback.Timeline;
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import paxoslab.debug.Notice;
 import paxoslab.debug.Place;
+import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Wait;
 import paxoslab.visualizer.playback.Timeline;

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.debug.Change;
 import paxoslab.debug.Notice;
 import paxoslab.debug.Place;
+import paxoslab.debug.Position;
 import paxoslab.debug.Step;
 import paxoslab.debug.Variable;
 import paxoslab.visualizer.view.debugger.Row.Span;

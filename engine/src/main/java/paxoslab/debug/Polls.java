@@ -1,0 +1,45 @@
+package paxoslab.debug;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import paxoslab.trace.TraceEvent;
+
+/** Leaves out the simulator's own calls of status, min and max, which follow every turn. */
+final class Polls {
+  private Polls() {}
+
+  /**
+   * The lines without those calls, except for one that gave the chosen event's result, changed a
+   * field, or is the only code that ran the failing line.
+   */
+  static List<Ran> without(List<Ran> lines, @Nullable TraceEvent chosen, @Nullable Place failing) {
+    List<Ran> kept = new ArrayList<>();
+    List<List<Ran>> calls = new ArrayList<>();
+    for (Ran line : lines) {
+      if (line.asked() && (calls.isEmpty() || (line.entry() && line.depth() == 0))) {
+        calls.add(new ArrayList<>());
+      }
+      (line.asked() ? calls.get(calls.size() - 1) : kept).add(line);
+    }
+    boolean isMissing = !ran(kept, failing);
+    for (List<Ran> call : calls) {
+      if ((isMissing && ran(call, failing))
+          || (chosen instanceof TraceEvent.Result result && gave(call.get(0), result))
+          || call.stream().anyMatch(line -> !line.writes().isEmpty())) {
+        kept.addAll(call);
+      }
+    }
+    return kept;
+  }
+
+  private static boolean ran(List<Ran> lines, @Nullable Place place) {
+    return lines.stream().anyMatch(line -> line.place().equals(place));
+  }
+
+  private static boolean gave(Ran entry, TraceEvent.Result result) {
+    String seq = String.valueOf(result.seq());
+    return entry.method().name().equals(result.op())
+        && entry.arguments().allMatch(argument -> argument.text().equals(seq));
+  }
+}

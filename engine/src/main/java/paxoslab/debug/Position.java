@@ -1,0 +1,11 @@
+package paxoslab.debug;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node at an event.
+ *
+ * @param event the event's id; -1 for the start of the run, or {@link Step#TWIN_CHECK}
+ * @param line the line to point out, if any
+ */
+public record Position(int node, int event, @Nullable Place line) {}
