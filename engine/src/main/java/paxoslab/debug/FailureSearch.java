@@ -14,6 +14,7 @@ import paxoslab.trace.TraceEvent;
 
 /** Goes from the event that a report blames to the step in which the student's code failed. */
 final class FailureSearch {
+  private static final int MOST_FIELDS = 4;
   private static final Set<String> LIMITS =
       Set.of(HostRules.RUN_LIMITS.id(), HostRules.TASK_LEAK.id());
 
@@ -36,12 +37,17 @@ final class FailureSearch {
     if (debugger.failedTwinCheck(failure.peer())
         && debugger.record(failure.peer()).hasTwinCheck()) {
       return new FailingStep(
-          withLine(new Position(failure.peer(), Step.TWIN_CHECK, null)), null, false);
+          withLine(new Position(failure.peer(), Step.TWIN_CHECK, null)), List.of(), null, false);
     }
     Optional<Position> found =
         isTimeUp(event) ? lastEvidence(blamed.node()) : Optional.of(answered(blamed));
     Position at = withLine(withCode(found.orElse(blamed)));
-    return new FailingStep(at, restoreOf(at), found.isEmpty());
+    Place line = at.line();
+    List<String> fields =
+        line == null
+            ? List.of()
+            : debugger.record(at.node()).fieldsRead(at.event(), line).limit(MOST_FIELDS).toList();
+    return new FailingStep(at, fields, restoreOf(at), found.isEmpty());
   }
 
   /** True if the event only happens to be the last one before a deadline or a limit. */

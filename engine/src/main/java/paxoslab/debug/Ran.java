@@ -79,7 +79,9 @@ record Ran(
 
   /** A value that the line reads is left out if a part of it, a result or a change says more. */
   private boolean isShown(Held held, boolean hasPart) {
-    return switch (held.role) {
+    // A lambda's arguments include the variables that it captured.
+    Role role = held.role == Role.ARGUMENT && method.lambda() ? Role.READ : held.role;
+    return switch (role) {
       case ARGUMENT, RESULT -> true;
       case PASSED_ON -> false;
       case READ ->

@@ -235,6 +235,13 @@ public final class Recording {
         .toList();
   }
 
+  /** The fields with a history that a line read in the step of an event, the closest first. */
+  Stream<String> fieldsRead(int event, Place place) {
+    return turn(event).filter(turn -> !turn.isTwinCheck()).stream()
+        .flatMap(turn -> FieldsRead.by(turn, place).stream())
+        .filter(path -> !history(path).isEmpty());
+  }
+
   /** True if the twin check is recorded, with a restore. */
   boolean hasTwinCheck() {
     Turn check = covers(Step.TWIN_CHECK) ? byStart.get(Step.TWIN_CHECK) : null;

@@ -79,7 +79,7 @@ final class WriteFinder {
    * Searches from an object up to the roots. An object that only a task holds goes by its class; a
    * collection that only a task holds has no path, and shows as a local variable.
    */
-  private static List<String> paths(HeapValue object, List<Turn.Root> roots) {
+  static List<String> paths(HeapValue object, List<Turn.Root> roots) {
     Heap heap = object.heap();
     List<String> paths = new ArrayList<>();
     String ofTask = null;

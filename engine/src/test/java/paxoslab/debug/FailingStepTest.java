@@ -56,12 +56,21 @@ class FailingStepTest {
 
     FailingStep failing = run.debugger().failingStep().orElseThrow();
 
+    assertThat(failing.fields()).containsExactly("replica.results");
     int server = failing.at().node();
     assertThat(run.events(TraceEvent.Reply.class, server)).contains(failing.at().event());
     assertThat(failing.at().event()).isGreaterThan(failing.restore().event());
     assertThat(run.events(TraceEvent.Restart.class, server))
         .last()
         .isEqualTo(failing.restore().event());
+  }
+
+  @Test
+  void aLineThatReadsNoFieldOffersThoseThatItsMethodReadBefore() throws DebugException {
+    DebuggedRun run =
+        DebuggedRun.of("counter", "Z01", "sum += args.by();", "int copy = sum;\ncopy = 1 / copy;");
+
+    assertThat(run.debugger().failingStep().orElseThrow().fields()).startsWith("sum");
   }
 
   @Test

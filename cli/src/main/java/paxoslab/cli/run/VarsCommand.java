@@ -18,6 +18,7 @@ import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Step;
 import paxoslab.diagnose.Hints;
+import paxoslab.report.Shell;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
@@ -148,8 +149,10 @@ public final class VarsCommand extends LabCommand {
               : report.history(position, name));
     }
     String lines = "";
+    String histories = "";
     if (failing != null && failing.at().equals(position)) {
       lines = report.lines(failing);
+      histories = VarsReport.historiesOf(failing, command());
     } else if (failing != null || at != null || trace.failure().isEmpty()) {
       lines = report.lines(position);
     }
@@ -158,7 +161,18 @@ public final class VarsCommand extends LabCommand {
         + lines
         + report.fields(position)
         + (everyNode ? report.waitsOfAllNodes() : report.waits(position))
+        + histories
         + report.neighbours(position);
+  }
+
+  /** This command with the options that choose the code. */
+  private String command() {
+    Shell shell = Shell.ofProcess();
+    return "./lab vars "
+        + shell.path(file)
+        + (solution == null ? "" : " --solution " + shell.path(solution))
+        + (below == null ? "" : " --base " + shell.path(below))
+        + (child ? " --child" : "");
   }
 
   /** The position that the options choose; the failing step supplies what they leave open. */

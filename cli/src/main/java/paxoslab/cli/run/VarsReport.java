@@ -23,6 +23,7 @@ import paxoslab.debug.Variable;
 import paxoslab.debug.Wait;
 import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
+import paxoslab.report.Shell;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
@@ -67,8 +68,16 @@ final class VarsReport {
         .isPresent();
   }
 
-  /** What {@code ./lab why} adds: the failing step's lines, and the waits if nothing progresses. */
   String failingStep() throws DebugException {
+    return failingStep("TRACE");
+  }
+
+  /**
+   * What {@code ./lab why} adds: the failing step's lines, and the waits if nothing progresses.
+   *
+   * @param file the trace as an argument of a command
+   */
+  String failingStep(String file) throws DebugException {
     Finding failure = trace.failure().orElse(null);
     if (failure == null || isMeasured(failure) || namesNoStep(failure)) {
       return "";
@@ -92,7 +101,19 @@ final class VarsReport {
     return "\nThe bug may be on another line. Here is the code that ran, with its variables.\n"
         + StepText.notices(debugger.notices())
         + lines(step)
-        + waits;
+        + waits
+        + historiesOf(step, "./lab vars " + file);
+  }
+
+  /** Offers the history of each field that the failing line read. */
+  static String historiesOf(FailingStep step, String command) {
+    StringBuilder out = new StringBuilder();
+    for (String field : step.fields()) {
+      out.append("  %s %s\n".formatted(command, Shell.ofProcess().path(field)));
+    }
+    return out.isEmpty()
+        ? ""
+        : "\nEvery change of a field that was read for %s\n%s".formatted(step.at().line(), out);
   }
 
   /** The lines of the failing step, and of the restart or restore that belongs to it. */

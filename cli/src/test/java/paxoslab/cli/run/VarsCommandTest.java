@@ -70,6 +70,32 @@ class VarsCommandTest {
   }
 
   @Test
+  void theFieldsThatTheFailingLineReadAreOfferedAsCommands() throws IOException {
+    write(
+        SolutionFinder.SKELETON_SOURCES,
+        """
+        unread++;
+        max = limit / boxes[0].count(); }
+        final int limit = 3;
+        int unread;
+        Box[] boxes = {new Box()};
+        static class Box { int count; int count() { return count; } } {
+        """);
+    lab.run("test", "--only", "A01");
+
+    assertThat(lab.run("vars", TRACE)).isZero();
+    assertThat(lab.out().lines().filter(line -> line.startsWith("  ./lab vars ")))
+        .containsExactly(
+            "  ./lab vars " + TRACE + " boxes", "  ./lab vars " + TRACE + " \"boxes[0].count\"");
+    assertThat(lab.run("vars", TRACE, "boxes[0].count")).isZero();
+    assertThat(lab.out()).contains("boxes[0].count = 0");
+    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out()).contains(" \"boxes[0].count\"\n");
+    assertThat(lab.run("vars", TRACE, "--hints", "none")).isZero();
+    assertThat(lab.out()).doesNotContain("./lab vars " + TRACE);
+  }
+
+  @Test
   void theSimulatorsPollingIsListedOnlyForTheResultThatItGave() throws IOException {
     fail();
     Trace trace = TraceReader.read(root.resolve(TRACE)).trace();

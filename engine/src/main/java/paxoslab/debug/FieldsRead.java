@@ -1,0 +1,71 @@
+package paxoslab.debug;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import paxoslab.recorder.Tape.Shape;
+
+/** Finds the fields on which a line's execution depended. */
+final class FieldsRead {
+  private FieldsRead() {}
+
+  /**
+   * The paths of the fields that a line read in its last call of a turn, followed by those that the
+   * methods which it called read. If there are none, those that its method read before it, the
+   * latest first. Constants and references to mutable objects are left out.
+   */
+  static Set<String> by(Turn turn, Place place) {
+    List<Ran> all = Stream.concat(turn.earlier.stream(), turn.lines.stream()).toList();
+    int last = all.stream().map(Ran::place).toList().lastIndexOf(place);
+    if (last < 0) {
+      return Set.of();
+    }
+    Ran line = all.get(last);
+    int end = last + 1;
+    while (end < all.size()
+        && all.get(end).task() == line.task()
+        && all.get(end).depth() > line.depth()) {
+      end++;
+    }
+    // A statement of several lines, or one that waits, returns to its first line.
+    List<Ran> backwards = new ArrayList<>();
+    int statement = 0;
+    for (int i = end - 1; i >= 0; i--) {
+      Ran one = all.get(i);
+      if (one.task() == line.task()) {
+        backwards.add(one);
+        statement = one.place().equals(place) ? backwards.size() : statement;
+        boolean isLambdaOfLine = place.equals(one.caller());
+        if (one.depth() <= line.depth() && one.entry() && !isLambdaOfLine) {
+          break;
+        }
+      }
+    }
+    List<Ran> own = new ArrayList<>(backwards.subList(0, statement));
+    own.sort(Comparator.comparingInt(Ran::depth));
+    Set<String> fields = pathsIn(own, turn);
+    return fields.isEmpty() ? pathsIn(backwards, turn) : fields;
+  }
+
+  private static Set<String> pathsIn(List<Ran> lines, Turn turn) {
+    Set<String> paths = new LinkedHashSet<>();
+    Set<String> seen = new HashSet<>();
+    for (Ran line : lines) {
+      for (Ran.Held held : line.values()) {
+        HeapValue owner = held.value().of(held.owner());
+        if (owner.has(Shape.OBJECT)
+            && !held.value().has(Shape.OBJECT)
+            && seen.add(held.owner() + held.label())) {
+          WriteFinder.paths(owner, turn.roots).stream()
+              .limit(1)
+              .forEach(path -> paths.add((path + held.label()).substring(1)));
+        }
+      }
+    }
+    return paths;
+  }
+}
