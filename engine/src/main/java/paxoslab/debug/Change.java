@@ -1,7 +1,6 @@
 package paxoslab.debug;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,10 +21,15 @@ public record Change(
 
   /** Such as {@code log[2].term 1 → 3, .command "a" → "b"}, or {@code log[2] removed}. */
   public String text() {
-    return path + differences.stream().map(Difference::text).collect(Collectors.joining(", "));
+    return path + Difference.text(differences);
   }
 
-  /** The same without the path of a variable that contains it, such as {@code [2] removed}. */
+  /** This change with only its first difference, for a narrow place. */
+  public Change firstDifference() {
+    return new Change(event, path, differences.subList(0, 1), place, caller, restart);
+  }
+
+  /** The text without the path of a variable that contains it, such as {@code [2] removed}. */
   public String textWithin(String variable) {
     return text().substring(HeapValue.contains(variable, path) ? variable.length() : 0).strip();
   }

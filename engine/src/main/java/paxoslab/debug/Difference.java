@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.recorder.Tape.Shape;
 
@@ -90,7 +91,12 @@ public record Difference(String label, @Nullable String before, @Nullable String
         label, before == null ? null : before.text(), after == null ? null : after.longText());
   }
 
-  String text() {
+  /** The text that follows the name of the variable. */
+  static String text(List<Difference> differences) {
+    return differences.stream().map(Difference::describe).collect(Collectors.joining(", "));
+  }
+
+  private String describe() {
     if (after == null) {
       return label + " removed";
     } else if (before == null) {

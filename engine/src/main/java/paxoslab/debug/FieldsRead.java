@@ -15,7 +15,7 @@ final class FieldsRead {
 
   /**
    * The paths of the fields that a line read in its last call of a turn, followed by those that the
-   * methods which it called read. If there are none, those that its method read before it, the
+   * methods which it called read. If there are none, those that its method only read before it, the
    * latest first. Constants and references to mutable objects are left out.
    */
   static Set<String> by(Turn turn, Place place) {
@@ -47,11 +47,11 @@ final class FieldsRead {
     }
     List<Ran> own = new ArrayList<>(backwards.subList(0, statement));
     own.sort(Comparator.comparingInt(Ran::depth));
-    Set<String> fields = pathsIn(own, turn);
-    return fields.isEmpty() ? pathsIn(backwards, turn) : fields;
+    Set<String> fields = pathsIn(own, turn, true);
+    return fields.isEmpty() ? pathsIn(backwards, turn, false) : fields;
   }
 
-  private static Set<String> pathsIn(List<Ran> lines, Turn turn) {
+  private static Set<String> pathsIn(List<Ran> lines, Turn turn, boolean withChanged) {
     Set<String> paths = new LinkedHashSet<>();
     Set<String> seen = new HashSet<>();
     for (Ran line : lines) {
@@ -59,6 +59,7 @@ final class FieldsRead {
         HeapValue owner = held.value().of(held.owner());
         if (owner.has(Shape.OBJECT)
             && !held.value().has(Shape.OBJECT)
+            && (withChanged || !line.changes(held))
             && seen.add(held.owner() + held.label())) {
           WriteFinder.paths(owner, turn.roots).stream()
               .limit(1)

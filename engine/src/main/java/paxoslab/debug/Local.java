@@ -1,19 +1,19 @@
 package paxoslab.debug;
 
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /**
  * The value of a variable or an expression in a line. A line's result and its exception go by
  * Java's keywords.
  *
- * @param before the first value that it had in the line, if that was another one
+ * @param differences from the first value that it had in the line; empty if it stayed the same
  */
-public record Local(String name, String text, @Nullable String before) {
+public record Local(String name, String text, List<Difference> differences) {
   static final String RETURN = "return";
   static final String THROWS = "throws";
 
   public Local(String name, String text) {
-    this(name, text, null);
+    this(name, text, List.of());
   }
 
   /** True for a line's result or exception. */
@@ -22,14 +22,14 @@ public record Local(String name, String text, @Nullable String before) {
   }
 
   /**
-   * Such as {@code term = 2}, {@code pause = 10 → 20}, {@code returns 5} or {@code THROWS
+   * Such as {@code term = 2}, {@code pause 10 → 20}, {@code returns 5} or {@code THROWS
    * NullPointerException}.
    */
   public String describe() {
     return switch (name) {
       case RETURN -> "returns " + text;
       case THROWS -> "THROWS " + text;
-      default -> name + " = " + (before == null ? "" : before + " → ") + text;
+      default -> name + (differences.isEmpty() ? " = " + text : Difference.text(differences));
     };
   }
 }

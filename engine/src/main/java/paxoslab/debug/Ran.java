@@ -54,12 +54,13 @@ record Ran(
     List<Local> locals = new ArrayList<>();
     byName.forEach(
         (name, held) -> {
-          String first = held.get(0).value.text();
-          String last = held.size() == 1 ? first : held.get(held.size() - 1).value.text();
-          boolean stays = first.equals(last);
+          HeapValue first = held.get(0).value;
+          HeapValue last = held.get(held.size() - 1).value;
+          boolean stays = held.size() == 1 || HeapValue.same(first, last);
           boolean hasPart = stays && byName.keySet().stream().anyMatch(part -> isPart(part, name));
           if (held.stream().anyMatch(one -> isShown(one, hasPart))) {
-            locals.add(new Local(name, last, stays ? null : first));
+            locals.add(
+                new Local(name, last.text(), stays ? List.of() : Difference.between(first, last)));
           }
         });
     return new Line(
@@ -84,15 +85,17 @@ record Ran(
     return switch (role) {
       case ARGUMENT, RESULT -> true;
       case PASSED_ON -> false;
-      case READ ->
-          !hasPart
-              && !held.value.has(Shape.OBJECT)
-              && writes.stream().noneMatch(write -> shows(write, held));
+      case READ -> !hasPart && !held.value.has(Shape.OBJECT) && !changes(held);
     };
   }
 
-  private static boolean shows(Write write, Held held) {
-    return write.object() == held.value.value()
-        || (write.object() == held.owner && write.paths().get(0).endsWith(held.label()));
+  /** True if the line also changes the field that it reads, or the collection in it. */
+  boolean changes(Held held) {
+    return writes.stream()
+        .anyMatch(
+            write ->
+                write.object() == held.value.value()
+                    || (write.object() == held.owner
+                        && write.paths().get(0).endsWith(held.label())));
   }
 }

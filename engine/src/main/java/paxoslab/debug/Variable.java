@@ -33,6 +33,11 @@ public final class Variable {
     return path.substring(1);
   }
 
+  /** True if a path leads to this variable or into it. */
+  public boolean contains(String other) {
+    return HeapValue.contains(path(), other);
+  }
+
   /** The value on one line, shortened if it is long. */
   public String text() {
     return value.text();

@@ -39,6 +39,8 @@ class LineValuesTest {
       queue.remove(0);
       votes.put(7, new Vote(1, "x".repeat(90), List.of(1, 2, 3, 4, 5, 6, 7, 8, 77)));
       above = !box.vote.by().equals("\\u001b");
+      List<Integer> mine = new java.util.ArrayList<>(queue);
+      mine.add(7);
       peek();
       none.ballot();
       """;
@@ -104,6 +106,7 @@ class LineValuesTest {
     assertThat(notesOf("put(2")).containsExactly("votes[2].ballot 9 → 8");
     assertThat(notesOf("remove(6")).containsExactly("votes[6] removed");
     assertThat(notesOf("seen.add(150")).containsExactly("seen[1000] added");
+    assertThat(notesOf("mine.add")).containsExactly("mine[99] = 7");
     assertThat(notesOf("queue.remove")).containsExactly("queue[0] removed");
   }
 

@@ -107,12 +107,15 @@ class RecordingTest {
 
     assertThat(run.debugger().record(0).step(first).orElseThrow().lines())
         .flatMap(
-            line -> line.locals().stream().map(it -> tuple(run.code(line.place()), it)).toList())
+            line ->
+                line.locals().stream()
+                    .map(it -> tuple(run.code(line.place()), it.describe()))
+                    .toList())
         .containsSubsequence(
-            tuple("pause = 2 * pause;", new Local("pause", "20", "10")),
-            tuple("some.add(2);", new Local("some", "[1, 2]", "[1]")),
-            tuple("for (int one : some) {", new Local("one", "1")),
-            tuple("for (int one : some) {", new Local("one", "2")));
+            tuple("pause = 2 * pause;", "pause 10 → 20"),
+            tuple("some.add(2);", "some [1] → [1, 2]"),
+            tuple("for (int one : some) {", "one = 1"),
+            tuple("for (int one : some) {", "one = 2"));
   }
 
   @Test

@@ -33,7 +33,11 @@ import paxoslab.wire.Brief;
  */
 record StepText(Map<String, List<String>> sources, @Nullable Place named, boolean all) {
   private static final int WIDTH = 79;
-  private static final int MOST_LINES = 30;
+  private static final int MOST_LINES = 70;
+
+  /** The lines after the focus only fill a listing up to this length. */
+  private static final int FILLED = 30;
+
   private static final int MOST_ROWS = 40;
   private static final int MOST_ITEMS = 8;
   private static final int MOST_ELEMENTS = 12;
@@ -74,7 +78,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
               .toList();
     }
     List<Row> rows = folded(lines, local -> true);
-    if (!all && rows.size() > MOST_LINES) {
+    if (!all && end(rows, focus) > MOST_LINES) {
       // A long loop has new values in every round, and would crowd out the lines around it.
       rows = folded(lines, Local::isOutcome);
     }
@@ -100,12 +104,15 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
     return shown + hidden + others + notices(step.notices());
   }
 
-  private String abbreviated(List<Row> rows, Step step, @Nullable Place focus) {
+  /** The index after the last row to show. */
+  private static int end(List<Row> rows, @Nullable Place focus) {
     int target = rows.stream().map(row -> row.line.place()).toList().lastIndexOf(focus);
-    int end = target < 0 ? rows.size() : Math.max(MOST_LINES, target + 1 + CONTEXT);
-    if (end + 1 >= rows.size()) {
-      end = rows.size();
-    }
+    int end = Math.max(FILLED, target + 1 + CONTEXT);
+    return target < 0 || end + 1 >= rows.size() ? rows.size() : end;
+  }
+
+  private String abbreviated(List<Row> rows, Step step, @Nullable Place focus) {
+    int end = end(rows, focus);
     int skipped = end - MOST_LINES;
     String upToEnd =
         skipped <= 1
@@ -216,7 +223,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
       if (all
           || line.place().equals(named)
           || local.isOutcome()
-          || local.before() != null
+          || !local.differences().isEmpty()
           || !local.text().equals(known.get(local.name()))) {
         String note = local.describe();
         int last = notes.size() - 1;

@@ -113,7 +113,8 @@ final class VarsReport {
     }
     return out.isEmpty()
         ? ""
-        : "\nEvery change of a field that was read for %s\n%s".formatted(step.at().line(), out);
+        : "\nEvery change of a field that was read at or before %s\n%s"
+            .formatted(step.at().line(), out);
   }
 
   /** The lines of the failing step, and of the restart or restore that belongs to it. */

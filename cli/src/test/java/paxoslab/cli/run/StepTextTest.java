@@ -55,7 +55,7 @@ class StepTextTest {
         new StepText(Map.of("A.java", Collections.nCopies(200, "go(term);")), null, false);
 
     assertThat(text.lines(step, null))
-        .containsSubsequence("170 more lines", "A.java", "term = 7")
+        .containsSubsequence("130 more lines", "A.java", "term = 7")
         .containsOnlyOnce("term = 7");
   }
 
@@ -75,7 +75,7 @@ class StepTextTest {
             23, List.of(23), lines.subList(0, 10), lines.subList(10, 200), List.of(), List.of());
     StepText text = new StepText(Map.of("A.java", Collections.nCopies(200, "go();")), null, false);
 
-    assertThat(text.lines(step, null)).containsSubsequence("event 4", "170 more lines", "event 23");
+    assertThat(text.lines(step, null)).containsSubsequence("event 4", "130 more lines", "event 23");
   }
 
   private static Line plain(int number, int task, int event) {
