@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
@@ -14,9 +15,11 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.text.Text;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.api.PrepareReply;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Notice;
 import paxoslab.diagnose.Hints;
@@ -182,6 +185,60 @@ class DebuggerTest {
             list("tasks") != null
                 && pane.lookup(".debugger-head .strong") instanceof MenuButton node
                 && node.getText().startsWith("p" + stalled));
+  }
+
+  private static Trace failing(Trace run, String rule, TraceEvent at) {
+    Finding finding =
+        new Finding(rule, Severity.HARD, at.id(), at.peer(), "wrong", List.of(at.id()), at.at());
+    return new Trace(run.header(), run.choices(), run.events(), List.of(finding));
+  }
+
+  @Test
+  void aClientsWrongResultOpensTheServerThatAnswered() throws Exception {
+    Trace store = Runs.of("K01", Runs.reference());
+    TraceEvent result =
+        store.events().stream()
+            .filter(one -> one instanceof TraceEvent.Result && one.peer() >= store.header().peers())
+            .findFirst()
+            .orElseThrow();
+    debug(failing(store, "kv-linearizable", result), store.events().indexOf(result));
+
+    awaitRow("code", "KvServer.java.*");
+  }
+
+  @Test
+  void theFailingStepListsTheFieldsThatWereReadWithoutTheSummariesAboveThem() throws Exception {
+    TraceEvent promise =
+        PAXOS.events().stream()
+            .filter(
+                one -> one instanceof TraceEvent.Reply reply && reply.msg() instanceof PrepareReply)
+            .findFirst()
+            .orElseThrow();
+    debug(failing(PAXOS, "promise-kept", promise), PAXOS.events().indexOf(promise));
+
+    // A first promise reads the accepted value, but doesn't change it.
+    awaitRow("variables", "\\w+  null");
+    Toolkit.onScreen(() -> assertThat(rows("variables")).contains("instances", "[0]", "acceptor"));
+  }
+
+  @Test
+  void noValueOfALineIsCutOffInANarrowWindow() throws Exception {
+    debug(PAXOS, last(PAXOS, TraceEvent.Reply.class));
+    awaitRow("code", "\\d+ .*;  \\S+ = .*");
+
+    Toolkit.onScreen(
+        () -> {
+          pane.resize(700, 720);
+          Toolkit.layout(pane);
+          List<Label> values =
+              list("code").lookupAll(".ran .local").stream()
+                  .filter(Node::isVisible)
+                  .map(Label.class::cast)
+                  .toList();
+          assertThat(values)
+              .isNotEmpty()
+              .allMatch(value -> ((Text) value.lookup(".text")).getText().equals(value.getText()));
+        });
   }
 
   @Test

@@ -15,6 +15,7 @@ import javafx.application.Platform;
 import org.jspecify.annotations.Nullable;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
+import paxoslab.debug.FailingStep;
 
 /**
  * Runs one run's debugger off the window's thread. The pane asks for what it wants to show, and
@@ -30,6 +31,8 @@ final class DebugSession {
   private final Map<Integer, SoftReference<NodeRecording>> recordings = new HashMap<>();
 
   private @Nullable Debugger debugger;
+  private @Nullable FailingStep failing;
+  private boolean hasSearched;
   private @Nullable String problem;
   private boolean busy;
 
@@ -51,6 +54,22 @@ final class DebugSession {
       unlessBusy(opener, opened -> debugger = opened);
     }
     return Optional.ofNullable(debugger);
+  }
+
+  /** Empty until it has been found, and if the run passed or the course's hints withhold it. */
+  Optional<FailingStep> failing() {
+    if (!hasSearched) {
+      debugger()
+          .ifPresent(
+              open ->
+                  unlessBusy(
+                      open::failingStep,
+                      found -> {
+                        failing = found.orElse(null);
+                        hasSearched = true;
+                      }));
+    }
+    return Optional.ofNullable(failing);
   }
 
   /** Empty until the node has been recorded. */

@@ -65,6 +65,8 @@ public final class DebuggerPane extends SplitPane {
   private final Label notices = Styles.text("", "notices");
   private final Button failing =
       link("Failing step", "Go to the step that the report names", this::toFailingStep);
+  private final Button restore =
+      link("Restore", "Go to where this node restarted or restored its state", this::toRestore);
   private final Button applied =
       link("Where applied", "Go to where a server applied this operation", this::toApplied);
   private final Button sender = link("Sender", "Go to where this message was sent", this::toSender);
@@ -123,6 +125,7 @@ public final class DebuggerPane extends SplitPane {
             about,
             Styles.space(),
             failing,
+            restore,
             applied,
             sender,
             previous,
@@ -205,7 +208,7 @@ public final class DebuggerPane extends SplitPane {
       reply = event.id() == at.event() ? reply : "";
       at =
           related()
-              .failingAt(event.id())
+              .failingAt(event)
               .orElse(new Position(event.peer() >= 0 ? event.peer() : at.node(), event.id(), null));
     }
     NodeRecording node = session.recording(at.node()).orElse(null);
@@ -222,7 +225,7 @@ public final class DebuggerPane extends SplitPane {
     } else {
       showStep(node, step);
     }
-    variables.show(at, node, watch);
+    variables.show(at, node, watch, related().fieldsRead(at, step));
     showHeads(event, step);
     showNotices(node, step);
   }
@@ -270,15 +273,8 @@ public final class DebuggerPane extends SplitPane {
 
   private void showHeads(TraceEvent event, @Nullable Step step) {
     String name = run.timeline().laneName(at.node());
-    boolean own =
-        step != null && (step.event() == at.event() || step.events().contains(at.event()));
     linesTab.setText("Lines that " + name + " ran");
-    about.setText(
-        step == null || !linesTab.isSelected()
-            ? ""
-            : own
-                ? "grey: didn't run"
-                : "last at " + (step.event() < 0 ? "the start" : Row.eventName(step.event())));
+    about.setText(step == null || !linesTab.isSelected() ? "" : when(step, event));
     nodes.setText(name + "'s variables ▾");
     hint.setText(
         watch == null
@@ -286,11 +282,21 @@ public final class DebuggerPane extends SplitPane {
             : "following " + watch.path() + " at " + run.timeline().laneName(watch.node()));
     Styles.shown(files, linesTab.isSelected() && !sources().isEmpty());
     Styles.shown(failing, related().failing().isPresent() && !related().isFailing(at, step));
+    Styles.shown(restore, related().restore().isPresent() && related().isFailing(at, step));
     boolean client = event.peer() == at.node() && run.timeline().isClient(at.node());
     Styles.shown(applied, client && session.problem().isEmpty());
     Styles.shown(sender, !client && related().sender(at).isPresent());
     previous.setDisable(related().adjacent(at, false).isEmpty());
     next.setDisable(related().adjacent(at, true).isEmpty());
+  }
+
+  private String when(Step step, TraceEvent playhead) {
+    if (step.event() == Step.TWIN_CHECK) {
+      return "in the separate check";
+    } else if (step.event() == playhead.id() || step.events().contains(playhead.id())) {
+      return "grey: didn't run";
+    }
+    return "last at " + (step.event() < 0 ? "the start" : Row.eventName(step.event()));
   }
 
   private void showNotices(@Nullable NodeRecording node, @Nullable Step step) {
@@ -340,6 +346,10 @@ public final class DebuggerPane extends SplitPane {
 
   private void toFailingStep() {
     related().failing().ifPresent(this::showLines);
+  }
+
+  private void toRestore() {
+    related().restore().ifPresent(this::showLines);
   }
 
   private void toSender() {

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.view.debugger;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.debug.Change;
@@ -24,7 +24,16 @@ import paxoslab.visualizer.view.debugger.Row.Span;
 
 /** The lines that a node ran in a step, with their values; a click lists a line's executions. */
 final class LineList extends RowList {
-  private static final double NOTES = 0.3;
+  /** So many executions of a line are shown on either side of the present one. */
+  private static final int NEAR = 3;
+
+  /** A longer value is shown only on the first line that has it. */
+  private static final int SHORT_VALUE = 40;
+
+  private static final double NOTES = 0.6;
+
+  /** A line that ran often shows so many of its last changes; a click lists all. */
+  private static final int MOST_CHANGES = 3;
 
   /**
    * What the list shows.
@@ -52,6 +61,9 @@ final class LineList extends RowList {
 
   private boolean allExecutions;
 
+  /** The latest long value under each name in the rows so far. */
+  private final Map<String, Local> above = new HashMap<>();
+
   LineList(Consumer<Position> goTo) {
     super("code", "Lines that ran", NOTES);
     this.goTo = goTo;
@@ -74,6 +86,7 @@ final class LineList extends RowList {
   private void fill() {
     List<Row> rows = new ArrayList<>();
     List<Excerpt> excerpts = excerpts();
+    above.clear();
     for (TraceEvent.Log log : content.printed) {
       if (Place.of(log.at())
           .filter(at -> excerpts.stream().anyMatch(one -> one.contains(at)))
@@ -137,7 +150,10 @@ final class LineList extends RowList {
           .filter(log -> Place.of(log.at()).equals(Optional.of(place)))
           .forEach(log -> rows.add(printed(log)));
       if (place.equals(opened) && content.recording != null) {
-        rows.addAll(executions(content.recording.executions(place)));
+        rows.addAll(
+            content.recording.hasCode(place)
+                ? executions(content.recording.executions(place))
+                : List.of(Row.remark(3, "The compiler made no code for this line.")));
       }
     }
   }
@@ -152,16 +168,21 @@ final class LineList extends RowList {
     if (place.equals(content.failing) && state.isEmpty()) {
       notes.add(new Span("named by the report", "quiet"));
     }
-    if (executions.size() > 1) {
-      notes.add(new Span(executions.size() + "×", "count"));
-    }
     List<Change> changes = executions.stream().flatMap(line -> line.changes().stream()).toList();
-    if (!changes.isEmpty()) {
-      notes.add(new Span(changes(changes), "changed"));
+    if (!executions.isEmpty()) {
+      for (Local local : executions.get(executions.size() - 1).locals()) {
+        boolean isRepeated =
+            local.text().length() > SHORT_VALUE && local.equals(above.put(local.name(), local));
+        if (!isRepeated || local.isOutcome()) {
+          notes.add(value(local));
+        }
+      }
     }
-    if (!executions.isEmpty() && !executions.get(executions.size() - 1).locals().isEmpty()) {
-      notes.add(new Span(locals(executions.get(executions.size() - 1)), "local"));
+    int hidden = Math.max(0, changes.size() - MOST_CHANGES);
+    if (hidden > 0) {
+      notes.add(new Span(hidden + " earlier changes", "quiet"));
     }
+    notes.addAll(changes(changes.subList(hidden, changes.size())));
     String style =
         "line "
             + (state.isEmpty() && content.step != null ? "skipped" : state)
@@ -169,7 +190,7 @@ final class LineList extends RowList {
             + (place.equals(content.failing) ? " failing" : "")
             + (place.equals(content.failing) && !state.isEmpty() ? " suspect" : "")
             + (place.equals(content.at.line()) ? " pointed" : "")
-            + (place.equals(opened) || content.step == null ? " wraps" : "");
+            + (place.equals(opened) || content.step == null || !state.isEmpty() ? " wraps" : "");
     Row row = Row.of(style, 0, "" + place.line(), List.of(new Span(text, "code")), notes);
     return content.recording == null
         ? row
@@ -191,26 +212,29 @@ final class LineList extends RowList {
     int here = (int) lines.stream().filter(line -> line.event() < now).count();
     Function<Line, Row> row =
         line -> {
-          String values = (changes(line.changes()) + "   " + locals(line)).strip();
+          List<Span> values = new ArrayList<>();
+          line.locals().forEach(local -> values.add(value(local)));
+          values.addAll(changes(line.changes()));
           String when = line.event() == now ? " here" : "";
-          return Row.of(
-                  "detail wraps" + when,
-                  3,
-                  Row.eventName(line.event()),
-                  List.of(new Span(values, "local")),
-                  List.of())
+          return Row.of("detail wraps" + when, 3, Row.eventName(line.event()), values, List.of())
               .doing(
                   () -> goTo.accept(new Position(content.at.node(), line.event(), line.place())));
         };
-    return Row.around(lines, here, 3, row, allExecutions ? null : () -> open(opened, true));
+    return Row.around(
+        lines,
+        here - NEAR,
+        here + NEAR + 1,
+        3,
+        row,
+        allExecutions ? null : () -> open(opened, true));
   }
 
-  private static String changes(List<Change> changes) {
-    return changes.stream().map(Change::text).collect(Collectors.joining("   "));
+  private static List<Span> changes(List<Change> changes) {
+    return changes.stream().map(change -> new Span(change.text(), "changed")).toList();
   }
 
-  private static String locals(Line line) {
-    return line.locals().stream().map(Local::describe).collect(Collectors.joining("   "));
+  private static Span value(Local local) {
+    return new Span(local.describe(), "local");
   }
 
   private static Row printed(TraceEvent.Log log) {

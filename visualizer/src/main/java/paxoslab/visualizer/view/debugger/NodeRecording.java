@@ -18,7 +18,9 @@ import paxoslab.debug.Variable;
 record NodeRecording(Recording recording, NavigableSet<Integer> steps, Set<String> changing) {
   static NodeRecording of(Recording recording) {
     Set<String> changing = new HashSet<>();
-    for (Variable field : recording.fields(recording.steps().stream().reduce(-1, Math::max))) {
+    int last =
+        recording.steps().stream().filter(step -> step != Step.TWIN_CHECK).reduce(-1, Math::max);
+    for (Variable field : recording.fields(last)) {
       if (recording.history(field.path()).stream()
           .anyMatch(change -> change.event() >= 0 && !change.restart())) {
         changing.add(field.path());

@@ -21,7 +21,7 @@ final class OutputList extends RowList {
   private List<TraceEvent.Log> logs = List.of();
 
   OutputList(Consumer<Position> goTo) {
-    super("output", "Output", 0);
+    super("output", "Output", 1);
     this.goTo = goTo;
     // Long lines wrap, so the rows' heights are known only once the list has its width.
     widthProperty().addListener((o, was, is) -> Platform.runLater(this::revealSelected));

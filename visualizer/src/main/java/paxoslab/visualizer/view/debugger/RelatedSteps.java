@@ -1,9 +1,9 @@
 package paxoslab.visualizer.view.debugger;
 
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
-import paxoslab.debug.Debugger;
+import paxoslab.debug.FailingStep;
 import paxoslab.debug.Place;
 import paxoslab.debug.Position;
 import paxoslab.debug.Step;
@@ -17,25 +17,39 @@ import paxoslab.visualizer.playback.Timeline;
 record RelatedSteps(Timeline run, DebugSession session) {
   /** The step that the report names; empty if the run passed, or the course's hints withhold it. */
   Optional<Position> failing() {
-    OptionalInt event = session.debugger().map(Debugger::failingEvent).orElse(OptionalInt.empty());
-    Finding failure = run.trace().failure().orElse(null);
-    if (failure == null || event.isEmpty()) {
-      return Optional.empty();
-    }
-    int own = run.run().event(event.getAsInt()).map(TraceEvent::peer).orElse(TraceEvent.NONE);
-    int node =
-        failure.peer() >= 0 && (failure.blamed().isEmpty() || own < 0) ? failure.peer() : own;
-    return Optional.of(new Position(Math.max(0, node), event.getAsInt(), null));
+    return session.failing().map(FailingStep::at);
+  }
+
+  /** Where the failing node may have lost state. */
+  Optional<Position> restore() {
+    return session.failing().map(FailingStep::restore);
   }
 
   /**
-   * The failing node at its step, and at the end of a stalled run, whose last event is arbitrary.
+   * The failing step, if it explains an event better than that event's own step: at a violation
+   * that another node noticed, and at the end of a stalled run, whose last event is arbitrary.
    */
-  Optional<Position> failingAt(int event) {
-    boolean end = isStalled() && event == run.event(run.size() - 1).id();
+  Optional<Position> failingAt(TraceEvent event) {
+    if (isStalled() && event.id() == run.event(run.size() - 1).id()) {
+      return failing().map(step -> new Position(step.node(), event.id(), null));
+    }
+    boolean isViolation =
+        run.trace().failure().filter(failure -> failure.at() == event.id()).isPresent();
     return failing()
-        .filter(step -> end || step.event() == event)
-        .map(step -> new Position(step.node(), event, null));
+        .filter(
+            step ->
+                step.event() == event.id()
+                    || (isViolation
+                        && (step.node() != event.peer() || step.event() == Step.TWIN_CHECK)));
+  }
+
+  /** The fields that the failing line read, if this is its step. */
+  List<String> fieldsRead(Position at, @Nullable Step step) {
+    return session
+        .failing()
+        .filter(any -> isFailing(at, step))
+        .map(FailingStep::fields)
+        .orElse(List.of());
   }
 
   /** True near the end of a run that failed because something didn't happen in time. */

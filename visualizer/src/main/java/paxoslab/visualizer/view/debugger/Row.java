@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.debug.Step;
 
 /**
  * A row of one of the debugger's lists. Its string is what gets copied.
@@ -24,9 +25,6 @@ record Row(
     List<Span> notes,
     @Nullable Runnable action,
     @Nullable Runnable toggle) {
-  /** So many rows of a long history are shown on either side of the present. */
-  private static final int NEAR = 3;
-
   /** A piece of text with its class of the style sheet. */
   record Span(String text, String style) {}
 
@@ -40,18 +38,27 @@ record Row(
   }
 
   static String eventName(int event) {
+    if (event == Step.TWIN_CHECK) {
+      return "check";
+    }
     return event < 0 ? "start" : "event " + event;
   }
 
   /**
-   * The rows of a history around one item, with rows that stand for the rest.
+   * The rows of a part of a history, with rows that stand for the rest.
    *
+   * @param first the first index, and {@code end} the one after the last; both may be out of range
    * @param showAll null to show all items
    */
   static <T> List<Row> around(
-      List<T> items, int here, int depth, Function<T, Row> row, @Nullable Runnable showAll) {
-    int from = showAll == null ? 0 : Math.max(0, here - NEAR);
-    int to = showAll == null ? items.size() : Math.min(items.size(), here + NEAR + 1);
+      List<T> items,
+      int first,
+      int end,
+      int depth,
+      Function<T, Row> row,
+      @Nullable Runnable showAll) {
+    int from = showAll == null ? 0 : Math.max(0, first);
+    int to = showAll == null ? items.size() : Math.min(items.size(), end);
     List<Row> rows = new ArrayList<>();
     if (from > 0) {
       rows.add(remark(depth, from + " earlier; click to show all").doing(showAll));

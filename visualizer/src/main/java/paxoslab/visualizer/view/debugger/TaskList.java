@@ -17,7 +17,7 @@ final class TaskList extends RowList {
   private final Consumer<Position> goTo;
 
   TaskList(Consumer<Position> goTo) {
-    super("tasks", "Waiting tasks", 0);
+    super("tasks", "Waiting tasks", 1);
     this.goTo = goTo;
   }
 

@@ -25,27 +25,39 @@ final class VariableList extends RowList {
   /** More letters would be cut off, so the changed elements get their own rows. */
   private static final int INLINE_LETTERS = 32;
 
+  /** A history shows so many changes on either side of those of the present step. */
+  private static final int NEAR = 2;
+
+  private static final int MOST_OF_STEP = 20;
+
   private final Consumer<Position> goTo;
   private final Consumer<String> follow;
   private final Set<String> expanded = new HashSet<>();
   private Position at = new Position(0, -1, null);
   private List<Variable> fields = List.of();
+  private List<String> read = List.of();
   private int stepEvent;
   private @Nullable Watch watch;
   private boolean allChanges;
 
   /** {@code follow} gets the path of a variable that is clicked. */
   VariableList(Consumer<Position> goTo, Consumer<String> follow) {
-    super("variables", "Variables", 0);
+    super("variables", "Variables", 1);
     this.goTo = goTo;
     this.follow = follow;
   }
 
-  void show(Position next, @Nullable NodeRecording node, @Nullable Watch followed) {
+  /** {@code fieldsRead} are the paths to show even if the step didn't change them. */
+  void show(
+      Position next,
+      @Nullable NodeRecording node,
+      @Nullable Watch followed,
+      List<String> fieldsRead) {
     boolean moved = !next.equals(at) || fields.isEmpty();
     boolean same = Objects.equals(followed, watch);
     allChanges &= same;
     at = next;
+    read = fieldsRead;
     watch = followed;
     fields = List.of();
     stepEvent = at.event();
@@ -59,9 +71,9 @@ final class VariableList extends RowList {
     }
     fill();
     if (watch != null && (!same || (moved && !allChanges))) {
-      first("followed").ifPresent(this::scrollTo);
+      first("here", "followed").ifPresent(this::raise);
     } else if (moved) {
-      first("here", "followed", "changes").ifPresent(this::reveal);
+      first("here", "followed", "read", "changes").ifPresent(this::reveal);
     }
   }
 
@@ -88,18 +100,25 @@ final class VariableList extends RowList {
     Optional<Notice> notice = variable.notice();
     boolean open = expanded.contains(path);
     boolean changed = variable.changed();
+    boolean isRead = read.contains(path);
+    List<Variable> listed = children;
+    if (!open) {
+      listed = own == null ? notable(variable, children) : List.of();
+    }
     String style =
         "variable"
             + (own == null ? "" : " followed")
             + (open ? " open" : "")
-            + (changed ? " changes" : "");
+            + (changed ? " changes" : "")
+            + (isRead ? " read" : "")
+            + (changed || isRead ? " wraps" : "");
     Runnable toggle = children.isEmpty() ? null : () -> toggle(path);
     rows.add(
         new Row(
             style,
             depth,
             variable.name(),
-            value(variable, changed, children),
+            listed.isEmpty() ? value(variable, changed, children) : List.of(),
             List.of(),
             () -> follow.accept(own == null ? path : ""),
             toggle));
@@ -109,15 +128,24 @@ final class VariableList extends RowList {
     if (open || children.isEmpty()) {
       notice.ifPresent(one -> rows.add(Row.remark(depth + 1, one.text())));
     }
-    if (open) {
-      children.forEach(child -> add(child, depth + 1, rows));
-    } else if (changed && own == null && !isInline(children)) {
-      // A change deep inside an object would be invisible in its one-line value.
-      children.stream()
-          .filter(Variable::changed)
-          .limit(INLINE)
-          .forEach(child -> add(child, depth + 1, rows));
+    listed.forEach(child -> add(child, depth + 1, rows));
+  }
+
+  /** A change or a read deep inside an object would be invisible in its one-line value. */
+  private List<Variable> notable(Variable variable, List<Variable> children) {
+    if (stepEvent == Step.TWIN_CHECK && fields.contains(variable)) {
+      // What the restore left unchanged matters most.
+      return children;
     }
+    boolean leadsToRead =
+        read.stream().anyMatch(path -> variable.contains(path) && !path.equals(variable.path()));
+    if (!leadsToRead && (!variable.changed() || isInline(children))) {
+      return List.of();
+    }
+    return children.stream()
+        .filter(child -> child.changed() || read.stream().anyMatch(child::contains))
+        .limit(INLINE)
+        .toList();
   }
 
   private static boolean isInline(List<Variable> children) {
@@ -130,13 +158,14 @@ final class VariableList extends RowList {
     return child.name().replaceAll("^\\[|]$", "") + "=" + child.text();
   }
 
-  private static List<Span> value(Variable variable, boolean changed, List<Variable> children) {
+  private List<Span> value(Variable variable, boolean changed, List<Variable> children) {
     if (changed && isInline(children)) {
       return children.stream()
           .map(child -> new Span(item(child), child.changed() ? "changed" : "code"))
           .toList();
     }
-    return List.of(new Span(variable.text(), changed ? "changed" : "code"));
+    String unchanged = read.contains(variable.path()) ? "local" : "code";
+    return List.of(new Span(variable.text(), changed ? "changed" : unchanged));
   }
 
   private void toggle(String path) {
@@ -152,6 +181,7 @@ final class VariableList extends RowList {
     }
     int now = of.node() == at.node() ? stepEvent : at.event();
     int past = (int) of.changes().stream().filter(change -> change.event() <= now).count();
+    int before = (int) of.changes().stream().filter(change -> change.event() < now).count();
     Runnable showAll =
         () -> {
           allChanges = true;
@@ -159,7 +189,8 @@ final class VariableList extends RowList {
         };
     return Row.around(
         of.changes(),
-        past - 1,
+        Math.max(before, past - MOST_OF_STEP) - NEAR,
+        past + NEAR,
         depth,
         change -> row(of, change, now, depth),
         allChanges ? null : showAll);
@@ -168,9 +199,9 @@ final class VariableList extends RowList {
   private Row row(Watch of, Change change, int now, int depth) {
     String text = change.textWithin(of.path());
     String when = change.event() == now ? " here" : change.event() > now ? " future" : "";
-    Span what = new Span(text, change.event() == now ? "changed" : "code");
+    Span what = new Span(text, change.event() == now ? "changed" : "plain");
     return Row.of(
-            "detail" + when,
+            "detail wraps" + when,
             depth,
             Row.eventName(change.event()),
             List.of(what),

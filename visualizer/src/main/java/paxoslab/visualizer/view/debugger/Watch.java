@@ -1,11 +1,11 @@
 package paxoslab.visualizer.view.debugger;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -24,38 +24,80 @@ import paxoslab.visualizer.playback.Timeline;
 record Watch(int node, String path, List<Change> changes, List<Sample> values) {
   private static final double LETTERS = 13;
 
+  /** Values keep this distance from the middle of the lane if there is room above it. */
+  private static final double ABOVE = 14;
+
+  private static final double LARGEST_DOT = 6;
+
   static Watch of(Recording recording, String path) {
     return new Watch(recording.node(), path, recording.history(path), recording.values(path));
   }
 
-  /**
-   * The diagram with the values along the node's lane, or at its top if it leaves that lane out.
-   */
+  /** The diagram with the values on the node's lane; without them if that lane has no room. */
   List<Mark> marks(Timeline run, DiagramLayout layout, DrawingOptions frame, TextMeasure measure) {
     double scale = frame.scale();
-    Mark.Font font = new Mark.Font(LETTERS * scale, false);
     double height = (LETTERS + 3) * scale;
-    OptionalDouble lane = layout.y(node);
-    double base = Math.max(height, lane.orElse(0) - 14 * scale);
-    Theme theme = frame.theme();
-    int ink = theme.words(theme.accept());
     List<Mark> marks = new ArrayList<>(layout.drawing().marks());
-    // Labels that the values would partly cover.
-    marks.removeIf(
-        mark ->
-            mark instanceof Mark.Words words
-                && words.left().x() >= layout.left()
-                && words.left().y() > base - height
-                && words.left().y() < base + height / 2);
-    marks.add(
-        new Mark.Line(
-            new Point(layout.left(), base),
-            new Point(layout.right(), base),
-            1,
-            0,
-            theme.faint(theme.accept(), 0.6)));
+    OptionalDouble lane = layout.y(node);
+    if (lane.isEmpty() || layout.laneHeight() < height) {
+      return marks;
+    }
+    // Half of the space between two lanes belongs to each.
+    boolean fitsAbove = layout.laneHeight() / 2 >= ABOVE * scale + height;
+    double top = lane.getAsDouble() - (fitsAbove ? ABOVE * scale + height : height / 2);
+    Mark.Font font = new Mark.Font(LETTERS * scale, false);
+    Theme theme = frame.theme();
+    List<Mark.Disc> badges = badges(marks, top, height, scale);
+    NavigableMap<Double, Sample> placed = placed(run, layout);
+    for (Map.Entry<Double, Sample> entry : placed.entrySet()) {
+      double left = entry.getKey();
+      double right = Objects.requireNonNullElse(placed.higherKey(left), frame.width());
+      for (Mark.Disc badge : badges) {
+        double begins = badge.centre().x() - badge.radius();
+        if (begins <= left + font.size()) {
+          left = Math.max(left, badge.centre().x() + badge.radius());
+        } else {
+          right = Math.min(right, begins);
+        }
+      }
+      double padding = 3 * scale;
+      double room = right - left - 2 * padding;
+      String text =
+          texts(entry.getValue(), entry.getKey().equals(placed.firstKey())).stream()
+              .filter(one -> measure.width(one, font) <= room)
+              .findFirst()
+              .orElse("");
+      if (!text.isEmpty()) {
+        var box =
+            new Mark.Box(
+                left, top, measure.width(text, font) + 2 * padding, height, 0, theme.ground());
+        marks.removeIf(mark -> mark instanceof Mark.Words words && covers(box, words, measure));
+        marks.add(box);
+        Point start = new Point(left + padding, top + height - 4 * scale);
+        marks.add(new Mark.Words(start, text, font, theme.words(theme.accept())));
+      }
+      if (left <= right) {
+        marks.add(
+            new Mark.Line(
+                new Point(left, top), new Point(left, top + height), 1, 0, theme.accept()));
+      }
+    }
+    return marks;
+  }
 
-    // Of several values in one place, the last is the one that stays.
+  /** The numbered discs that reach into a strip, from left to right. */
+  private static List<Mark.Disc> badges(List<Mark> marks, double top, double height, double scale) {
+    return marks.stream()
+        .filter(Mark.Disc.class::isInstance)
+        .map(Mark.Disc.class::cast)
+        .filter(disc -> disc.radius() > LARGEST_DOT * scale)
+        .filter(disc -> Math.abs(disc.centre().y() - top - height / 2) < disc.radius() + height / 2)
+        .sorted(Comparator.comparingDouble(disc -> disc.centre().x()))
+        .toList();
+  }
+
+  /** The values by their x. Of several in one place, the last is the one that stays. */
+  private NavigableMap<Double, Sample> placed(Timeline run, DiagramLayout layout) {
     NavigableMap<Double, Sample> placed = new TreeMap<>();
     for (Sample value : values) {
       double x =
@@ -66,54 +108,31 @@ record Watch(int node, String path, List<Change> changes, List<Sample> values) {
         placed.put(Math.max(layout.left(), x), value);
       }
     }
-    String name = (lane.isPresent() ? "" : run.laneName(node) + ": ") + path + " = ";
-    for (Map.Entry<Double, Sample> entry : placed.entrySet()) {
-      double x = entry.getKey();
-      double room = Objects.requireNonNullElse(placed.higherKey(x), frame.width()) - x - 6 * scale;
-      String whole = Objects.requireNonNullElse(entry.getValue().text(), "(none)");
-      String value =
-          x == placed.firstKey() || room < font.size()
-              ? whole
-              : changedParts(entry.getValue().event()).orElse(whole);
-      boolean named = x == placed.firstKey() && measure.width(name + value, font) <= room;
-      String text = fitted(named ? name + value : value, room, font, measure);
-      if (!text.isEmpty()) {
-        marks.add(
-            new Mark.Box(
-                x,
-                base - height,
-                measure.width(text, font) + 6 * scale,
-                height - 1,
-                0,
-                theme.ground()));
-        marks.add(new Mark.Words(new Point(x + 4 * scale, base - 4 * scale), text, font, ink));
-      }
-      marks.add(
-          new Mark.Line(new Point(x, base - height), new Point(x, base), 1, 0, theme.accept()));
-    }
-    return marks;
+    return placed;
   }
 
-  /** For a collection, the elements that a step changed say more than its first few. */
-  private Optional<String> changedParts(int event) {
-    List<Change> own = changes.stream().filter(change -> change.event() == event).toList();
-    boolean parts =
-        !own.isEmpty()
-            && own.stream()
-                .allMatch(
-                    change -> !path.equals(change.path() + change.differences().get(0).label()));
-    return parts
-        ? Optional.of(
-            own.stream().map(change -> change.textWithin(path)).collect(Collectors.joining(", ")))
-        : Optional.empty();
+  private static boolean covers(Mark.Box box, Mark.Words words, TextMeasure measure) {
+    Point left = words.left();
+    return left.y() > box.y()
+        && left.y() - words.font().size() / 2 < box.y() + box.height()
+        && left.x() < box.x() + box.width()
+        && left.x() + measure.width(words.text(), words.font()) > box.x();
   }
 
-  private static String fitted(String text, double room, Mark.Font font, TextMeasure measure) {
-    if (room < font.size() / 2) {
-      return "";
+  /** The ways to write a value, the best first. None of them ends in the middle of a value. */
+  private List<String> texts(Sample value, boolean isFirst) {
+    String whole = Objects.requireNonNullElse(value.text(), "(none)");
+    List<Change> own = changes.stream().filter(change -> change.event() == value.event()).toList();
+    if (isFirst || own.isEmpty() || own.stream().anyMatch(this::replacesAll)) {
+      return List.of(whole);
     }
-    double width = measure.width(text, font);
-    int letters = (int) (text.length() * room / width) - 2;
-    return width <= room ? text : letters > 0 ? text.substring(0, letters) + "…" : "";
+    // The parts that a step changed say more than the first few of a collection.
+    String all =
+        own.stream().map(change -> change.textWithin(path)).collect(Collectors.joining(", "));
+    return List.of(all, own.get(0).firstDifference().textWithin(path) + ", …", whole);
+  }
+
+  private boolean replacesAll(Change change) {
+    return path.equals(change.path() + change.differences().get(0).label());
   }
 }
