@@ -87,6 +87,9 @@ final class VarsReport {
       return "";
     }
     Position at = step.at();
+    if (failure.rule().equals(LabRules.SAVE_RESTORE.id()) && at.event() != Step.TWIN_CHECK) {
+      return "";
+    }
     Recording recording = debugger.record(at.node());
     if (!recording.covers(at.event())) {
       throw new DebugException(recording.notices().get(0));
@@ -133,6 +136,7 @@ final class VarsReport {
     return failure.kind() == Finding.Kind.EXPECTATION
         ? failure.peer() == TraceEvent.NONE && failure.evidence().isEmpty()
         : failure.law() == null
+            && !failure.rule().equals(LabRules.SAVE_RESTORE.id())
             && (LabRules.isOptIn(failure.rule())
                 || failure.rule().equals(Rules.VALUES_RELEASED.id()));
   }

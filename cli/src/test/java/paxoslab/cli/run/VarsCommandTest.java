@@ -225,6 +225,23 @@ class VarsCommandTest {
 
   @Test
   @Nightly
+  void whyListsTheRestoreThatFailedTheTwinCheck() throws IOException {
+    for (String name : List.of("labs/kv", "labs/raft")) {
+      VerdictWorkers.copy(ProjectRoot.ofProcess().resolve(name), root.resolve(name));
+    }
+    Path machine = root.resolve("labs/kv/reference/Values.java");
+    Files.writeString(
+        machine, Files.readString(machine).replace("saved.latest().", "List.<Done>of()."));
+    assertThat(lab.run("test --lab kv --solution reference --only J02 --seed 1".split(" ")))
+        .as(lab.err())
+        .isEqualTo(1);
+
+    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out()).containsSubsequence("saved = State(", "latest=[Done(", "latest=[])");
+  }
+
+  @Test
+  @Nightly
   void anAnswerThatBecameOutdatedShowsTheStepThatOutdatedIt() throws IOException {
     writeWithEnv("env.call(\"p0\", new PrepareArgs(seq, 0));");
     assertThat(lab.run("test", "--only", "A04")).isEqualTo(1);
