@@ -71,7 +71,7 @@ final class VariableList extends RowList {
     }
     fill();
     if (watch != null && (!same || (moved && !allChanges))) {
-      first("here", "followed").ifPresent(this::raise);
+      first("here", "latest", "followed").ifPresent(this::raise);
     } else if (moved) {
       first("here", "followed", "read", "changes").ifPresent(this::reveal);
     }
@@ -192,16 +192,17 @@ final class VariableList extends RowList {
         Math.max(before, past - MOST_OF_STEP) - NEAR,
         past + NEAR,
         depth,
-        change -> row(of, change, now, depth),
+        change ->
+            row(of, change, now, past > 0 && change.equals(of.changes().get(past - 1)), depth),
         allChanges ? null : showAll);
   }
 
-  private Row row(Watch of, Change change, int now, int depth) {
+  private Row row(Watch of, Change change, int now, boolean isLatest, int depth) {
     String text = change.textWithin(of.path());
     String when = change.event() == now ? " here" : change.event() > now ? " future" : "";
     Span what = new Span(text, change.event() == now ? "changed" : "plain");
     return Row.of(
-            "detail wraps" + when,
+            "detail wraps" + when + (isLatest ? " latest" : ""),
             depth,
             Row.eventName(change.event()),
             List.of(what),
