@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.solution.bytecode.TracedClasses;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
 
 /**
  * One node's lines and variables throughout a run. Immutable. Events are the ids of the trace that
@@ -21,6 +23,8 @@ public final class Recording {
   private final List<TracedClasses.Method> methods;
   private final Heap heap;
   private final List<Turn> turns;
+  private final RunIndex run;
+  private final @Nullable Place failure;
   private final List<TapeReader.Waiting> waits;
   private final List<Notice> notices;
   private final int firstUncovered;
@@ -33,13 +37,16 @@ public final class Recording {
   Recording(
       int node,
       TapeReader tape,
+      RunIndex run,
       int firstUncovered,
       List<Notice> notices,
       @Nullable Place failure) {
     this.node = node;
     this.methods = tape.code.methods();
     this.heap = tape.heap;
-    this.turns = tape.turns;
+    this.turns = tape.turns.stream().filter(turn -> !turn.isTwinCheck()).toList();
+    this.run = run;
+    this.failure = failure;
     this.waits = tape.waits;
     this.firstUncovered = firstUncovered;
     this.notices = List.copyOf(notices);
@@ -49,7 +56,7 @@ public final class Recording {
             && last.events.isEmpty()
             && last.lines.stream().anyMatch(line -> line.asked() && line.place().equals(failure));
     this.failed = unseen ? last : null;
-    for (Turn turn : turns) {
+    for (Turn turn : tape.turns) {
       turn.events.forEach(event -> byOwnEvent.put(event, turn));
       if (turn.constructs || !turn.events.isEmpty() || !turn.writes.isEmpty()) {
         byStart.put(turn.event, turn);
@@ -78,26 +85,29 @@ public final class Recording {
         : Optional.empty();
   }
 
-  /** The node's step that contains the event, or else its last one before the event. */
+  /**
+   * The node's step that contains the event, or else its last one before the event. It has a call
+   * of status, min or max only if that matters to the event or the failure.
+   */
   public Optional<Step> step(int event) {
-    return turn(event).map(this::step);
+    return turn(event).map(turn -> step(turn, run.event(event).orElse(null)));
   }
 
-  private Step step(Turn turn) {
-    Stream<Turn.Ran> lines = turn.lines.stream();
+  private Step step(Turn turn, @Nullable TraceEvent chosen) {
+    Stream<Ran> lines = turn.lines.stream();
     if (failed != null && turn.events.contains(failed.event)) {
       // That query asks for min and max again.
       lines =
           Stream.concat(
-              lines.filter(line -> !line.asked()), failed.lines.stream().filter(Turn.Ran::asked));
+              lines.filter(line -> !line.asked()), failed.lines.stream().filter(Ran::asked));
     }
     String cut =
         "This step is too long to record in full: some of its lines are missing, and its later changes have no line.";
     return new Step(
         turn.event,
         turn.events,
-        turn.earlier.stream().map(Turn.Ran::line).toList(),
-        lines.map(Turn.Ran::line).toList(),
+        turn.earlier.stream().map(Ran::line).toList(),
+        Polls.without(lines.toList(), chosen, failure).stream().map(Ran::line).toList(),
         turn.writes.stream().map(Write::change).toList(),
         turn.cut ? List.of(new Notice(Notice.Kind.TRUNCATED, cut)) : List.of());
   }
@@ -105,7 +115,7 @@ public final class Recording {
   /** The events at which the node's steps with at least one line begin, in order. */
   public List<Integer> steps() {
     return byStart.values().stream()
-        .filter(turn -> turn.cut || !turn.lines.isEmpty())
+        .filter(turn -> turn.cut || turn.lines.stream().anyMatch(line -> !line.asked()))
         .map(turn -> turn.event)
         .toList();
   }
@@ -146,16 +156,14 @@ public final class Recording {
           turn.writes.stream().map(write -> write.of(own)).filter(Objects::nonNull).toList();
       HeapValue first = turn.constructs ? value(turn, own) : null;
       if (first != null || (turn.constructs && !history.isEmpty())) {
-        Turn.Ran line = writes.isEmpty() ? null : writes.get(writes.size() - 1).line();
-        Change made = new Write(turn, line, List.of(own), null, first).change();
+        Ran line = writes.isEmpty() ? null : writes.get(writes.size() - 1).line();
         history.add(
             new Change(
                 turn.event,
                 path,
-                null,
-                made.after(),
-                made.place(),
-                made.caller(),
+                Difference.between(null, first),
+                line == null ? null : line.place(),
+                line == null ? null : line.caller(),
                 turn.event >= 0));
       } else {
         writes.forEach(write -> history.add(write.change()));
@@ -211,10 +219,10 @@ public final class Recording {
 
   /** Each execution of a line, like the hits of a breakpoint. */
   public List<Line> executions(Place place) {
-    return turns.stream()
+    return Stream.concat(turns.stream(), Stream.ofNullable(byStart.get(Step.TWIN_CHECK)))
         .flatMap(turn -> turn.lines.stream())
         .filter(line -> line.place().equals(place))
-        .map(Turn.Ran::line)
+        .map(Ran::line)
         .toList();
   }
 
@@ -225,6 +233,19 @@ public final class Recording {
             turn -> waits.stream().filter(one -> one.from <= turn.index && turn.index < one.until))
         .map(one -> one.wait)
         .toList();
+  }
+
+  /** The fields with a history that a line read in the step of an event, the closest first. */
+  Stream<String> fieldsRead(int event, Place place) {
+    return turn(event).filter(turn -> !turn.isTwinCheck()).stream()
+        .flatMap(turn -> FieldsRead.by(turn, place).stream())
+        .filter(path -> !history(path).isEmpty());
+  }
+
+  /** True if the twin check is recorded, with a restore. */
+  boolean hasTwinCheck() {
+    Turn check = covers(Step.TWIN_CHECK) ? byStart.get(Step.TWIN_CHECK) : null;
+    return check != null && check.lines.stream().anyMatch(Ran::beginsRestore);
   }
 
   List<Turn> turns() {

@@ -20,6 +20,7 @@ import paxoslab.solution.bytecode.TracedClasses;
  */
 final class TapeReader {
   private static final Tape.Op[] OPS = Tape.Op.values();
+  private static final Tape.Role[] ROLES = Tape.Role.values();
 
   /** A step shows the lines before so many waits of its task. */
   private static final int EARLIER_PIECES = 3;
@@ -40,14 +41,16 @@ final class TapeReader {
   }
 
   private static final class Task {
+    final int number;
     final @Nullable String request;
 
     /** The lines between its latest waits; a sleep begins a new piece of work, and clears them. */
-    final List<List<Turn.Ran>> pieces = new ArrayList<>(List.of(new ArrayList<>()));
+    final List<List<Ran>> pieces = new ArrayList<>(List.of(new ArrayList<>()));
 
     @Nullable Waiting waiting;
 
-    Task(@Nullable String request) {
+    Task(int number, @Nullable String request) {
+      this.number = number;
       this.request = request;
     }
   }
@@ -61,15 +64,16 @@ final class TapeReader {
   boolean differs;
 
   private final IntBuffer words;
+  private final List<String> names;
   private final String mainClass;
   private final List<Replay.Received> input;
   private final List<Heap.Type> types = new ArrayList<>();
   private final List<Task> tasks = new ArrayList<>();
-  private final List<Turn.Ran> lines = new ArrayList<>();
+  private final List<Ran> lines = new ArrayList<>();
   private final Map<Integer, Place> places = new HashMap<>();
   private List<Turn.Root> roots = List.of();
   private @Nullable Turn turn;
-  private Task task = new Task(null);
+  private Task task = new Task(Tape.NONE, null);
   private boolean asked;
 
   /** {@code mainClass} is the simple name of the class whose fields go by their own names. */
@@ -77,6 +81,7 @@ final class TapeReader {
     this.words = tape.words().duplicate();
     this.heap = new Heap(tape.texts().stream().map(TapeReader::printable).toList());
     this.code = code;
+    this.names = code.names().stream().map(TapeReader::printable).toList();
     this.mainClass = mainClass;
     this.input = input;
   }
@@ -123,8 +128,13 @@ final class TapeReader {
       case LINE -> line(words.get(), words.get(), words.get(), words.get() == 1);
       case LOCAL ->
           local(
-              lines.get(words.get()), code.names().get(words.get()), words.get(), words.get() == 1);
-      case THROWS -> local(lines.get(words.get()), Local.THROWS, ~words.get(), false);
+              lines.get(words.get()),
+              names.get(words.get()),
+              words.get(),
+              ROLES[words.get()],
+              words.get());
+      case THROWS ->
+          local(lines.get(words.get()), Local.THROWS, ~words.get(), Tape.Role.RESULT, Tape.NONE);
       case TYPE -> type(Tape.Shape.values()[words.get()], heap.text(words.get()), list());
       case OBJECT -> heap.add(types.get(words.get()));
       case SET -> set(words.get(), words.get(), words.get(), words.get(), words.get(), list());
@@ -172,7 +182,7 @@ final class TapeReader {
   }
 
   private void task(int request) {
-    task = new Task(request == Tape.NONE ? null : heap.text(request));
+    task = new Task(tasks.size(), request == Tape.NONE ? null : heap.text(request));
     tasks.add(task);
   }
 
@@ -214,25 +224,34 @@ final class TapeReader {
   }
 
   private void line(int site, int caller, int depth, boolean entry) {
-    Turn.Ran line =
-        new Turn.Ran(
+    Ran line =
+        new Ran(
             turn(),
             method(site),
             place(site),
             caller == Tape.NONE ? null : place(caller),
+            task.number,
             depth,
             entry,
             asked,
             new ArrayList<>(0),
             new ArrayList<>(0));
+    if (turn().isTwinCheck() && line.beginsRestore()) {
+      // The check ends with the first twin that differs, so only the last restore matters.
+      turn().lines.clear();
+      turn().writes.clear();
+    }
     lines.add(line);
     turn().lines.add(line);
     task.pieces.get(task.pieces.size() - 1).add(line);
   }
 
-  private void local(Turn.Ran line, String name, int value, boolean argument) {
+  private void local(Ran line, String name, int value, Tape.Role role, int owner) {
     heap.check(value);
-    line.locals().add(new Turn.Held(name, heap.now(value), argument));
+    if (owner != Tape.NONE) {
+      heap.check(owner);
+    }
+    line.values().add(new Ran.Held(name, heap.now(value), role, owner));
   }
 
   private void type(Tape.Shape shape, String name, int[] fields) {
@@ -248,7 +267,7 @@ final class TapeReader {
         now.slots().length,
         (now.hasFields() ? now.type().fields().size() : 2 * Tape.MOST_ITEMS) + 1);
     if (isChange) {
-      Turn.Ran ran = line == Tape.NONE ? null : lines.get(line);
+      Ran ran = line == Tape.NONE ? null : lines.get(line);
       List<Write> writes = WriteFinder.writes(turn(), ran, old, now, head, tail);
       turn().writes.addAll(writes);
       if (ran != null) {
@@ -258,6 +277,9 @@ final class TapeReader {
   }
 
   private void root(int id) {
+    if (turn().isTwinCheck()) {
+      roots = List.of();
+    }
     String name = heap.type(id).name();
     long like = roots.stream().filter(root -> heap.type(root.id()).name().equals(name)).count();
     String label =

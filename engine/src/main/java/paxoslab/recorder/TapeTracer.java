@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import paxoslab.api.StateMachine;
 import paxoslab.host.Stimulus;
 import paxoslab.host.local.TaskTracer;
 import paxoslab.recorder.Tape.Op;
+import paxoslab.recorder.Tape.Role;
 
 /** Writes the steps of traced classes to a tape, and keeps each task's stack for that. */
 final class TapeTracer implements TaskTracer {
@@ -58,6 +60,7 @@ final class TapeTracer implements TaskTracer {
   private long steps;
   private int firstLineOfTurn;
   private boolean answers;
+  private boolean comparesTwins;
   private boolean withLines;
   private boolean cut;
   private long checksLeft = 1_000L * CHECKS_OF_TURN;
@@ -78,6 +81,7 @@ final class TapeTracer implements TaskTracer {
     firstLineOfTurn = lines;
     steps = 0;
     answers = turn.answers();
+    comparesTwins = turn.stimulus() instanceof Stimulus.CompareTwins;
     withLines = true;
     cut = false;
     inTurn = true;
@@ -179,6 +183,9 @@ final class TapeTracer implements TaskTracer {
   @Override
   public void enter(@Nullable Object self, int site) {
     enterUntraced();
+    if (comparesTwins && self instanceof StateMachine) {
+      twinRuns(self);
+    }
     if (isRecording()) {
       heap.value(self);
       if (!stack.isEmpty()) {
@@ -188,6 +195,17 @@ final class TapeTracer implements TaskTracer {
     stack.add(new Frame(site));
     if (isRecording()) {
       writeLine(true);
+    }
+  }
+
+  /** The twin check calls many machines. The one that runs stands for the node's whole state. */
+  private void twinRuns(Object machine) {
+    if (stack.isEmpty()) {
+      steps = 0;
+    }
+    if (inTurn && (roots.size() != 1 || roots.get(0) != machine)) {
+      roots.clear();
+      addRoot(machine);
     }
   }
 
@@ -252,16 +270,28 @@ final class TapeTracer implements TaskTracer {
   @Override
   public void local(@Nullable Object value, int name) {
     if (isRecording()) {
-      if (value != null && isView(value)) {
-        heap.update(value, Tape.NONE);
-      }
-      int number = heap.value(value);
-      long state = (long) heap.version(value) << Integer.SIZE | Integer.toUnsignedLong(number);
-      Long before = top().shown.put(name, state);
-      if (before == null || before != state) {
-        int line = presentLine();
-        tape.op(Op.LOCAL).add(line).add(name).add(number).add(top().entering ? 1 : 0);
-      }
+      show(value, name, top().entering ? Role.ARGUMENT : Role.RESULT, null);
+    }
+  }
+
+  @Override
+  public void read(@Nullable Object value, @Nullable Object owner, int name, boolean passedOn) {
+    if (isRecording() && heap.isWorthReading(value)) {
+      show(value, name, passedOn ? Role.PASSED_ON : Role.READ, owner);
+    }
+  }
+
+  private void show(@Nullable Object value, int name, Role role, @Nullable Object owner) {
+    if (value != null && isView(value)) {
+      heap.update(value, Tape.NONE);
+    }
+    int number = heap.value(value);
+    long state = (long) heap.version(value) << Integer.SIZE | Integer.toUnsignedLong(number);
+    Long before = top().shown.put(name, state);
+    if (before == null || before != state) {
+      int line = presentLine();
+      tape.op(Op.LOCAL).add(line).add(name).add(number).add(role.ordinal());
+      tape.add(owner == null ? Tape.NONE : heap.knownNumber(owner));
     }
   }
 
@@ -293,7 +323,7 @@ final class TapeTracer implements TaskTracer {
           .forEach(
               (name, state) -> {
                 if (state.intValue() == number) {
-                  local(changed, name);
+                  show(changed, name, Role.READ, null);
                 }
               });
     }
@@ -328,12 +358,16 @@ final class TapeTracer implements TaskTracer {
 
   @Override
   public void constructing(Object root) {
-    if (inTurn && roots.stream().noneMatch(known -> known == root)) {
-      roots.add(root);
-      int number = heap.value(root);
-      if (number >= 0) {
-        tape.op(Op.ROOT).add(number);
-      }
+    if (inTurn && !comparesTwins && roots.stream().noneMatch(known -> known == root)) {
+      addRoot(root);
+    }
+  }
+
+  private void addRoot(Object root) {
+    roots.add(root);
+    int number = heap.value(root);
+    if (number >= 0) {
+      tape.op(Op.ROOT).add(number);
     }
   }
 }

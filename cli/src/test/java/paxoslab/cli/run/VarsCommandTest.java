@@ -20,6 +20,9 @@ import paxoslab.junit.Nightly;
 import paxoslab.report.QuietPeer;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.StaffPeers;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceReader;
 
 /** {@code ./lab vars} and the step in {@code ./lab why}, in a student's tree. */
 class VarsCommandTest {
@@ -64,6 +67,52 @@ class VarsCommandTest {
 
     assertThat(lab.run("vars", TRACE, "PaxosPeer.java:11")).isZero();
     assertThat(lab.out()).contains(BUG, "seq = 0");
+  }
+
+  @Test
+  void theFieldsThatTheFailingLineReadAreOfferedAsCommands() throws IOException {
+    write(
+        SolutionFinder.SKELETON_SOURCES,
+        """
+        unread++;
+        max = limit / boxes[0].count(); }
+        final int limit = 3;
+        int unread;
+        Box[] boxes = {new Box()};
+        static class Box { int count; int count() { return count; } } {
+        """);
+    lab.run("test", "--only", "A01");
+
+    assertThat(lab.run("vars", TRACE)).isZero();
+    assertThat(lab.out().lines().filter(line -> line.startsWith("  ./lab vars ")))
+        .containsExactly(
+            "  ./lab vars " + TRACE + " boxes", "  ./lab vars " + TRACE + " \"boxes[0].count\"");
+    assertThat(lab.run("vars", TRACE, "boxes[0].count")).isZero();
+    assertThat(lab.out()).contains("boxes[0].count = 0");
+    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out()).contains(" \"boxes[0].count\"\n");
+    assertThat(lab.run("vars", TRACE, "--hints", "none")).isZero();
+    assertThat(lab.out()).doesNotContain("./lab vars " + TRACE);
+  }
+
+  @Test
+  void theSimulatorsPollingIsListedOnlyForTheResultThatItGave() throws IOException {
+    fail();
+    Trace trace = TraceReader.read(root.resolve(TRACE)).trace();
+    TraceEvent max =
+        trace.events().stream()
+            .filter(
+                event ->
+                    event instanceof TraceEvent.Result one
+                        && one.op().equals("max")
+                        && one.number() == 1)
+            .reduce((earlier, later) -> later)
+            .orElseThrow();
+
+    assertThat(lab.run("vars", TRACE, "--at", "0")).isZero();
+    assertThat(lab.out()).contains(BUG).doesNotContain("Fate.PENDING");
+    assertThat(lab.run("vars", TRACE, "--at", "" + max.id())).isZero();
+    assertThat(lab.out()).contains(BUG, "return max;").doesNotContain("Fate.PENDING");
   }
 
   @Test
@@ -172,6 +221,23 @@ class VarsCommandTest {
 
     assertThat(lab.run("why", "1")).isZero();
     assertThat(lab.out()).contains("return reply.get().text();").doesNotContain("hasDone");
+  }
+
+  @Test
+  @Nightly
+  void whyListsTheRestoreThatFailedTheTwinCheck() throws IOException {
+    for (String name : List.of("labs/kv", "labs/raft")) {
+      VerdictWorkers.copy(ProjectRoot.ofProcess().resolve(name), root.resolve(name));
+    }
+    Path machine = root.resolve("labs/kv/reference/Values.java");
+    Files.writeString(
+        machine, Files.readString(machine).replace("saved.latest().", "List.<Done>of()."));
+    assertThat(lab.run("test --lab kv --solution reference --only J02 --seed 1".split(" ")))
+        .as(lab.err())
+        .isEqualTo(1);
+
+    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out()).containsSubsequence("saved = State(", "latest=[Done(", "latest=[])");
   }
 
   @Test

@@ -25,7 +25,7 @@ import paxoslab.guard.Tracer;
  *
  * @param classes class files by binary name, including the untraced ones
  * @param methods the traced methods, by their numbers in sites
- * @param names the names of local variables, by their numbers
+ * @param names the names of variables and expressions, by their numbers
  * @param tooLarge the methods that have no room for tracing, such as {@code Server.handle}
  */
 public record TracedClasses(
@@ -39,10 +39,16 @@ public record TracedClasses(
    *
    * @param name as in the source; a lambda has the name of the method around it
    * @param applies true for {@code StateMachine.apply}
+   * @param restores true for {@code StateMachine.restore}
    * @param lines the lines that have instructions
    */
   public record Method(
-      String file, String name, boolean lambda, boolean applies, List<Integer> lines) {}
+      String file,
+      String name,
+      boolean lambda,
+      boolean applies,
+      boolean restores,
+      List<Integer> lines) {}
 
   /**
    * Adds the tracing calls, which cost no fuel.
@@ -75,7 +81,7 @@ public record TracedClasses(
         } else if (isGenerated(node, method) || skipped.contains(method.name + method.desc)) {
           MethodTracer.markEntry(method);
         } else {
-          new MethodTracer(method, methods.size(), names, isRoot(node, types)).trace();
+          new MethodTracer(method, methods.size(), names, isRoot(node, types), types).trace();
           methods.add(describe(node, method, types));
         }
       }
@@ -99,6 +105,7 @@ public record TracedClasses(
         name.equals("<init>") || name.equals("new") ? Lines.simpleName(node.name) : name,
         method.name.startsWith("lambda$"),
         method.name.equals("apply") && types.isSubtype(node.name, MACHINE),
+        method.name.equals("restore") && types.isSubtype(node.name, MACHINE),
         lines(method));
   }
 

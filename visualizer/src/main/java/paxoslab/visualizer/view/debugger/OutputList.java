@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import javafx.application.Platform;
 import javafx.scene.control.skin.VirtualFlow;
 import paxoslab.debug.Place;
+import paxoslab.debug.Position;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Timeline;
@@ -20,7 +21,7 @@ final class OutputList extends RowList {
   private List<TraceEvent.Log> logs = List.of();
 
   OutputList(Consumer<Position> goTo) {
-    super("output", "Output", 0);
+    super("output", "Output", 1);
     this.goTo = goTo;
     // Long lines wrap, so the rows' heights are known only once the list has its width.
     widthProperty().addListener((o, was, is) -> Platform.runLater(this::revealSelected));

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import paxoslab.debug.Notice;
 import paxoslab.debug.Place;
+import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Wait;
 import paxoslab.visualizer.playback.Timeline;
@@ -16,7 +17,7 @@ final class TaskList extends RowList {
   private final Consumer<Position> goTo;
 
   TaskList(Consumer<Position> goTo) {
-    super("tasks", "Waiting tasks", 0);
+    super("tasks", "Waiting tasks", 1);
     this.goTo = goTo;
   }
 
