@@ -178,6 +178,26 @@ public final class HarnessCompiler {
       }
     }
 
+    /** True for a class that comes from this loader even if the class path has it too. */
+    protected boolean provides(String name) {
+      return classes.containsKey(name) || others.containsKey(name);
+    }
+
+    /**
+     * Maven and IDEs put a student's copy of a lab's API on the class path. That copy can't see the
+     * lab's other classes, such as the messages of its base.
+     */
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+      if (!provides(name)) {
+        return super.loadClass(name, resolve);
+      }
+      synchronized (getClassLoadingLock(name)) {
+        Class<?> loaded = findLoadedClass(name);
+        return loaded == null ? findClass(name) : loaded;
+      }
+    }
+
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
       byte[] bytes = classes.getOrDefault(name, others.get(name));

@@ -109,6 +109,11 @@ public final class OwnLessons {
     }
 
     @Override
+    protected boolean provides(String name) {
+      return super.provides(name) || labs.keySet().stream().anyMatch(name::startsWith);
+    }
+
+    @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
       for (Map.Entry<String, InstalledLab> lab : labs.entrySet()) {
         if (name.startsWith(lab.getKey())) {
