@@ -38,6 +38,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TruncatedTrace;
 
 /**
  * Shows the lines and variables of a recorded run. It compiles, replays and records only on demand,
@@ -101,6 +102,8 @@ public final class Debugger {
   public OptionalInt failingEvent() {
     Finding failure = trace.failure().orElse(null);
     if (failure == null || debuggee.hints() == Hints.NONE || trace.events().isEmpty()) {
+      return OptionalInt.empty();
+    } else if (TruncatedTrace.omitsViolation(trace)) {
       return OptionalInt.empty();
     }
     RunIndex run = new RunIndex(trace.events());

@@ -25,8 +25,10 @@ public record Output(Trace trace) {
   public List<String> comparedWith(Trace recorded) {
     Map<String, Integer> old = new HashMap<>();
     new Output(recorded).lines().forEach(line -> old.merge(line, 1, Integer::sum));
+    // A recording that lacks its end can't tell which lines are new.
+    String added = recorded.header().omitted().events() > 0 ? " " : "+";
     return lines(logs())
-        .map(line -> (old.merge(line, -1, Integer::sum) < 0 ? "+" : " ") + line)
+        .map(line -> (old.merge(line, -1, Integer::sum) < 0 ? added : " ") + line)
         .toList();
   }
 

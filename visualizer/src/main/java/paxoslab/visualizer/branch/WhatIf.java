@@ -80,7 +80,8 @@ public final class WhatIf {
     Optional<TraceDiff.Difference> difference =
         TraceDiff.first(new Trace(again.header(), List.of(), trace.events(), List.of()), again)
             // A search notes choices of its own, which nobody makes again.
-            .filter(d -> d.part() == TraceDiff.Part.EVENT);
+            .filter(d -> d.part() == TraceDiff.Part.EVENT)
+            .filter(d -> d.leftId() != TraceEvent.NONE || trace.header().omitted().events() == 0);
     if (difference.isPresent()) {
       int left = difference.get().leftId();
       int event = left == TraceEvent.NONE ? difference.get().rightId() : left;
