@@ -73,9 +73,9 @@ class MavenOptionsIT {
   @Test
   @Order(3)
   void aNamedClassRunsAsItWasEditedUntilAnUpdateRestoresIt() throws Exception {
-    Screen screen = student.succeed("mvn test '-Dtest=OneProposerLessons#oneProposer'");
+    Screen screen = student.run("mvn test '-Dtest=OneProposerLessons#oneProposer'");
 
-    assertThat(screen.text()).containsPattern("(?m)^edited$").doesNotContain("5 / 5");
+    assertThat(screen.text()).containsPattern("(?m)^edited$").doesNotContain(" / 5");
     student.succeed("./lab update ../paxos-lab.zip");
     assertThat(student.read(GRADED_TEST)).doesNotContain("edited%n");
     assertThat(student.read(OWN_TEST)).contains("the ballot fell");
