@@ -65,29 +65,13 @@ public final class Verdict {
           Map.entry(Cause.CHOOSE_UNSENT.id(), "{p} didn't send the decision to every peer"),
           Map.entry(Cause.CHOOSE_BLOCKED.id(), "{p} resends the decision to only one peer"),
           Map.entry(Cause.CHOOSE_LOST.id(), "A peer still lacks the decision that {p} sent"),
-          Map.entry(
-              Cause.OPERATION_REPEATED.id(), "{p} proposed an already chosen operation again"),
-          Map.entry(
-              Cause.UNANSWERED.id(), "{p} didn't reply to a request whose operation was chosen"),
-          Map.entry(Cause.ANSWERED_RETRY.id(), "{p} says RETRY to an operation that was chosen"),
           Map.entry(Cause.WRITE_LOST.id(), "{p}'s reply lacks a write that had been chosen"),
-          Map.entry(Cause.SERVER_IDLE.id(), "{p} doesn't propose a client's operation"),
-          Map.entry(Cause.SERVER_MISSED_ONE.id(), "{p} doesn't know an earlier decision"),
           Map.entry(Cause.SERVER_FORGOT.id(), "{p} started an instance that is now forgotten"),
           Map.entry(Cause.SERVER_DONE_EARLY.id(), "{p} called done before it knew the decision"),
           Map.entry(Cause.NEEDLESS_PROPOSAL.id(), "{p} starts instances that nobody needs"),
           Map.entry(Cause.PROPOSED_IN_MANY.id(), "{p} proposes one operation in many instances"),
-          Map.entry(Cause.OPERATION_LOST.id(), "{p} doesn't propose a client's operation again"),
-          Map.entry(
-              Cause.SERVER_STOPPED.id(), "{p} learned a decision, and started no later instance"),
-          Map.entry(
-              Cause.SERVER_BEHIND.id(), "{p} hasn't learned a decision that another server knows"),
-          Map.entry(
-              Cause.SERVER_UNDECIDED.id(),
-              "{p} started an instance whose decision no server knows"),
           Map.entry(Cause.CLIENT_IDLE.id(), "{p} waits, and asks no server"),
           Map.entry(Cause.RENUMBERED.id(), "{p} retried an operation with a new id"),
-          Map.entry(Cause.DONE_UNSAVED.id(), "{p} needs an instance that is forgotten"),
           Map.entry(Cause.DONE_UNCALLED.id(), "{p} hasn't called done for a decided instance"),
           Map.entry(Cause.DONE_UNSENT.id(), "{p} doesn't send its done number to every peer"),
           Map.entry(Cause.DONE_BLOCKED.id(), "{p} doesn't send its done number to every peer"),

@@ -1,6 +1,5 @@
 package paxoslab.localize;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -15,7 +14,11 @@ import paxoslab.trace.Finding;
 public final class BugKey {
   /** Why a store's server doesn't complete an operation. */
   private static final Set<String> OF_SERVERS =
-      EnumSet.range(Cause.SERVER_DONE_EARLY, Cause.SERVER_IDLE).stream()
+      Stream.of(
+              Cause.SERVER_DONE_EARLY,
+              Cause.NEEDLESS_PROPOSAL,
+              Cause.PROPOSED_IN_MANY,
+              Cause.SERVER_FORGOT)
           .map(Cause::id)
           .collect(Collectors.toUnmodifiableSet());
 

@@ -16,8 +16,7 @@ import paxoslab.diagnose.paxos.FailedRounds;
 import paxoslab.diagnose.paxos.MissingChoose;
 import paxoslab.diagnose.paxos.UndecidedCause;
 import paxoslab.diagnose.service.NeedlessProposals;
-import paxoslab.diagnose.service.RefusedOperation;
-import paxoslab.diagnose.service.StalledOperation;
+import paxoslab.diagnose.service.RepeatedProposals;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
@@ -65,7 +64,7 @@ final class Causes {
           flooded(
               cause(
                   breaks(StoreRules.KV_PROGRESS),
-                  run -> StalledOperation.busy(run.events, run.node, run.header()))),
+                  run -> RepeatedProposals.in(run.events, run.header()))),
           // A node wakes up without end.
           flooded(known(late(), run -> run.idleCrowd().map(node -> tooLong(run.state, node)))),
           // Servers propose what nobody needs.
@@ -84,31 +83,8 @@ final class Causes {
           cause(undecided(), run -> new MissingChoose(run.log()).cause()),
           // News of done is missing, or isn't used.
           cause(breaks(Rules.MIN_PROGRESS), StoppedRun::doneNews),
-          // A store's server, or its client, stopped.
-          cause(
-              breaks(StoreRules.KV_PROGRESS),
-              run -> StalledOperation.in(run.events, run.node, run.header())),
-          // A lab's client ignores an ok reply: servers that reject it afterwards may be right.
-          cause(
-              breaks(LabRules.PROGRESS),
-              run -> StalledOperation.acknowledged(run.events, run.node, run.header())),
-          // A lab's server refuses an operation, or its client stopped.
-          cause(
-              breaks(LabRules.PROGRESS),
-              run -> RefusedOperation.in(run.events, run.node, run.header())),
-          cause(
-              breaks(LabRules.PROGRESS),
-              run -> StalledOperation.byClient(run.events, run.node, run.header())),
-          // A lab's server gets the requests, and its handlers don't return.
-          cause(breaks(LabRules.PROGRESS), StoppedRun::ignored),
-
-          // ---- Tasks never end.
-
-          // A server waits for a forgotten instance.
-          cause(
-              breaks(HostRules.TASK_LEAK, HostRules.RUN_LIMITS),
-              run -> StalledOperation.forgotten(run.events, run.header())),
-
+          // A client stopped or asks in vain, or servers reject or ignore its requests.
+          cause(breaks(StoreRules.KV_PROGRESS, LabRules.PROGRESS), StoppedRun::stalled),
           // ---- Nothing is proved: this is the best that is left.
 
           // Most tasks wait at a line.
@@ -153,9 +129,6 @@ final class Causes {
           line(
               by(Cause.DONE_UNCALLED).and(finding -> finding.where() == null),
               run -> run.peer().lineOfDecision()),
-          // It proposed nothing since a client asked it.
-          known(by(Cause.SERVER_IDLE), WithheldProposal::explain),
-
           // ---- A lab's answer is wrong.
 
           // A server took an operation for another one.

@@ -18,7 +18,7 @@ import paxoslab.diagnose.paxos.FailedRounds;
 import paxoslab.diagnose.paxos.Flood;
 import paxoslab.diagnose.paxos.InstanceLog;
 import paxoslab.diagnose.service.LastAttempts;
-import paxoslab.diagnose.service.RefusedOperation;
+import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.host.WaitingTask;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
@@ -47,6 +47,8 @@ final class StoppedRun {
           LabRules.PROGRESS.id(),
           HostRules.TASK_LEAK.id(),
           HostRules.RUN_LIMITS.id());
+
+  private static final Set<Cause> SILENT = Set.of(Cause.SERVER_SILENT, Cause.SERVER_REJECTED);
 
   final Finding finding;
   final List<TraceEvent> events;
@@ -109,9 +111,10 @@ final class StoppedRun {
         .filter(crowd -> !crowd.sends());
   }
 
-  /** The server that doesn't reply to the client. A scripted one has no handler that waits. */
-  Optional<Diagnosis> ignored() {
-    return RefusedOperation.ignored(events, node, header()).filter(why -> !waiting(why).isEmpty());
+  /** The node that holds up the client. A scripted server is silent, but has no waiting handler. */
+  Optional<Diagnosis> stalled() {
+    return StalledOperation.in(events, node, header())
+        .filter(why -> !SILENT.contains(why.cause()) || !waiting(why).isEmpty());
   }
 
   /** The lines at which most tasks wait, or the client that nobody keeps waiting. */
@@ -299,10 +302,6 @@ final class StoppedRun {
             .at(proof.isEmpty() ? finding.at() : proof.get(proof.size() - 1), why.peer())
             .shownBy(proof, line != null || lines.isEmpty() ? line : lines.get(0).getKey())
             .because(why.cause().id());
-    if (why.cause() == Cause.SERVER_IDLE && !lines.isEmpty()) {
-      // A replay may find what the server waits for, which says more than these lines.
-      told = told.withAside(text(why.peer(), lines));
-    }
     return why.headline().isEmpty() ? told : told.headed(why.headline());
   }
 
@@ -319,14 +318,10 @@ final class StoppedRun {
         .orElse(null);
   }
 
-  /**
-   * The lines at which requests to a node wait. Other tasks may wait as they should, unless the
-   * node does nothing: then they do.
-   */
+  /** The lines at which a node's handlers wait. Its other tasks may wait as they should. */
   private List<Map.Entry<String, Integer>> waiting(Diagnosis why) {
     List<WaitingTask> all = state.hosts().get(why.peer()).waiting();
-    boolean own = why.cause() == Cause.SERVER_IDLE && !all.stream().allMatch(WaitingTask::handler);
-    return lines(all.stream().filter(task -> task.handler() != own)).limit(MOST_LINES).toList();
+    return lines(all.stream().filter(WaitingTask::handler)).limit(MOST_LINES).toList();
   }
 
   private String text(int who, List<Map.Entry<String, Integer>> lines) {

@@ -85,7 +85,6 @@ public enum Cause {
   DECISION_UNREPORTED(
       "What does {p} do once a majority has accepted, and what does its status then return?"),
   RIVAL_PROPOSERS("What should start do at {p} while a proposer already works on that instance?"),
-  PROPOSES_FORGOTTEN("When does {p} stop proposing in an instance whose decision it never learns?"),
   FLOOD("What makes {p} send these requests, and which of them could it leave out?"),
 
   // Why a decision does not spread; the same rule.
@@ -142,31 +141,17 @@ public enum Cause {
       "When does {p} read the value that it returns, and which instances has it applied by then?"),
   LOCAL_READ("How does {p} know that its local state includes every completed operation?"),
 
-  // Why a client's operation does not complete; rule kv-progress. The first that fits is told, down
-  // to SERVER_IDLE it is one mistake in whatever lesson.
+  // Why a client's operation does not complete; rules kv-progress and progress.
   DONE_IGNORED("What does {p} do when a server replies that its operation is done?"),
   SERVER_DONE_EARLY(
       "Has {p} learned and applied an instance's decision before it calls done for that instance?"),
-  OPERATION_REPEATED("How does {p} notice that the operation which it proposes has been chosen?"),
   NEEDLESS_PROPOSAL(
       "Which operation needs this instance when {p} calls start, and is the previous instance"
           + " decided?"),
   PROPOSED_IN_MANY(
       "When does {p} propose an operation in a new instance, and does it know the earlier"
           + " instance's decision by then?"),
-  ANSWERED_RETRY("What must {p} reply when a client retries an operation that has been chosen?"),
-  UNANSWERED(
-      "What does {p} do between learning this decision and replying, and what may it be"
-          + " waiting for?"),
-  OPERATION_LOST(
-      "What does {p} do with its operation when another operation is chosen in that instance?"),
   SERVER_FORGOT("What does {p} do if an instance that it has started is FORGOTTEN?"),
-  SERVER_MISSED_ONE(
-      "How does {p} learn the decision of an instance that it neither started nor was told of?"),
-  SERVER_STOPPED("What should {p} do after it learns this decision?"),
-  SERVER_BEHIND("How does {p} learn a decision that another server knows?"),
-  SERVER_UNDECIDED("What does {p} need for a decision, and what should its client do meanwhile?"),
-  SERVER_IDLE("What should {p} do first with a request that it has not seen before?"),
   CLIENT_IDLE("When does {p} ask a server, and what does it do if no reply comes?"),
   SERVER_REFUSES(
       "Which condition makes {p} reject this request? Should that change, or should the client ask"
@@ -176,7 +161,6 @@ public enum Cause {
           + " code run, and if not, why not?"),
   SERVER_REJECTED(
       "Why are {p}'s requests rejected, and should they be? If so, what should {p} do then?"),
-  DONE_UNSAVED("What must be on {p}'s disk before {p} calls done for an instance?"),
   REQUESTS_LOST("Which servers could {p} ask, and when does it try another one?"),
 
   // Why a client's answer is wrong though its servers are right; rules once and linearizable.

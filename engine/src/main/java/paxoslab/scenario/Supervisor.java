@@ -30,6 +30,7 @@ import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
+import paxoslab.rules.StoreRules;
 import paxoslab.sim.PeerFault;
 import paxoslab.sim.World;
 import paxoslab.trace.Finding;
@@ -342,9 +343,11 @@ public final class Supervisor implements Consumer<TraceEvent> {
         .orElse(explained);
   }
 
-  /** What the last calls of a lab's waiting client ran into, as a sentence. */
+  /** What the last calls of a waiting client ran into, as a sentence. */
   Optional<String> lastAttempts(String rule, WaitCondition awaited) {
-    return rule.equals(LabRules.PROGRESS.id()) && awaited.node() != TraceEvent.NONE
+    boolean ofClient =
+        rule.equals(LabRules.PROGRESS.id()) || rule.equals(StoreRules.KV_PROGRESS.id());
+    return ofClient && awaited.node() != TraceEvent.NONE
         ? LastAttempts.of(events, awaited.node(), header)
         : Optional.empty();
   }

@@ -102,8 +102,7 @@ class VerdictTest {
       value = {
         "majority-waits,   p2 has had a majority for accept 7 since 9 ms (p0), p2 has a majority",
         "no-prepare,       p2 was asked to start instance 4 at 2 ms but,       p2 sends no prepare",
-        "choose-lost,      |p2 was sent choose once, by p0 at 2 ms, but|,      A peer still lacks the",
-        "unanswered,       p2 has known since 3 ms that instance 4 chose it,   p2 didn't reply to a"
+        "choose-lost,      |p2 was sent choose once, by p0 at 2 ms, but|,      A peer still lacks the"
       })
   void whatWentRightIsNoVerdict(String cause, String reason, String verdict) {
     Finding late =

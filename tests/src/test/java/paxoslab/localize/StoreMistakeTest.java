@@ -27,7 +27,6 @@ class StoreMistakeTest {
           store-append-replaces                 | K01 | case APPEND -> values.put(
           store-put-keeps-what-is-there         | K01 | values.putIfAbsent(
           store-append-puts-the-whole-text      | L02 | AppendReply(result(perform(op)))
-          store-waits-its-turn                  | K04 | if (seq % servers == me)
           store-two-tasks-apply                 | K02 | paxos.status(next);
           store-never-done                      | O01 | paxos.status(next);
           store-log-kept                        | O03 | log.add(op);

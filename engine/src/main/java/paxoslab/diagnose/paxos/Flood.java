@@ -54,7 +54,7 @@ public final class Flood {
       List<TraceEvent> events, Send vote, IntFunction<String> names) {
     return Messages.ballot(vote.msg()) < 0
         ? Optional.empty()
-        : RivalProposers.in(events, vote.from(), seq -> true, names);
+        : RivalProposers.in(events, vote.from(), names);
   }
 
   private static Diagnosis diagnosis(

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Diagnosis;
@@ -29,7 +28,7 @@ import paxoslab.wire.Messages;
  * <p>A trace shows causes, not tasks: one proposer that each start wakes can leave the same chains.
  * So the sentence gives the observation, and several proposers only as its likely reading.
  */
-public final class RivalProposers {
+final class RivalProposers {
   /** The requests for the votes of other peers that descend from one start. */
   private record Proposer(Call start, List<Send> requests) {
     Send first() {
@@ -55,14 +54,12 @@ public final class RivalProposers {
     this.peer = peer;
   }
 
-  /** The most proposers that a peer runs at once for one of these instances, if there are two. */
-  public static Optional<Diagnosis> in(
-      List<TraceEvent> events, int peer, IntPredicate instances, IntFunction<String> names) {
+  /** The most proposers that a peer runs at once for one instance, if there are two. */
+  static Optional<Diagnosis> in(List<TraceEvent> events, int peer, IntFunction<String> names) {
     RivalProposers rivals = new RivalProposers(events, peer);
     events.forEach(rivals::see);
-    return rivals.proposers.entrySet().stream()
-        .filter(instance -> instances.test(instance.getKey()))
-        .map(instance -> atOnce(instance.getValue()))
+    return rivals.proposers.values().stream()
+        .map(RivalProposers::atOnce)
         .filter(together -> together.size() > 1)
         .max(Comparator.comparingInt(List::size))
         .map(together -> diagnosis(together, names.apply(peer)));

@@ -6,17 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import paxoslab.api.KvResult;
-import paxoslab.check.store.OperationMatcher;
 import paxoslab.diagnose.Diagnosis;
-import paxoslab.diagnose.StoreText;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding.Step;
-import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
-import paxoslab.trace.TraceEvent.Drop;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timeout;
@@ -44,27 +38,19 @@ final class ClientRequests {
     Collections.reverse(asked);
   }
 
-  /** Why the operation is not complete: by the client itself, or else by a server that it asked. */
+  /** Empty unless the client itself keeps the operation from completing. */
   Optional<Diagnosis> diagnosis() {
-    return asked.isEmpty()
-        ? idle()
-        : ignored()
-            .or(this::idle)
-            .or(this::renumbered)
-            .or(this::unheard)
-            .or(this::neverHeard)
-            .or(this::lost)
-            .or(this::cutOff)
-            .or(this::reused)
-            .or(this::byServer);
-  }
-
-  /** The same where nothing is known of the servers but their messages. */
-  Optional<Diagnosis> byClient() {
-    // A server that still replies may need no majority for that.
-    return asked.isEmpty()
-        ? idle()
-        : idle().or(this::unheard).or(() -> cutOff().filter(any -> !getsReplies()));
+    if (asked.isEmpty()) {
+      String text = who + " has not asked any server";
+      return Optional.of(operation.call)
+          .filter(operation::isOld)
+          .map(call -> Diagnosis.of(Cause.CLIENT_IDLE, text, call.peer(), null, Stream.of(call)));
+    }
+    // A lab's server that still replies may need no majority for that.
+    return repeatedAfterOk()
+        .or(this::idle)
+        .or(this::unheard)
+        .or(() -> cutOff().filter(any -> operation.isOfPartB() || !getsReplies()));
   }
 
   private boolean getsReplies() {
@@ -77,7 +63,7 @@ final class ClientRequests {
    * The client still sends a request that was acknowledged. One without an opId may be a query that
    * it has to repeat.
    */
-  Optional<Diagnosis> repeatedAfterOk() {
+  private Optional<Diagnosis> repeatedAfterOk() {
     Send last =
         asked.stream().filter(send -> number(send).findAny().isPresent()).findFirst().orElse(null);
     if (last == null || !isRecent(last, operation.call.t())) {
@@ -101,52 +87,20 @@ final class ClientRequests {
 
   private Diagnosis repeatedAfter(DeliverReply ok, Send again) {
     String server = operation.name(ok.from());
+    String reply = operation.isOfPartB() ? "DONE" : "a reply with ok = true";
     String text =
-        "%s received a reply with ok = true from %s at %s, but sent the same request again"
-            .formatted(who, server, VirtualTime.of(ok.t()));
+        "%s received %s from %s at %s, but sent the same request again"
+            .formatted(who, reply, server, VirtualTime.of(ok.t()));
     Stream<TraceEvent> proof = Stream.of(operation.call, ok, again);
     return Diagnosis.of(Cause.DONE_IGNORED, text, operation.client, again.at(), proof)
         .with(
-            new Step(ok.id(), "%s gets a reply with ok = true from %s".formatted(who, server)),
+            new Step(ok.id(), "%s gets %s from %s".formatted(who, reply, server)),
             new Step(again.id(), who + " sends the same request again"))
-        .headed(who + " repeats its request after an ok reply");
-  }
-
-  /** No server is to blame once the client has its answer. */
-  private Optional<Diagnosis> ignored() {
-    for (int i = asked.size() - 1; i >= 0; i--) {
-      Send request = asked.get(i);
-      Optional<DeliverReply> done =
-          operation.run.about(request, DeliverReply.class).filter(this::isDone).findFirst();
-      if (done.isPresent()) {
-        String server = operation.name(request.to());
-        String text =
-            "%s received DONE from %s at %s, but has not returned"
-                .formatted(who, server, VirtualTime.of(done.get().t()));
-        Stream<TraceEvent> proof = Stream.of(operation.call, request, done.get());
-        return Optional.of(
-                Diagnosis.of(Cause.DONE_IGNORED, text, operation.client, request.at(), proof)
-                    .with(new Step(done.get().id(), who + " gets DONE from " + server).blamed(true))
-                    .headed(who + " got DONE, but its operation doesn't return"))
-            .filter(any -> operation.isOld(done.get()));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private boolean isDone(DeliverReply arrival) {
-    return operation
-        .run
-        .reply(arrival)
-        .filter(it -> Messages.result(it.msg()) == KvResult.DONE)
-        .isPresent();
+        .headed(
+            who + " repeats its request after " + (operation.isOfPartB() ? reply : "an ok reply"));
   }
 
   private Optional<Diagnosis> idle() {
-    if (asked.isEmpty()) {
-      return operation.diagnosis(
-          Cause.CLIENT_IDLE, who + " has not asked any server", operation.client);
-    }
     Send last = asked.get(0);
     String text = "%s asked %s at %s and has asked no server since";
     // The client stopped in the step in which that call ended.
@@ -166,20 +120,6 @@ final class ClientRequests {
                     operation.client,
                     last.at(),
                     Stream.concat(Stream.of(operation.call, last), end)));
-  }
-
-  private Optional<Diagnosis> renumbered() {
-    long numbers = asked.stream().flatMap(ClientRequests::number).distinct().count();
-    String text = "%s sent %d requests for the operation, with %d different opIds";
-    return numbers < 2
-        ? Optional.empty()
-        : Optional.of(
-            Diagnosis.of(
-                Cause.RENUMBERED,
-                text.formatted(who, asked.size(), numbers),
-                operation.client,
-                asked.get(0).at(),
-                Stream.of(operation.call, asked.get(1), asked.get(0))));
   }
 
   /** A client that keeps to a server which was killed, or cut off from it, for most of the time. */
@@ -221,37 +161,6 @@ final class ClientRequests {
     return request.t() - began > operation.now() - request.t();
   }
 
-  /** None of its requests has arrived anywhere. */
-  private Optional<Diagnosis> neverHeard() {
-    String only = only();
-    String whose = only.isEmpty() ? who + "'s" : "its";
-    String text = "%snone of %s %d requests arrived".formatted(only, whose, asked.size());
-    return arrivedSince(operation.call)
-        ? Optional.empty()
-        : dropped(text, asked.get(asked.size() - 1));
-  }
-
-  /** Requests that didn't arrive: the drop of the first one tells why. */
-  private Optional<Diagnosis> dropped(String text, Send first) {
-    Stream<TraceEvent> proof =
-        Stream.concat(Stream.of(operation.call, first), operation.run.about(first, Drop.class));
-    return Optional.of(Diagnosis.of(Cause.REQUESTS_LOST, text, operation.client, first.at(), proof))
-        .filter(any -> operation.isOld(first));
-  }
-
-  private Optional<Diagnosis> lost() {
-    Send last = asked.get(0);
-    List<Send> latest = toLastServer();
-    Send first = latest.get(latest.size() - 1);
-    String text = "%s has asked only %s since %s; none of these %d requests arrived";
-    return arrivedSince(first) || isRecent(first, operation.call.t())
-        ? Optional.empty()
-        : dropped(
-            text.formatted(
-                who, operation.name(last.to()), VirtualTime.of(first.t()), latest.size()),
-            first);
-  }
-
   /** The requests since the client last asked another server, the latest first. */
   private List<Send> toLastServer() {
     return asked.stream().takeWhile(send -> send.to() == asked.get(0).to()).toList();
@@ -277,49 +186,6 @@ final class ClientRequests {
             Diagnosis.of(Cause.REQUESTS_LOST, text + alone, operation.client, last.at(), proof)
                 .headed(text))
         .filter(any -> operation.isOld(first) && operation.isOld(partition));
-  }
-
-  /** Another request has the same ids and key, so what servers did with either can't be told. */
-  private Optional<Diagnosis> reused() {
-    Send own = asked.get(0);
-    List<Object> parts = OperationMatcher.parts(own.msg());
-    String text = "its request has the same clientId and opId as %s's %s";
-    return RunIndex.all(operation.events, Send.class)
-        .filter(send -> Messages.isOfStore(send.msg()) && send.from() >= operation.servers)
-        .filter(send -> send.from() != own.from() || !send.msg().equals(own.msg()))
-        .filter(send -> OperationMatcher.parts(send.msg()).equals(parts))
-        .findFirst()
-        .map(
-            other ->
-                Diagnosis.of(
-                    Cause.NUMBER_REUSED,
-                    text.formatted(operation.name(other.from()), StoreText.request(other.msg())),
-                    operation.client,
-                    own.at(),
-                    Stream.of(other, operation.call, own)));
-  }
-
-  private boolean arrivedSince(TraceEvent event) {
-    return operation
-        .sinceTheCall(Deliver.class)
-        .anyMatch(request -> request.from() == operation.client && request.send() >= event.id());
-  }
-
-  private Optional<Diagnosis> byServer() {
-    return asked.stream()
-        .map(Send::to)
-        .distinct()
-        .filter(server -> !operation.network.isDead(server))
-        .flatMap(server -> operation.diagnosis(server, only()).stream())
-        .min(Comparator.comparing(Diagnosis::cause));
-  }
-
-  /** That a client asks one server only may be all that is wrong. */
-  private String only() {
-    boolean one = asked.stream().map(Send::to).distinct().count() == 1;
-    return one && operation.servers > 1
-        ? "%s asks only %s; ".formatted(who, operation.name(asked.get(0).to()))
-        : "";
   }
 
   private static Stream<Value> number(Send request) {

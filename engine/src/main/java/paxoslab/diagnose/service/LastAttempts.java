@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import paxoslab.api.KvResult;
 import paxoslab.diagnose.Names;
 import paxoslab.diagnose.StoreText;
 import paxoslab.trace.Header;
@@ -122,21 +123,22 @@ public final class LastAttempts {
     }
   }
 
-  private static boolean rejects(Reply reply) {
-    return StoreText.isRefusal(reply.msg());
+  static boolean rejects(Reply reply) {
+    return StoreText.isRefusal(reply.msg()) || Messages.result(reply.msg()) == KvResult.RETRY;
   }
 
-  /** False also for a reply without a field {@code ok}. */
+  /** False also for a lab's reply without a field {@code ok}. */
   static boolean isOk(Reply reply) {
     return reply.msg() instanceof LabReply lab
-        && lab.body().fields().contains(new Value.Field("ok", new Value.Scalar(true)));
+        ? lab.body().fields().contains(new Value.Field("ok", new Value.Scalar(true)))
+        : Messages.result(reply.msg()) == KvResult.DONE;
   }
 
   private static Outcome inTime(Reply reply) {
     if (rejects(reply)) {
       return Outcome.REJECTED;
     }
-    return isOk(reply) ? Outcome.ACKNOWLEDGED : Outcome.ANSWERED;
+    return reply.msg() instanceof LabReply && isOk(reply) ? Outcome.ACKNOWLEDGED : Outcome.ANSWERED;
   }
 
   private static Outcome late(Reply reply) {

@@ -17,20 +17,55 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /**
  * A client's operation that the servers propose in ever more instances. Each of them costs their
  * peers a round of messages, so a run fills with requests although every peer does as it should.
  */
-final class RepeatedProposals {
+public final class RepeatedProposals {
   /** So many instances for one operation are no accident: a lost race takes one more each time. */
-  static final int MANY = 21;
+  private static final int MANY = 21;
 
   private RepeatedProposals() {}
 
+  /** A clause that counts the instances with this operation; empty if it has no request. */
+  static Optional<String> count(StalledOperation operation) {
+    return operation
+        .sinceTheCall(Send.class)
+        .filter(send -> send.from() == operation.client)
+        .findFirst()
+        .map(request -> count(operation, OperationMatcher.parts(request.msg())));
+  }
+
+  private static String count(StalledOperation operation, List<Object> ids) {
+    List<Call> starts =
+        operation
+            .sinceTheCall(Call.class)
+            .filter(call -> call.op().equals("start") && OperationMatcher.in(call.value(), ids))
+            .toList();
+    if (starts.isEmpty()) {
+      return "no server has proposed a value with its key, clientId and opId";
+    }
+    long chosen =
+        operation
+            .sinceTheCall(Result.class)
+            .filter(result -> result.isChosen() && OperationMatcher.in(result.value(), ids))
+            .mapToInt(Result::seq)
+            .distinct()
+            .count();
+    long proposed = instances(starts);
+    return "it was proposed in %d instance%s, last at %s, and reported as chosen in %s"
+        .formatted(
+            proposed,
+            proposed == 1 ? "" : "s",
+            VirtualTime.of(last(starts).t()),
+            chosen == 0 ? "none" : chosen);
+  }
+
   /** Names the operation that was proposed in most instances. */
-  static Optional<Diagnosis> in(List<TraceEvent> events, Header header) {
+  public static Optional<Diagnosis> in(List<TraceEvent> events, Header header) {
     int servers = header.peers();
     return RunIndex.all(events, Call.class)
         .filter(call -> call.op().equals("start") && call.peer() < servers && call.value() != null)

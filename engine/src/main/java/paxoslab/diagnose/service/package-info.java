@@ -1,8 +1,7 @@
 /**
  * Finds out why a client's operation on a replicated service doesn't complete.
  *
- * <p>Imports {@code check.store}, {@code diagnose}, {@code diagnose.paxos}, {@code rules}, {@code
- * trace}, {@code wire}.
+ * <p>Imports {@code check.store}, {@code diagnose}, {@code rules}, {@code trace}, {@code wire}.
  *
  * <pre>{@code
  * Optional<Diagnosis> why = StalledOperation.in(events, client, header);

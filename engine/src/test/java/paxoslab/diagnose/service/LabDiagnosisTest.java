@@ -127,32 +127,14 @@ class LabDiagnosisTest {
     asks(0, false);
     asks(1, true);
     asks(0, false);
-    Diagnosis why = RefusedOperation.in(events, CLIENT, HEADER).orElseThrow();
+    Diagnosis why = StalledOperation.in(events, CLIENT, HEADER).orElseThrow();
     assertThat(why.cause()).isEqualTo(Cause.SERVER_REFUSES);
     assertThat(why.text()).isEqualTo("g1a rejected its requests 2 times");
     assertThat(why.where()).isEqualTo("Server:7");
   }
 
-  @Test
-  void operationsWaitForEachOtherIfServersRefuseThemWhatTheyNeed() {
-    int other = CLIENT + 1;
-    calls(CLIENT, "swap", 0);
-    calls(other, "swap", 0);
-    for (int times = 0; times < 2; times++) {
-      asks(0, false);
-      asks(other, 1, false);
-    }
-    assertThat(refused())
-        .isEqualTo("g1a rejected its requests 2 times, and c0 tries no other server");
-
-    asks(CLIENT, 0, 1, false);
-    asks(other, 1, 0, false);
-    assertThat(refused())
-        .isEqualTo("servers reject each other's requests for c0's swap and c1's swap");
-  }
-
   private String refused() {
-    return RefusedOperation.in(events, CLIENT, HEADER).orElseThrow().text();
+    return StalledOperation.in(events, CLIENT, HEADER).orElseThrow().text();
   }
 
   @Test
@@ -169,7 +151,7 @@ class LabDiagnosisTest {
     events.add(new TraceEvent.Timeout(next(), 502_000, 1, CLIENT, 1));
     events.add(new TraceEvent.Note(next(), 5_000_000, "the bound is missed"));
 
-    assertThat(StalledOperation.byClient(events, CLIENT, HEADER).orElseThrow().evidence())
+    assertThat(StalledOperation.in(events, CLIENT, HEADER).orElseThrow().evidence())
         .containsExactly(0, 1, 2);
   }
 
@@ -195,7 +177,7 @@ class LabDiagnosisTest {
     sends(0, 2_000);
     sends(0, 5_000_000);
 
-    Diagnosis why = StalledOperation.byClient(events, CLIENT, HEADER).orElseThrow();
+    Diagnosis why = StalledOperation.in(events, CLIENT, HEADER).orElseThrow();
     assertThat(why.peer()).isEqualTo(CLIENT);
     assertThat(why.evidence()).contains(partition);
     assertThat(why.text()).contains("g1a").doesNotContain("asks only");
@@ -232,7 +214,7 @@ class LabDiagnosisTest {
     sends(0, 2_000);
     sends(0, 5_000_000);
 
-    assertThat(StalledOperation.byClient(events, CLIENT, groups)).isEmpty();
+    assertThat(StalledOperation.in(events, CLIENT, groups)).isEmpty();
   }
 
   @Test
@@ -259,7 +241,7 @@ class LabDiagnosisTest {
     events.add(new Send(4, 4, 4, CLIENT, 1, request, 3, "Client:1"));
     events.add(new Send(5, 5_000_000, 5, CLIENT, 1, request, 3, "Client:1"));
 
-    assertThat(StalledOperation.acknowledged(events, CLIENT, HEADER).map(Diagnosis::evidence))
+    assertThat(StalledOperation.in(events, CLIENT, HEADER).map(Diagnosis::evidence))
         .isEqualTo(blamed ? Optional.of(List.of(0, 3, 4)) : Optional.empty());
   }
 
@@ -274,7 +256,7 @@ class LabDiagnosisTest {
 
   private String byClient(long now) {
     events.add(new TraceEvent.Note(next(), now, "the bound is missed"));
-    return StalledOperation.byClient(events, CLIENT, HEADER).map(Diagnosis::text).orElse("");
+    return StalledOperation.in(events, CLIENT, HEADER).map(Diagnosis::text).orElse("");
   }
 
   @Test
@@ -282,7 +264,7 @@ class LabDiagnosisTest {
     calls(CLIENT, "get", 0);
     asks(1, false);
     asks(1, false);
-    Diagnosis why = RefusedOperation.in(events, CLIENT, HEADER).orElseThrow();
+    Diagnosis why = StalledOperation.in(events, CLIENT, HEADER).orElseThrow();
     assertThat(why.peer()).isEqualTo(CLIENT);
     assertThat(why.text())
         .isEqualTo("g1b rejected its requests 2 times, and c0 tries no other server");
@@ -293,17 +275,9 @@ class LabDiagnosisTest {
     calls(CLIENT, "get", 0);
     asks(1, false);
     asks(0, false);
-    Diagnosis why = RefusedOperation.in(events, CLIENT, HEADER).orElseThrow();
+    Diagnosis why = StalledOperation.in(events, CLIENT, HEADER).orElseThrow();
     assertThat(why.cause()).isEqualTo(Cause.SERVER_REFUSES);
     assertThat(why.text()).isEqualTo("g1a and g1b rejected its requests 2 times");
-  }
-
-  @Test
-  void requestThatNobodyAnsweredSaysNothingOfInstances() {
-    events.add(new Call(next(), next(), CLIENT, "get", 0, null, "k", TraceEvent.NONE));
-    sends(0, 2_000);
-    events.add(new TraceEvent.Deliver(next(), 2_000, 1, CLIENT, 0, 1));
-    assertThat(StalledOperation.forgotten(events, HEADER)).isEmpty();
   }
 
   @Test
@@ -322,7 +296,7 @@ class LabDiagnosisTest {
             last.msg(),
             last.cause(),
             TraceEvent.PLAYED));
-    assertThat(RefusedOperation.in(events, CLIENT, HEADER).orElseThrow().peer()).isZero();
+    assertThat(StalledOperation.in(events, CLIENT, HEADER).orElseThrow().peer()).isZero();
   }
 
   @Test
@@ -335,7 +309,7 @@ class LabDiagnosisTest {
     int rejected = next() - 1;
     asks(1, true);
 
-    assertThat(RefusedOperation.in(events, CLIENT, HEADER).orElseThrow().evidence())
+    assertThat(StalledOperation.in(events, CLIENT, HEADER).orElseThrow().evidence())
         .contains(told)
         .endsWith(rejected);
   }
@@ -346,7 +320,7 @@ class LabDiagnosisTest {
     asks(0, false);
     asks(0, false);
     sends(0, 30_000_000);
-    assertThat(RefusedOperation.in(events, CLIENT, HEADER)).isEmpty();
+    assertThat(StalledOperation.in(events, CLIENT, HEADER)).isEmpty();
   }
 
   @Test
@@ -366,7 +340,7 @@ class LabDiagnosisTest {
     asks(0, false);
     calls(CLIENT, "get", 1);
     asks(0, true);
-    assertThat(RefusedOperation.in(events, CLIENT, HEADER)).isEmpty();
+    assertThat(StalledOperation.in(events, CLIENT, HEADER)).isEmpty();
   }
 
   @Test
@@ -378,14 +352,13 @@ class LabDiagnosisTest {
       sends(1, rpc);
       events.add(new TraceEvent.Deliver(next(), next(), rpc, CLIENT, 1, rpc));
     }
-    assertThat(RefusedOperation.in(events, CLIENT, HEADER)).isEmpty();
-    Diagnosis why = RefusedOperation.ignored(events, CLIENT, HEADER).orElseThrow();
+    Diagnosis why = StalledOperation.in(events, CLIENT, HEADER).orElseThrow();
     assertThat(why.peer()).isEqualTo(1);
     assertThat(why.evidence()).endsWith(next() - 1);
 
     asks(1, false);
-    assertThat(RefusedOperation.ignored(events, CLIENT, HEADER)).isEmpty();
-    assertThat(RefusedOperation.in(events, CLIENT, HEADER)).isPresent();
+    assertThat(StalledOperation.in(events, CLIENT, HEADER).map(Diagnosis::cause))
+        .contains(Cause.SERVER_REFUSES);
   }
 
   @ParameterizedTest
@@ -398,7 +371,7 @@ class LabDiagnosisTest {
       sends(1, rpc);
       events.add(new TraceEvent.Deliver(next(), next(), rpc, CLIENT, 1, rpc));
     }
-    Diagnosis why = RefusedOperation.ignored(events, CLIENT, HEADER).orElseThrow();
+    Diagnosis why = StalledOperation.in(events, CLIENT, HEADER).orElseThrow();
 
     assertThat(why.headline().contains("no longer")).isEqualTo(replied);
   }
@@ -412,13 +385,13 @@ class LabDiagnosisTest {
       sends(1, rpc);
       events.add(new TraceEvent.Deliver(next(), next(), rpc, CLIENT, 1, rpc));
     }
-    Diagnosis why = RefusedOperation.ignored(events, CLIENT, HEADER).orElseThrow();
+    Diagnosis why = StalledOperation.in(events, CLIENT, HEADER).orElseThrow();
 
     assertThat(why.text()).contains(" 13 ");
     assertThat(why.evidence()).contains(next() - 3).endsWith(next() - 1);
 
     asks(CLIENT, 1, 1, true);
-    assertThat(RefusedOperation.ignored(events, CLIENT, HEADER).orElseThrow().cause())
+    assertThat(StalledOperation.in(events, CLIENT, HEADER).orElseThrow().cause())
         .isEqualTo(Cause.SERVER_SILENT)
         .isNotEqualTo(why.cause());
   }

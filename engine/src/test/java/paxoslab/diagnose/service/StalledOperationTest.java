@@ -8,11 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.api.AppendArgs;
 import paxoslab.api.AppendReply;
-import paxoslab.api.ChooseArgs;
 import paxoslab.api.Fate;
 import paxoslab.api.KvResult;
 import paxoslab.diagnose.Diagnosis;
@@ -63,389 +60,20 @@ class StalledOperationTest {
   }
 
   @Test
-  void undecidedInstanceOfAServerWithAMajorityIsNamedWithoutAReason() {
-    calls();
-    asks(0);
-    start(0, 4);
-    add(new TraceEvent.Partition(id(), now, "0 1 3 | 2"));
-    after(4_000);
-    asks(1);
-
-    expect(
-        Cause.SERVER_UNDECIDED,
-        "s0 has no decision for instance 4, the last one that it started, nor has any other"
-            + " server");
-  }
-
-  @Test
-  void instanceThatIsForgottenComesBeforeOtherReasons() {
-    calls();
-    asks(0);
-    asks(1);
-    start(0, 5);
-    start(1, 4);
-    status(0, 5, Fate.CHOSEN);
-    after(1_500);
-    status(1, 4, Fate.CHOSEN);
-    status(1, 4, Fate.FORGOTTEN);
-    after(4_000);
-    asks(0);
-
-    expect(
-        Cause.SERVER_FORGOT,
-        "s1 has reported instance 4, the last one that it started, as FORGOTTEN since 1.5 s");
-  }
-
-  @Test
-  void decisionThatAServerKnowsOrMissedIsTold() {
-    calls();
-    asks(1);
-    start(1, 4);
-    after(1_200);
-    status(0, 4, Fate.CHOSEN);
-    after(4_000);
-    asks(0);
-    expect(
-        Cause.SERVER_BEHIND,
-        "s1 hasn't learned the decision of instance 4, the last one that it started, although"
-            + " another server knew it at 1.2 s");
-
-    status(1, 4, Fate.CHOSEN);
-    assertThat(diagnosis()).as("it has only just learned it").isEmpty();
-    after(2_000);
-    asks(0);
-    expect(
-        Cause.SERVER_STOPPED,
-        "s1's peer had learned the decision of instance 4, the last one that it started, by 5.2 s");
-  }
-
-  @Test
-  void serverThatStartedNothingIsNamed() {
-    calls();
-    asks(2);
-    after(3_000);
-    asks(1);
-
-    expect(Cause.SERVER_IDLE, "s2 received the request at 0 s but has started no instance");
-  }
-
-  @Test
-  void requestsThatNeverArriveAreCounted() {
-    calls();
-    for (int i = 0; i < 3; i++) {
-      AppendArgs request = new AppendArgs("k", "a", "c0", 1);
-      add(new TraceEvent.Send(id(), now, id(), C0, 1, request, NONE, "KvStoreClient.java:40"));
-      after(600);
-    }
-
-    assertThat(diagnosis())
-        .hasValueSatisfying(
-            why ->
-                assertThat(why.where()).as("the client's line").isEqualTo("KvStoreClient.java:40"));
-    expect(Cause.REQUESTS_LOST, "c0 asks only s1; none of its 3 requests arrived");
-  }
-
-  @Test
-  void requestsThatNeverArriveHaveTheirDropAsEvidence() {
-    calls();
-    int drop = NONE;
-    for (int i = 0; i < 3; i++) {
-      int send = id();
-      add(
-          new TraceEvent.Send(
-              send, now, send, C0, 1, new AppendArgs("k", "a", "c0", 1), NONE, null));
-      drop = i == 0 ? id() : drop;
-      add(new TraceEvent.Drop(id(), now, send, TraceEvent.Why.PARTITION));
-      after(600);
-    }
-
-    assertThat(diagnosis().orElseThrow().evidence()).contains(drop);
-  }
-
-  @Test
-  void serverThatLetAnInstanceBeForgottenBeforeItKnewTheDecisionIsToldSo() {
-    after(4_102);
-    done(0, 1);
-    calls();
-    asks(0);
-    start(0, 1);
-    status(0, 1, Fate.FORGOTTEN);
-    after(4_000);
-    asks(0);
-
-    expect(
-        Cause.SERVER_DONE_EARLY,
-        "c0 asks only s0; s0 called done(1) at 4.1 s, before it had learned the decision of"
-            + " instance 1");
-    assertThat(diagnosis())
-        .hasValueSatisfying(why -> assertThat(why.where()).isEqualTo("KvServer.java:55"));
-  }
-
-  @Test
-  void doneThatCameTooEarlyIsToldAfterAShortWaitIfTheInstanceIsForgotten() {
-    done(0, 1);
-    calls();
-    asks(0);
-    start(0, 1, "k a c0 1");
-    after(400);
-    status(0, 0, Fate.FORGOTTEN);
-    assertThat(diagnosis()).as("the decision may still come").isEmpty();
-
-    status(0, 1, Fate.FORGOTTEN);
-    assertThat(diagnosis().map(Diagnosis::cause)).contains(Cause.SERVER_DONE_EARLY);
-  }
-
-  @Test
-  void serverThatWasDoneWithAnInstanceMayStillWaitForIt() {
-    status(0, 1, Fate.CHOSEN);
-    done(0, 1);
-    calls();
-    asks(0);
-    start(0, 1);
-    status(0, 1, Fate.FORGOTTEN);
-    after(4_000);
-    asks(0);
-
-    assertThat(diagnosis())
-        .hasValueSatisfying(why -> assertThat(why.cause()).isEqualTo(Cause.SERVER_FORGOT));
-  }
-
-  @Test
-  void taskThatIsLeftAfterItsOperationWasChosenOwesAReplyWhateverWasForgottenSince() {
-    calls();
-    asks(0);
-    start(0, 0, "append k a c0 1");
-    chosen(0, 0, "append k a c0 1");
-    done(0, 0);
-    add(TraceEvent.Result.number(id(), now, 0, "min", 1, NONE));
-    after(4_000);
-    calls();
-    isSentAway(); // That is another operation.
-
-    assertThat(StalledOperation.forgotten(events, HEADER).map(Diagnosis::cause))
-        .contains(Cause.UNANSWERED);
-  }
-
-  @Test
-  void operationThatLostItsInstanceAndWasNotProposedAgainIsNamedWithTheWinner() {
-    calls();
-    asks(0);
-    AppendArgs other = new AppendArgs("k", "b", "c1", 7);
-    add(new TraceEvent.Send(id(), now, id(), C0 + 1, 1, other, NONE, null));
-    start(0, 12, "append k a c0 1");
-    chosen(0, 12, "append k b c1 7");
-    after(4_000);
-    asks(0);
-
-    expect(
-        Cause.OPERATION_LOST,
-        "s0 last proposed the operation in instance 12, which chose c1's append(k, \"b\") #7");
-
-    start(0, 13, "append k a c0 1");
-    assertThat(diagnosis()).as("it is proposed again").isEmpty();
-  }
-
-  @Test
-  void operationThatLosesInstanceAfterInstanceIsToldWithItsRival() {
-    calls();
-    asks(0);
-    for (int seq = 0; seq < 30; seq++) {
-      after(200);
-      start(0, seq, "append k a c0 1");
-      start(1, seq, "nothing");
-      chosen(0, seq, "nothing");
-    }
-    asks(0);
-
-    Diagnosis why = diagnosis().orElseThrow();
-    assertThat(why.peer()).isEqualTo(1);
-    assertThat(why.text()).contains("30 instances", "instance 28");
-  }
-
-  @Test
-  void operationThatIsProposedAgainAfterItWasChosenIsNamed() {
-    calls();
-    asks(0);
-    for (int seq = 3; seq < 6; seq++) {
-      start(0, seq, "append k a c0 1");
-      after(20);
-      chosen(0, seq, "append k a c0 1");
-    }
-    after(4_000);
-    asks(0);
-
-    expect(
-        Cause.OPERATION_REPEATED,
-        "s0 learned at 20 ms that instance 3 chose c0's append(k, \"a\") #1, but proposed it again:"
-            + " 3 instances have chosen it");
-  }
-
-  @Test
-  void serverThatNeverProposedAnOperationIsNotBlamedForOthersThatDidTwice() {
-    calls();
-    asks(0);
-    start(0, 2);
-    for (int seq = 3; seq < 5; seq++) {
-      start(1, seq, "append k a c0 1");
-      chosen(1, seq, "append k a c0 1");
-      chosen(0, seq, "append k a c0 1");
-    }
-    after(4_000);
-    asks(0);
-
-    assertThat(diagnosis())
-        .hasValueSatisfying(why -> assertThat(why.cause()).isNotEqualTo(Cause.OPERATION_REPEATED));
-  }
-
-  @Test
-  void clientThatHasItsAnswerIsToBlameAndNoServer() {
-    calls();
-    asks(0);
-    start(0, 4);
-    int reply =
-        add(new TraceEvent.Reply(id(), now, 1, 0, C0, new AppendReply(KvResult.DONE), 2, null));
-    add(new TraceEvent.DeliverReply(id(), now, 1, 0, C0, reply));
-    after(4_000);
-    asks(0);
-
-    Diagnosis why = diagnosis().orElseThrow();
-    assertThat(why.cause()).isEqualTo(Cause.DONE_IGNORED);
-    assertThat(events.get(why.steps().get(0).event())).isInstanceOf(TraceEvent.DeliverReply.class);
-  }
-
-  @Test
-  void serverThatKnowsTheDecisionAndStillSaysRetryIsNamed() {
-    calls();
-    asks(0);
-    start(0, 0, "append k a c0 1");
-    start(1, 1, "append k b c1 7");
-    after(3_166); // Rounded up, it might lie after some of the later requests.
-    chosen(0, 0, "append k a c0 1");
-    for (int i = 0; i < 3; i++) {
-      after(1_500);
-      isSentAway();
-    }
-
-    expect(
-        Cause.ANSWERED_RETRY,
-        "by 3.166 s, s0's peer had learned all decisions up to instance 0, which chose the operation, but s0 has replied RETRY 3"
-            + " times to later requests, without delay");
-    assertThat(diagnosis())
-        .hasValueSatisfying(why -> assertThat(why.where()).isEqualTo("KvServer.java:80"));
-  }
-
-  @Test
-  void serverThatForgotItsLastInstanceAsItShouldIsSaidToHaveStartedNoneSinceItWasAsked() {
-    start(0, 4);
-    status(0, 4, Fate.CHOSEN);
-    status(0, 4, Fate.FORGOTTEN);
-    after(500);
-    calls();
-    asks(0);
-    after(3_000);
-    asks(1);
-
-    expect(
-        Cause.SERVER_IDLE, "s0 received the request at 500 ms and has started no instance since");
-  }
-
-  @Test
-  void serverThatSendsClientsAwayWithoutProposingIsNamed() {
-    calls();
-    isSentAway();
-    after(3_000);
-    isSentAway();
-    String text =
-        "c0 asks only s0; s0 has replied RETRY 2 times, without delay, and has never proposed the"
-            + " operation";
-    expect(Cause.SERVER_IDLE, text);
-
-    start(0, 0, "append k b c1 7");
-    assertThat(diagnosis()).as("that may be this operation").isEmpty();
-    AppendArgs other = new AppendArgs("k", "b", "c1", 7);
-    add(new TraceEvent.Send(id(), now, id(), C0 + 1, 1, other, NONE, null));
-    expect(Cause.SERVER_IDLE, text);
-  }
-
-  @Test
-  void serverThatKnowsTheDecisionAndDoesNotAnswerIsNamedIfNoEarlierOneIsMissing() {
-    calls();
-    asks(0);
-    start(1, 1, "append k a c0 1");
-    after(20);
-    chosen(0, 1, "append k a c0 1");
-    after(3_000);
-    asks(1);
-    expect(
-        Cause.UNANSWERED,
-        "by 20 ms, s0's peer had learned all decisions up to instance 1, which chose the operation, but s0 has not replied to the"
-            + " request that arrived at 0 s");
-
-    start(1, 0, "append k b c1 7");
-    assertThat(diagnosis())
-        .as("it must apply instance 0 first")
-        .hasValueSatisfying(why -> assertThat(why.cause()).isEqualTo(Cause.SERVER_IDLE));
-  }
-
-  @Test
-  void decisionOnAnotherRequestWithTheSameIdsIsNotTakenForTheOperation() {
-    AppendArgs alike = new AppendArgs("k", "b", "c0", 1);
-    add(new TraceEvent.Send(id(), now, id(), C0 + 1, 0, alike, NONE, null));
-    start(0, 0, "append k b c0 1");
-    chosen(0, 0, "append k b c0 1");
-    calls();
-    for (int i = 0; i < 3; i++) {
-      after(1_500);
-      isSentAway();
-    }
-
-    assertThat(diagnosis().map(Diagnosis::cause)).contains(Cause.NUMBER_REUSED);
-  }
-
-  @Test
-  void instanceIsForgottenSinceMinPassedItAndNotSinceItWasAskedFor() {
-    add(TraceEvent.Result.number(id(), now, 0, "min", 1, NONE));
-    after(300);
-    calls();
-    asks(0);
-    start(0, 0, "append k a c0 1");
-    status(0, 0, Fate.FORGOTTEN);
-    start(0, 1);
-    after(3_000);
-    asks(1);
-
-    assertThat(diagnosis().orElseThrow().text()).endsWith("since 0 s");
-  }
-
-  @Test
-  void serverThatAnnouncedADecisionHadLearnedIt() {
-    calls();
-    asks(0);
-    start(0, 0, "append k a c0 1");
-    ChooseArgs choose = new ChooseArgs(0, new Value.Text("append k a c0 1"));
-    add(new TraceEvent.Send(id(), now, id(), 0, 1, choose, NONE, null));
-    done(0, 0);
-    after(3_000);
-    asks(1);
-
-    assertThat(diagnosis().map(Diagnosis::cause)).contains(Cause.UNANSWERED);
-  }
-
-  @Test
   void operationThatServersProposeAgainAndAgainFillsARun() {
     calls();
     for (int seq = 0; seq < 20; seq++) {
       asks(seq % 3);
       start(seq % 3, seq, "append k a c0 1");
       after(500);
-      assertThat(StalledOperation.busy(events, C0, HEADER).map(Diagnosis::cause))
+      assertThat(RepeatedProposals.in(events, HEADER).map(Diagnosis::cause))
           .isNotEqualTo(Optional.of(Cause.PROPOSED_IN_MANY));
     }
     chosen(2, 0, "append k a c0 1");
     asks(1);
     start(1, 20, "append k a c0 1");
 
-    assertThat(StalledOperation.busy(events, C0, HEADER))
+    assertThat(RepeatedProposals.in(events, HEADER))
         .hasValueSatisfying(
             why -> {
               assertThat(why.text())
@@ -484,21 +112,6 @@ class StalledOperationTest {
     expect(Cause.REQUESTS_LOST, "c0 keeps asking s1 although s1 was killed at 0 s");
   }
 
-  @ParameterizedTest
-  @CsvSource({"3, SERVER_IDLE", "30, REQUESTS_LOST"})
-  void lostRequestsBlameTheClientOnlyIfTheyFillMostOfTheWait(int lost, Cause cause) {
-    calls();
-    asks(0);
-    after(10_000);
-    for (int i = 0; i < lost; i++) {
-      AppendArgs request = new AppendArgs("k", "a", "c0", 1);
-      add(new TraceEvent.Send(id(), now, id(), C0, 1, request, NONE, null));
-      after(500);
-    }
-
-    assertThat(diagnosis().orElseThrow().cause()).isEqualTo(cause);
-  }
-
   @Test
   void clientThatFellSilentIsNamed() {
     calls();
@@ -524,6 +137,56 @@ class StalledOperationTest {
     start(1, 4);
 
     assertThat(diagnosis()).isEmpty();
+  }
+
+  @Test
+  void clientThatHasItsAnswerIsToBlameAndNoServer() {
+    calls();
+    asks(0);
+    Record done = new AppendReply(KvResult.DONE);
+    int reply = add(new TraceEvent.Reply(id(), now, 1, 0, C0, done, 2, null));
+    int arrival = add(new TraceEvent.DeliverReply(id(), now, 1, 0, C0, reply));
+    after(4_000);
+    asks(0);
+
+    Diagnosis why = diagnosis().orElseThrow();
+    assertThat(why.cause()).isEqualTo(Cause.DONE_IGNORED);
+    assertThat(why.peer()).isEqualTo(C0);
+    assertThat(why.evidence()).contains(arrival);
+  }
+
+  @Test
+  void retriesAreCountedWithTheProposalsOfTheOperation() {
+    calls();
+    for (int i = 0; i < 7; i++) {
+      after(500);
+      isSentAway();
+    }
+    Diagnosis why = diagnosis().orElseThrow();
+    assertThat(why.cause()).isEqualTo(Cause.SERVER_REFUSES);
+    assertThat(why.where()).isEqualTo("KvServer.java:80");
+    assertThat(why.text()).contains("RETRY", "7 times", "no server has proposed");
+
+    start(0, 0, "append k a c0 1");
+    start(0, 1, "append k a c0 1");
+    chosen(0, 0, "append k b c1 7");
+    assertThat(diagnosis().orElseThrow().text()).contains("2 instances").endsWith("none");
+
+    chosen(0, 1, "append k a c0 1");
+    assertThat(diagnosis().orElseThrow().text()).endsWith("chosen in 1");
+  }
+
+  @Test
+  void serverThatLeavesRequestsUnansweredIsNamed() {
+    calls();
+    for (int i = 0; i < 4; i++) {
+      after(500);
+      asks(2);
+    }
+
+    Diagnosis why = diagnosis().orElseThrow();
+    assertThat(why.cause()).isEqualTo(Cause.SERVER_SILENT);
+    assertThat(why.peer()).isEqualTo(2);
   }
 
   private Optional<Diagnosis> diagnosis() {
@@ -577,14 +240,5 @@ class StalledOperationTest {
   private void chosen(int server, int seq, String value) {
     Value chosen = new Value.Text(value);
     add(TraceEvent.Result.status(id(), now, server, seq, Fate.CHOSEN, chosen, NONE));
-  }
-
-  private void done(int server, int seq) {
-    add(new TraceEvent.Call(id(), now, server, "done", seq, null, null, NONE, "KvServer.java:55"));
-  }
-
-  private void status(int server, int seq, Fate fate) {
-    Value value = fate == Fate.CHOSEN ? new Value.Text("op") : null;
-    add(TraceEvent.Result.status(id(), now, server, seq, fate, value, NONE));
   }
 }

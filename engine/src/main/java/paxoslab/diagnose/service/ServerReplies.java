@@ -15,12 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.Names;
-import paxoslab.diagnose.Reachability;
-import paxoslab.diagnose.StoreText;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding.Clue;
 import paxoslab.trace.Finding.Step;
-import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
@@ -28,20 +25,14 @@ import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
-import paxoslab.wire.LabRequest;
-import paxoslab.wire.Value;
 
-/**
- * Why an operation of a lab's client is not complete, if servers refuse it: who does, and whether
- * the client has asked anybody else.
- */
-public final class RefusedOperation {
+/** The servers that keep rejecting a client's requests, or that leave them unanswered. */
+final class ServerReplies {
   /** A server may still be working on so many requests when the run ends. */
   private static final int MOST_PENDING = 2;
 
-  private final Header header;
+  private final StalledOperation operation;
   private final Call call;
-  private final long now;
   private final Map<Integer, Send> requests = new HashMap<>();
   private final Set<Integer> asked = new HashSet<>();
 
@@ -51,15 +42,6 @@ public final class RefusedOperation {
   /** By server, the calls that it has received since it last replied or crashed, by rpc. */
   private final Map<Integer, Map<Integer, Deliver>> pending = new TreeMap<>();
 
-  /** The client and the number by which servers know the operation; empty if it has none. */
-  private List<Value> id = List.of();
-
-  /** The request that a server sends to another one for the operation. */
-  private final Set<Integer> parts = new HashSet<>();
-
-  /** The servers that refuse another one such a part. */
-  private final Set<Integer> withheldBy = new HashSet<>();
-
   /** By id, the replies to the client that are no refusals, such as whom it should ask. */
   private final TreeMap<Integer, Reply> otherAnswers = new TreeMap<>();
 
@@ -68,62 +50,32 @@ public final class RefusedOperation {
 
   private @Nullable Reply first;
 
-  private RefusedOperation(Call call, List<TraceEvent> events, Header header) {
-    this.call = call;
-    this.header = header;
-    this.now = events.get(events.size() - 1).t();
-    events.stream().filter(event -> event.id() > call.id()).forEach(this::see);
+  ServerReplies(StalledOperation operation) {
+    this.operation = operation;
+    this.call = operation.call;
+    operation.sinceTheCall(TraceEvent.class).forEach(this::see);
+  }
+
+  /** While one server keeps the client waiting, the others may be right to reject it. */
+  Optional<Diagnosis> diagnosis() {
+    boolean ignored = pending.values().stream().anyMatch(calls -> calls.size() > MOST_PENDING);
+    return isStillRefused() && !ignored ? rejected() : unanswered();
   }
 
   /**
-   * Looks at what became of the requests for the operation that a client is at.
-   *
-   * @param client its index among the nodes
+   * The server that has left the most requests unanswered, and still gets them. One that is cut off
+   * from a majority is right to wait.
    */
-  public static Optional<Diagnosis> in(List<TraceEvent> events, int client, Header header) {
-    List<RefusedOperation> stuck =
-        events.stream()
-            .filter(Call.class::isInstance)
-            .map(TraceEvent::peer)
-            .distinct()
-            .flatMap(any -> StalledOperation.callOf(events, any).stream())
-            .map(open -> new RefusedOperation(open, events, header))
-            .filter(RefusedOperation::isStillRefused)
-            .toList();
-    List<String> tied =
-        stuck.stream()
-            .filter(one -> stuck.stream().anyMatch(one::isTiedTo))
-            .map(one -> one.name(one.call.peer()) + "'s " + one.call.op())
-            .toList();
-    return stuck.stream()
-        .filter(one -> one.call.peer() == client)
-        .filter(one -> !tied.isEmpty() || !one.isIgnored())
-        .findFirst()
-        .flatMap(one -> one.diagnosis(tied));
-  }
-
-  /**
-   * The server that keeps a client waiting: it has left the most requests unanswered, and still
-   * gets them. One that is cut off from a majority is right to wait.
-   *
-   * @param client as for {@link #in}
-   */
-  public static Optional<Diagnosis> ignored(List<TraceEvent> events, int client, Header header) {
-    Reachability network = Reachability.after(events, header.peers());
-    return StalledOperation.callOf(events, client)
-        .flatMap(open -> new RefusedOperation(open, events, header).unanswered(events))
-        .filter(why -> network.alone(why.peer()).isEmpty());
-  }
-
-  private Optional<Diagnosis> unanswered(List<TraceEvent> events) {
+  private Optional<Diagnosis> unanswered() {
     return pending.values().stream()
         .map(calls -> calls.values().stream().sorted(Comparator.comparingInt(Deliver::id)).toList())
         .filter(calls -> calls.size() > MOST_PENDING && isRecent(calls.get(calls.size() - 1)))
         .max(Comparator.comparingInt(List::size))
-        .map(calls -> unanswered(calls, events));
+        .map(this::unanswered)
+        .filter(why -> operation.network.alone(why.peer()).isEmpty());
   }
 
-  private Diagnosis unanswered(List<Deliver> calls, List<TraceEvent> events) {
+  private Diagnosis unanswered(List<Deliver> calls) {
     Deliver last = calls.get(calls.size() - 1);
     String server = name(last.to());
     String client = name(call.peer());
@@ -131,7 +83,8 @@ public final class RefusedOperation {
         "since %s, %s has received %d of %s's requests and replied to none"
             .formatted(VirtualTime.of(calls.get(0).t()), server, calls.size(), client);
     Stream<TraceEvent> proof = Stream.of(call, requests.get(last.rpc()), last);
-    RejectedRequests own = RejectedRequests.of(events, last.to(), this::isRecent).orElse(null);
+    RejectedRequests own =
+        RejectedRequests.of(operation.events, last.to(), this::isRecent).orElse(null);
     if (own == null) {
       String silence = hasReplied(last.to()) ? "no longer replies" : "doesn't reply";
       return Diagnosis.of(Cause.SERVER_SILENT, text, last.to(), null, proof)
@@ -149,7 +102,7 @@ public final class RefusedOperation {
   }
 
   private boolean isRecent(TraceEvent event) {
-    return event.t() - call.t() >= now - event.t();
+    return event.t() - call.t() >= operation.now() - event.t();
   }
 
   /** Rejections that ended in the first half of the wait don't explain it. */
@@ -161,38 +114,14 @@ public final class RefusedOperation {
     return servers.stream().mapToInt(server -> counts.getOrDefault(server, 0)).sum();
   }
 
-  /** True if a server keeps the client waiting. The others may then be right to reject it. */
-  private boolean isIgnored() {
-    return pending.values().stream().anyMatch(calls -> calls.size() > MOST_PENDING);
-  }
-
-  /** True if each of two operations is refused what it needs where the other one is. */
-  private boolean isTiedTo(RefusedOperation other) {
-    return other != this
-        && !Collections.disjoint(withheldBy, other.refusals.keySet())
-        && !Collections.disjoint(other.withheldBy, refusals.keySet());
-  }
-
   private String name(int node) {
-    return header.nodes().get(node).name();
-  }
-
-  private static List<Value> id(Send request) {
-    return request.msg() instanceof LabRequest asked
-        ? asked.body().fields().stream()
-            .filter(part -> part.name().equals("clientId") || part.name().equals("opId"))
-            .map(Value.Field::value)
-            .toList()
-        : List.of();
+    return operation.name(node);
   }
 
   private void see(TraceEvent event) {
     if (event instanceof Send send && send.from() == call.peer()) {
       requests.put(send.rpc(), send);
       asked.add(send.to());
-      id = id.isEmpty() ? id(send) : id;
-    } else if (event instanceof Send send && !id.isEmpty() && id(send).equals(id)) {
-      parts.add(send.rpc());
     } else if (event instanceof Deliver request && requests.containsKey(request.rpc())) {
       pending
           .computeIfAbsent(request.to(), any -> new HashMap<>())
@@ -201,41 +130,28 @@ public final class RefusedOperation {
       pending.remove(kill.peer());
     } else if (event instanceof Reply reply && requests.containsKey(reply.rpc())) {
       pending.remove(reply.from());
-      if (StoreText.isRefusal(reply.msg())) {
+      if (LastAttempts.rejects(reply)) {
         refusals.put(reply.from(), reply);
         first = first == null ? reply : first;
         counts.merge(reply.from(), 1, Integer::sum);
       } else {
         otherAnswers.put(reply.id(), reply);
       }
-    } else if (event instanceof Reply reply
-        && parts.contains(reply.rpc())
-        && StoreText.isRefusal(reply.msg())) {
-      withheldBy.add(reply.from());
     }
   }
 
-  /**
-   * The reason that the refusals show.
-   *
-   * @param tied the operations that wait for each other
-   */
-  private Optional<Diagnosis> diagnosis(List<String> tied) {
+  private Optional<Diagnosis> rejected() {
     Comparator<Reply> studentsLast =
-        Comparator.comparing(RefusedOperation::isStudents).thenComparing(Reply::id);
+        Comparator.comparing(ServerReplies::isStudents).thenComparing(Reply::id);
     Reply last = Collections.max(refusals.values(), studentsLast);
     Send refused = Objects.requireNonNull(requests.get(last.rpc()));
     Stream<Reply> told =
         otherAnswers.headMap(refused.id(), false).descendingMap().values().stream().limit(1);
     Stream<TraceEvent> proof = Stream.concat(Stream.of(call, refused, last), told);
-    if (!tied.isEmpty()) {
-      String text = "servers reject each other's requests for " + Names.listed(tied);
-      return Optional.of(
-          Diagnosis.of(Cause.SERVER_REFUSES, text, last.from(), last.at(), proof).headed(text));
-    }
     boolean asksNoOther =
-        otherAnswers.isEmpty()
-            && asked.size() < header.peers()
+        !operation.isOfPartB()
+            && otherAnswers.isEmpty()
+            && asked.size() < operation.header.peers()
             && refusals.keySet().containsAll(asked);
     List<Integer> servers =
         refusals.values().stream()
@@ -245,7 +161,8 @@ public final class RefusedOperation {
     String who = Names.listed(servers.stream().map(this::name).toList());
     String client = name(call.peer());
     String times = count(servers) == 1 ? "once" : count(servers) + " times";
-    String text = "%s rejected its requests %s".formatted(who, times);
+    String rejected = operation.isOfPartB() ? "replied RETRY to" : "rejected";
+    String text = "%s %s its requests %s".formatted(who, rejected, times);
     if (asksNoOther) {
       text += ", and %s tries no other server".formatted(client);
       return Optional.of(
@@ -255,7 +172,7 @@ public final class RefusedOperation {
     }
     return Optional.of(
             Diagnosis.of(Cause.SERVER_REFUSES, text, last.from(), last.at(), proof)
-                .headed("%s rejected %s's %s %s".formatted(who, client, call.op(), times)))
+                .headed("%s %s %s's %s %s".formatted(who, rejected, client, call.op(), times)))
         .filter(any -> isStudents(last));
   }
 
