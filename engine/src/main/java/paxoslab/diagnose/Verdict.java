@@ -93,7 +93,6 @@ public final class Verdict {
           Map.entry(Cause.REFUSAL_UNHEEDED.id(), "{p} keeps using ballots that are too low"),
           Map.entry(Cause.REFUSES_ITSELF.id(), "{p} rejects its own ballots"),
           Map.entry(Cause.ROUNDS_ALIKE.id(), "{p}'s rounds keep failing"),
-          Map.entry(Cause.VOTE_SWAYED.id(), "{p} rejected a ballot without a reason"),
           Map.entry(
               Cause.DONE_OVERWRITTEN.id(), "{p}'s min() didn't rise after a lower done number"));
 
@@ -184,7 +183,11 @@ public final class Verdict {
     // A lab's own law may have the id of a rule of Paxos.
     String rule = finding.law() == null ? finding.rule() : null;
     Optional<String> brief = Optional.of(finding.summary().brief()).filter(not(String::isEmpty));
-    Optional<String> byCause = words(CAUSES, finding.cause(), finding, index);
+    // The cause may be the violation of another rule.
+    String cause = rule == null ? null : finding.cause();
+    Optional<String> byCause =
+        words(CAUSES, finding.cause(), finding, index)
+            .or(() -> words(WORDS, cause, finding, index));
     String symptom = finding.symptom().replaceFirst(FULL_STOP, "");
     return words(WORDS, rule, finding, index)
         .map(brief::orElse)

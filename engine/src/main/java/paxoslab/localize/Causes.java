@@ -122,9 +122,6 @@ final class Causes {
           known(wrongGet(), MisappliedOperation::locate),
           // Only a replay tells such a write from one that was applied after the read.
           known(by(Cause.READ_TOO_SOON), MisappliedOperation::locate),
-          // Its store was right, and the answer came from elsewhere.
-          known(wrongGet(), run -> new StoreMistake(run).notFromStore()),
-
           // It learns decisions at a line, but is never done with them.
           line(
               by(Cause.DONE_UNCALLED).and(finding -> finding.where() == null),
@@ -138,9 +135,7 @@ final class Causes {
 
           // ---- A peer's answer is wrong.
 
-          // An acceptor votes otherwise once it knows the decision.
-          known(vote(), run -> new VoteOnceDecided(run).explain()),
-          // It has lost, or never stored, what binds it.
+          // An acceptor has lost, or never stored, what binds it.
           known(vote(), run -> new LostState(run).ofVote()),
           // A condition lets it say yes, or lets a learner ignore a choose.
           proved(
@@ -166,10 +161,6 @@ final class Causes {
               breaks(Rules.BALLOT_UNIQUE, Rules.BALLOT_FRESH, Rules.QUORUM_BEFORE_ACCEPT)
                   .or(by(Cause.SHARED_BALLOT, Cause.SAME_BALLOT, Cause.REFUSAL_UNHEEDED)),
               run -> new BallotOrigin(run).line()),
-          // A value that is announced, though another one had the votes.
-          line(
-              breaks(Rules.CHOOSE_EARNED).and(finding -> finding.cause() == null),
-              WrongDecision::line),
           // The peer stopped, though it still owed such a request.
           line(
               by(Cause.NO_PREPARE, Cause.GAVE_UP),
@@ -196,13 +187,7 @@ final class Causes {
           // Something that is wrong in every turn, such as a majority.
           known(
               breaks(Rules.QUORUM_BEFORE_ACCEPT, Rules.CHOOSE_EARNED, Rules.STABLE),
-              run -> run.repaired(run.finding)),
-
-          // ---- Nothing is proved, but the answer changed at this line.
-          known(
-              breaks(Rules.VALUE_PROPOSED, Rules.ONE_CHOICE, Rules.CHOOSE_EARNED, Rules.AGREEMENT)
-                  .or(breaks(Rules.MIN_BOUND, Rules.MAX_LAW)),
-              run -> new LostState(run).changed()));
+              run -> run.repaired(run.finding)));
 
   /**
    * A cause that the lab knows.

@@ -1,7 +1,6 @@
 package paxoslab.localize;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -180,8 +179,7 @@ final class LostState {
     } else if (run.rule.equals(Rules.PROMISE_KEPT.id())
         || run.rule.equals(Rules.PROMISE_RISES.id())) {
       return Optional.of(new Question(request, yes));
-    } else if (isRefusal() && request instanceof PrepareArgs) {
-      // An accept is refused for the promise that the finding tells of.
+    } else if (isRefusal()) {
       return Optional.of(new Question(request, yes.negate()));
     }
     return Optional.empty();
@@ -293,27 +291,6 @@ final class LostState {
 
   // ---- the words ----
 
-  /**
-   * The finding with the line at which an answer of status, min or max changed: innocent code gives
-   * it, if a variable holds it.
-   */
-  Optional<Finding> changed() {
-    return Optional.of(run.shows)
-        .filter(Result.class::isInstance)
-        .flatMap(result -> ofResult((Result) result))
-        .flatMap(loss -> Optional.ofNullable(loss.line()))
-        .map(run::at)
-        .filter(found -> !Objects.equals(found.where(), finding.where()))
-        .map(found -> changedAt(found, ((Result) run.shows).op()));
-  }
-
-  private Finding changedAt(Finding found, String method) {
-    String changed = " The result of %s() changed at %s.".formatted(method, found.where());
-    return found
-        .saying(finding.text().replaceFirst("(?<!\\.)$", ".") + changed, finding.steps())
-        .withAside(changed);
-  }
-
   private Finding told(Loss loss) {
     int began = peer.heard(loss.turn()).event();
     int event = answerTo(began).orElse(began);
@@ -337,9 +314,10 @@ final class LostState {
       text = "In a replay, it already replies this way right after event %d.".formatted(event);
       step = "In a replay, %s already gives the wrong reply right after this step".formatted(name);
     } else if (isRefusal()) {
-      cause = Cause.REFUSES_SINCE;
+
       text =
-          "In a replay, it begins to reject that request at event %d, %s.".formatted(event, when);
+          "In a replay, %s begins to reject that request at event %d, %s."
+              .formatted(name, event, when);
       step = "In a replay, %s begins to reject that request at this step, %s".formatted(name, when);
     }
     // The promise that binds the peer, its loss, and the wrong answer: nothing in between matters.
@@ -347,12 +325,15 @@ final class LostState {
         finding.marks().stream().filter(id -> id < event || id == finding.at()).toList();
     Finding told =
         finding
-            .extended(finding.text() + " " + text, new Finding.Step(event, step))
+            .extended(
+                finding.text() + " " + text,
+                new Finding.Step(event, step).blamed(isRefusal() && loss.line() != null))
             .shownBy(
                 FailedRun.with(finding.evidence(), event),
                 loss.line() == null ? finding.where() : loss.line())
             .marking(FailedRun.with(marks, event))
-            .because(cause.id());
+            .because(isRefusal() ? finding.cause() : cause.id());
+    told = told.blamed().isPresent() ? told.blaming(told.where()) : told;
     if (cause != Cause.STATE_EXPIRED) {
       // Without a line of the loss, the finding keeps that of the wrong answer.
       told = (loss.line() == null ? told : told.lineRanAt(event)).withAside(aside);

@@ -2,7 +2,6 @@ package paxoslab.localize;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -21,9 +20,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
-import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
-import paxoslab.wire.Value;
 
 /**
  * Finds the line that led to a wrong answer of a store. The one that gave the answer may be
@@ -104,35 +101,6 @@ final class StoreMistake {
                                   && said.delivery() == request.delivery()
                                   && Messages.result(said.reply()) == KvResult.DONE));
         });
-  }
-
-  /** The finding with an answer that differs from what the server's store held when it came. */
-  Optional<Finding> notFromStore() {
-    return run.get().flatMap(this::notFromStore);
-  }
-
-  private Optional<Finding> notFromStore(WrongGet get) {
-    PeerReplay server = run.play(get.answer().from());
-    int turn = server.turnBefore(get.answer().id());
-    String right = get.chosen().value();
-    if (!get.chosen().knowsValue()
-        || get.returned().equals(right)
-        || turn < 0
-        || !right.equals(server.valueOf(get.key(), server.upTo(turn), Map.of()))) {
-      return Optional.empty();
-    }
-    String more = " In a replay, another get at %s right afterwards returns %s.";
-    return Optional.of(
-        told(
-            finding.symptom() + more.formatted(server(get), Brief.of(new Value.Text(right))),
-            get.answer(),
-            Cause.ANSWER_MIXED_UP,
-            get.answer().at(),
-            get.get().call()));
-  }
-
-  private String server(WrongGet get) {
-    return index.name(get.answer().from());
   }
 
   /**

@@ -70,11 +70,7 @@ record AdviceList(Palette palette, Hints hints) {
   private static boolean isWhyItFailed(Finding advice, SeedRun run) {
     return run.failure()
         .filter(failure -> advice.at() == failure.at())
-        .filter(
-            failure ->
-                advice.rule().equals(failure.cause())
-                    || Cause.VOTE_SWAYED.id().equals(failure.cause())
-                    || Cause.REFUSES_SINCE.id().equals(failure.cause()))
+        .filter(failure -> advice.rule().equals(failure.cause()))
         .isPresent();
   }
 

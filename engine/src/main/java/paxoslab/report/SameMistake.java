@@ -56,13 +56,6 @@ enum SameMistake {
       (a, b) ->
           (b.cause() == null || is(b, Cause.WRITE_LOST)) && breakOneRule(a, b) && isProven(a)),
 
-  /** The same for a refusal: a shorter run shows since when the peer refuses, and why. */
-  REFUSES(
-      (a, b) ->
-          Rules.REFUSES_FRESH_BALLOT.id().equals(b.cause())
-              && breakOneRule(a, b)
-              && (is(a, Cause.VOTE_SWAYED) || is(a, Cause.REFUSES_SINCE))),
-
   /** The same for a proposer: a shorter run shows the condition that led it astray. */
   MISCOUNTS(
       (a, b) ->

@@ -41,9 +41,6 @@ public enum Cause {
   STATE_LOST("What had {p} stored before {line}, and which later reply still depends on that?"),
   STATE_UNSTORED(
       "What must {p} store before the reply at {line}, and does it do so in every case?"),
-  VOTE_SWAYED(
-      "What must {p} compare before it replies, and does it still do so after it has learned the"
-          + " decision?"),
   STATE_EXPIRED("Which code of {p} depends on the time, and may a promise ever expire?"),
   WRITTEN_LATE(
       "What does {p} lose if it crashes right after {line}, and what must it wait for before it"
@@ -57,9 +54,6 @@ public enum Cause {
   HALF_WRITTEN(
       "Is {p}'s disk consistent after this write alone, or only together with the next write?"),
   DELETED_EARLY("What remains on {p}'s disk if it crashes right after this deletion?"),
-  REFUSES_SINCE(
-      "Which state of {p} changed at that event and makes it reject, and does that state belong to"
-          + " this instance?"),
 
   // Why no peer decides; rule decides-after-heal.
   NO_PREPARE("Which task of {p} should send the prepare requests after start returns?"),
@@ -119,9 +113,6 @@ public enum Cause {
   ANSWERS_ANOTHER(
       "How does {p} know whose operation an instance has chosen, and which client is waiting for"
           + " that operation?"),
-  ANSWER_MIXED_UP(
-      "Where does {p} keep the result of an operation until it returns it, and could another"
-          + " operation overwrite it?"),
   REPEATED_READ(
       "What must {p} return for a duplicate of an operation that has already taken effect?"),
   APPEND_AS_PUT(

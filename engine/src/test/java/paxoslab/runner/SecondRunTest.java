@@ -115,16 +115,7 @@ class SecondRunTest {
     Solution flawed = GoodPeer.but("slot(seq).chosen = v;", "slot(seq).chosen = v + \"!\";");
     SeedRun once = new LessonRunner(flawed, pool).run(OneStart.LESSON, 1);
     SeedRun shown = play(flawed).firstFailure().orElseThrow();
-    // Of a run that is shown, the finding also tells which line changed the answer.
-    assertThat(shown.trace().findings())
-        .usingRecursiveFieldByFieldElementComparatorIgnoringFields(
-            "text", "where", "summary", "origin")
-        .isEqualTo(once.trace().findings());
-    assertThat(shown.failure().orElseThrow().text())
-        .startsWith(once.failure().orElseThrow().text())
-        .contains("() changed at PaxosPeer.java:");
-    assertThat(shown.failure().orElseThrow().where())
-        .isEqualTo("PaxosPeer.java:" + lineOf("chosen = v;", 0));
+    assertThat(shown.trace().findings()).isEqualTo(once.trace().findings());
     assertThat(TraceHash.of(shown.trace())).isEqualTo(TraceHash.of(once.trace()));
   }
 

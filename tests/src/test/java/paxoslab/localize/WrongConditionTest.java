@@ -40,8 +40,6 @@ class WrongConditionTest {
           learner-status-asks-others            | A01 | new SeqArgs(group.me(), -1)
           proposer-half-minus-counts            | A01 | Math.max(1, peers.size() / 2)
           proposer-counts-first-promise-twice   | A01 | promises.yes();
-          learner-accepted-is-chosen            | A01 | learner().learn(args.v());
-          proposer-announces-own-value          | B03 | learner.announce();
           forgetting-restarts                   | F07 | instance(seq).propose(value);
           forgetting-resurrects                 | F08 | instance(args.seq()).acceptor().prepare(
           forgetting-max-from-live-map          | F05 | instances.lastKey()
