@@ -158,7 +158,7 @@ final class Causes {
           known(by(Cause.DONE_UNUSED), run -> new WrongTurn(run).unused()),
           // A ballot that the peer may not use, or that nobody promised.
           line(
-              breaks(Rules.BALLOT_UNIQUE, Rules.BALLOT_FRESH, Rules.QUORUM_BEFORE_ACCEPT)
+              breaks(Rules.BALLOT_FRESH, Rules.QUORUM_BEFORE_ACCEPT)
                   .or(by(Cause.SHARED_BALLOT, Cause.SAME_BALLOT, Cause.REFUSAL_UNHEEDED)),
               run -> new BallotOrigin(run).line()),
           // The peer stopped, though it still owed such a request.
@@ -169,10 +169,6 @@ final class Causes {
           line(
               by(Cause.DONE_LOST, Cause.DONE_TOLD_ONCE),
               run -> new MissingRequest(run, SeqArgs.class).line()),
-          // A request that nobody needs.
-          line(
-              breaks(Rules.SENDS_FORGOTTEN, Rules.RESENDS_DECIDED_FOREVER, Rules.QUIET_WHEN_DONE),
-              run -> new WrongCondition(run).needless()),
           // A second proposer beside the first.
           line(by(Cause.RIVAL_PROPOSERS), run -> new WrongCondition(run).rivals()),
           line(

@@ -235,7 +235,7 @@ final class PeerReplay {
   }
 
   /** As {@link #firstDecision}, of the conditions alone. */
-  Optional<String> firstCondition(int turn, Predicate<List<LonePeer.Turn>> right) {
+  private Optional<String> firstCondition(int turn, Predicate<List<LonePeer.Turn>> right) {
     return helping(Stimulus.Invert::new, turn, 0, right).findFirst().map(Effect.Located::at);
   }
 

@@ -296,12 +296,4 @@ final class WrongCondition {
                 ? choose.seq() == seq()
                 : shows instanceof Send send && sent.request().equals(send.msg())));
   }
-
-  /** The first condition after which the peer sends again what nobody needs. */
-  Optional<String> needless() {
-    return last < 0 || !(shows instanceof Send send)
-        ? Optional.empty()
-        : peer.firstCondition(
-            last, turns -> !PeerReplay.sends(List.of(send.msg().getClass()), peer.last(turns)));
-  }
 }

@@ -27,22 +27,10 @@ final class Explainer {
   /** A run that can't be shortened comes to its explanation twice. */
   private final Set<Finding> explained = new HashSet<>();
 
-  /** The rules whose advice names its line. */
-  private final Set<String> advised = new HashSet<>();
-
   Explainer(LessonRuns runs, Effort effort) {
     this.runs = runs;
     this.effort = effort;
     this.localizer = new FaultLocalizer(runs.solution());
-  }
-
-  /** The run, whose advice names the line to look at; a report tells the first of each rule. */
-  SeedRun advised(LessonMethod lesson, SeedRun run) {
-    Trace told = run.trace();
-    for (Finding advice : run.advice()) {
-      told = advised.add(advice.rule()) ? explained(lesson, told, advice) : told;
-    }
-    return run.with(told);
   }
 
   /** The run of a lesson that a report may only list: explained if that is cheap. */

@@ -162,9 +162,7 @@ public final class LessonRunner {
     List<SeedRun> done = new ArrayList<>();
     for (long seed : options.seedsOf(lesson)) {
       SeedRun run = run(lesson, seed, options.isQuick());
-      run =
-          explainer.advised(
-              lesson, alone(done.isEmpty() && run.passed() ? twice(lesson, run) : run));
+      run = alone(done.isEmpty() && run.passed() ? twice(lesson, run) : run);
       effort.failed(run.passed() ? 0 : Effort.of(lesson, run));
       done.add(run);
       if (!options.keepTraces()) {
