@@ -10,7 +10,7 @@ import paxoslab.trace.TraceEvent;
 
 /** The words before a violation's line, which say how certain it is. */
 public enum LineLabel {
-  /** A replay has proved it, and the line has not changed since. */
+  /** A replay that changed this line avoided the violation, and nobody has edited it since. */
   CAUSE("Cause"),
   /** The violating event happened at this line, or a task failed there. */
   DETECTED("Detected at"),

@@ -48,7 +48,7 @@ record LineText(Finding finding, TraceIndex index) {
     }
     String text = line + anchor(line).map(this::dated).orElseGet(this::undated);
     return label == LineLabel.CAUSE
-        ? text + ". In a replay, skipping or changing this code avoids the violation."
+        ? text + ". In a replay, changing this line avoids the violation."
         : text;
   }
 

@@ -87,7 +87,7 @@ final class FailedRun {
     return finding.shownBy(finding.evidence(), PeerReplay.placeOf(line));
   }
 
-  /** The same for a line that a replay has changed or cut off, with the right result. */
+  /** The same for a line that a replay has changed, with the right result. */
   Finding provedAt(String line) {
     return at(line).proved();
   }

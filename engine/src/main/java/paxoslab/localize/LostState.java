@@ -45,14 +45,14 @@ final class LostState {
    *
    * @param turn the place of the turn among those that it heard
    * @param line the line that made it wrong, or null
-   * @param proved true if the answer was right in a replay without that line
+   * @param proved true if the answer was right in a replay that changed just that line
    * @param cause how it lost what it lacks
    * @param kept how long it had known that, in microseconds, if only the time made it wrong; else 0
    */
   private record Loss(int turn, @Nullable String line, boolean proved, Cause cause, long kept) {
-    /** The answer is right before this line, and wrong after it. */
+    /** The answer is right before this line, and wrong after it; its input may be to blame. */
     static Loss by(int turn, @Nullable String line) {
-      return new Loss(turn, line, line != null, Cause.STATE_LOST, 0);
+      return new Loss(turn, line, false, Cause.STATE_LOST, 0);
     }
   }
 

@@ -105,7 +105,7 @@ final class WrongTurn {
     return turn < 0 || staysLow.test(0)
         ? Optional.empty()
         : Optional.ofNullable(peer.lineThatChanges(turn, staysLow))
-            .map(line -> run.provedAt(line).lineRanAt(finding.at()));
+            .map(line -> run.at(line).lineRanAt(finding.at()));
   }
 
   /** The line that set min last; if it never rose, that at which the last done number came in. */
