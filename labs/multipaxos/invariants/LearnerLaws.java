@@ -1,6 +1,5 @@
 package multipaxos.invariants;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,7 +43,7 @@ final class LearnerLaws {
                 "A command is announced or executed only after a majority has accepted it in one"
                     + " slot and ballot.")
             .from("Paxos Made Simple, 2.2 and 2.3")
-            .asks("Which replies did {p} count for this command?")
+            .asks("What made {p} treat this command as chosen?")
             .receivesAnswer(AcceptArgs.class, this::recordReply)
             .sendsNew(HeartbeatArgs.class, this::checkAnnouncement)
             .answers(SubmitArgs.class, this::checkResult),
@@ -75,11 +74,8 @@ final class LearnerLaws {
     }
   }
 
-  /** A server that got no reply for the command can't have miscounted those replies. */
   private void lacksMajority(Moment now, Command command, String text) {
-    Collection<Moment> got = replies.getOrDefault(List.of(now.node(), command), Map.of()).values();
-    String closer = "What does {p} do with a command that it doesn't yet know to be chosen?";
-    (got.isEmpty() ? now.asks(closer) : now).breaks(text, got);
+    now.breaks(text, replies.getOrDefault(List.of(now.node(), command), Map.of()).values());
   }
 
   private void checkAnnouncement(Moment now, HeartbeatArgs args) {

@@ -32,7 +32,7 @@ final class ProposerLaws {
     return List.of(
         Law.of("phase-1-first", "A leader proposes only after a majority has promised its ballot.")
             .from("Paxos Made Simple, 2.2, phase 2(a)")
-            .asks("Which replies did {p} count, and which ballot did each of them promise?")
+            .asks("Which servers had promised this ballot to {p}, and what made it propose?")
             .receivesAnswer(PrepareArgs.class, promises::received)
             .sends(AcceptArgs.class, (now, args) -> eachNew(now, args, this::checkQuorum)),
         Law.of(

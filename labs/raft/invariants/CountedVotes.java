@@ -133,12 +133,9 @@ final class CountedVotes {
     if (last != null && !last.ok()) {
       proof.add(last.since().cause("{p} gets a rejection from {other}"));
     }
-    deed.asks(
-            "Which replies does {p} count, and how many of %d votes does it wait for?"
-                .formatted(now.servers()))
-        .breaks(
-            "%s %s, and a majority is %d, itself included."
-                .formatted(now.node(), leads, now.majority()),
-            proof);
+    deed.breaks(
+        "%s %s, and a majority is %d, itself included."
+            .formatted(now.node(), leads, now.majority()),
+        proof);
   }
 }

@@ -49,7 +49,7 @@ final class MajorityFirst {
             "An entry is committed, and its client gets a reply, only after a majority has stored it.")
         .from("Raft, figure 2, Leaders rules 2 and 4")
         .asks(
-            "Whose replies does {p} count before it commits an entry, and which entries does each of them acknowledge?")
+            "What made {p} treat this entry as committed, and which servers had acknowledged it by then?")
         .receives(
             EntriesArgs.class,
             (now, args) -> all.told.merge(now.node(), args.leaderCommit(), Math::max))
@@ -71,14 +71,9 @@ final class MajorityFirst {
         || (index > logs.committed(now)
             && matches.having(now, args.term(), index).size() < now.majority() - 1)) {
       Place place = logs.at(args.term(), index).orElse(new Place(index, args.term()));
-      Moment early =
-          now.asks(
-              "Whose replies does {p} count before it raises leaderCommit, and which entries does each of them acknowledge?");
       Moment sent =
-          logs.at(args.term(), index).isPresent()
-              ? logs.evidence(args.term(), index).get(0)
-              : early;
-      breaks(early, place, sent, "announced entry %d as committed".formatted(index), "commits");
+          logs.at(args.term(), index).isPresent() ? logs.evidence(args.term(), index).get(0) : now;
+      breaks(now, place, sent, "announced entry %d as committed".formatted(index), "commits");
     }
   }
 

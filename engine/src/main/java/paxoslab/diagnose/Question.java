@@ -15,11 +15,10 @@ public final class Question {
     return of(finding, index, place(finding));
   }
 
-  /** A crash between a law's events need not be the cause, so the law's own question stays. */
+  /** A law's id may also be that of a Paxos rule, so its own question comes first. */
   private static String template(Finding finding, boolean ofStore) {
-    String byCause = Cause.question(finding.ruleInWords(ofStore), finding.cause());
     String own = finding.law() == null ? "" : finding.law().question();
-    return own.isEmpty() || own.equals(byCause) ? byCause : own + " " + byCause;
+    return own.isEmpty() ? Cause.question(finding.ruleInWords(ofStore), finding.cause()) : own;
   }
 
   /** The finding's line, such as {@code MyServer.java:47}; without one, its event. */

@@ -71,17 +71,13 @@ public final class HostRules {
           .says(
               "The number of tasks does not keep growing, for example with each instance that is"
                   + " decided or each request that waits.")
-          .asks(
-              "What starts these tasks, and when does each of them end? Is another task already"
-                  + " doing the same work?");
+          .asks("What starts these tasks, and when does each of them end?");
   public static final RuleEntry RUN_LIMITS =
       rule(HARD, PERMITTED, "run-limits", "A run has limits")
           .says(
               "A peer logs, prints, sends and keeps no more in one run than the simulator's limits"
                   + " allow.")
-          .asks(
-              "Which code repeats this action, and should it stop, or wait longer between"
-                  + " retries?");
+          .asks("Which code repeats this action, and which condition should end that?");
   public static final RuleEntry MESSAGE_FROZEN =
       rule(HARD, VALUES, "message-frozen", "A sent message does not change")
           .says("A message is not changed after it has been sent.")

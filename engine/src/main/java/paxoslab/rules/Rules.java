@@ -73,8 +73,7 @@ public final class Rules {
           .says("An acceptor that has promised nothing higher replies ok.")
           .from(PAPER + "phases 1(b), 2(b)")
           .asks(
-              "What had {p} promised when it rejected this request? With which number does it"
-                  + " compare ballot {n}, and what if the two are equal?");
+              "Which state made {p} reject this request, and which code last changed that state?");
 
   public static final RuleEntry QUORUM_BEFORE_ACCEPT =
       rule(HARD, PROPOSER, "quorum-before-accept", "Send accept only after a majority has promised")
@@ -83,8 +82,7 @@ public final class Rules {
                   + " n.")
           .from(PAPER + "phase 2(a)")
           .asks(
-              "Which replies did {p} count before it sent this accept? Was each of them a promise"
-                  + " of ballot {n}, and did each come from a different acceptor?");
+              "Which acceptors had promised ballot {n} to {p}, and what made it send this accept?");
   public static final RuleEntry VALUE_ADOPTED =
       rule(HARD, PROPOSER, "value-adopted", "A proposer adopts the highest accepted value")
           .says(
@@ -157,7 +155,8 @@ public final class Rules {
               "Once a majority can communicate again, a started instance is decided, and"
                   + " reported as CHOSEN, in bounded time.")
           .from(PAPER + "2.4")
-          .asks("What is each proposer waiting for now, and what would make it try again?");
+          .asks(
+              "Which message would bring this instance closer to a decision at every peer, and which code should send it?");
   public static final RuleEntry RPC_BUDGET =
       rule(BOUND, LIMITS, "rpc-budget", "An instance needs few messages")
           .says("Peers make no more remote calls than the test allows.")
@@ -184,8 +183,7 @@ public final class Rules {
               "Once every peer has called done and the network has healed, min() rises at every"
                   + " peer in bounded time, even if earlier messages were lost.")
           .asks(
-              "Which peer's done number is missing at the peer with the lowest min(), and which"
-                  + " code resends it?");
+              "Which done numbers has the peer with the lowest min() received, and how does it compute min() from them?");
   public static final RuleEntry DONE_HONEST =
       rule(HARD, FORGETTING, "done-honest", "A peer reports its own done")
           .says(

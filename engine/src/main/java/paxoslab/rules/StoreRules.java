@@ -38,9 +38,7 @@ public final class StoreRules {
           .says(
               "An operation completes in bounded virtual time once its client can reach a"
                   + " majority.")
-          .asks(
-              "What is each server waiting for now: a decision, a client, or itself? Who would"
-                  + " propose the next instance?");
+          .asks("Which servers does the client ask, and what do they do with its request?");
 
   /** These rules, in the order of the handout. */
   static final List<RuleEntry> ALL = List.of(KV_ANSWERED, KV_ONCE, KV_LINEARIZABLE, KV_PROGRESS);

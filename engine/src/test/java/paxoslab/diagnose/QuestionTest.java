@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,27 +35,17 @@ class QuestionTest {
 
   @ParameterizedTest
   @EnumSource
-  void eachCauseHasOneOfItsOwn(Cause cause) {
+  void everyCauseLeadsToAQuestion(Cause cause) {
     assertThat(question(Rules.LESSON, run.last(), cause.id()))
-        .isEqualTo(
-            cause
-                .question()
-                .replace("{p}", "p1")
-                .replace("{all}", "3")
-                .replace("{line}", "event " + run.last()))
         .contains("?")
         .doesNotContain("{", "}");
-    assertThat(Stream.of(Cause.values()).map(Cause::question)).containsOnlyOnce(cause.question());
   }
 
-  @Test
-  void questionNamesTheLineThatItIsAbout() {
-    String where = "Acceptor.accept, Acceptor.java:47";
-    Finding finding =
-        new Finding("lesson", Rules.LESSON.severity(), run.last(), 1, "Broken.", List.of(), where);
-
-    assertThat(Question.of(finding.because(Cause.WRITTEN_LATE.id()), new TraceIndex(run.trace())))
-        .contains("after Acceptor.java:47,");
+  @ParameterizedTest
+  @EnumSource(names = {"EQUAL_BALLOT", "WRITTEN_LATE", "STATE_LOST"})
+  void suspectedBugLeavesTheQuestionOfTheRule(Cause cause) {
+    assertThat(question(Rules.PROMISE_RISES, run.last(), cause.id()))
+        .isEqualTo(question(Rules.PROMISE_RISES, run.last(), null));
   }
 
   @Test

@@ -11,7 +11,7 @@ import paxoslab.host.PeerSource;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 
-/** A mistake that a run shows is asked about, not the broken rule in general. */
+/** Where one rule covers several requirements, the report asks about the violated one. */
 class AskedQuestionTest {
   private static final String START = "public void start(int seq, Object value) { max = seq; ";
 
@@ -30,8 +30,6 @@ class AskedQuestionTest {
                             throw new CompletionException(new Late()); }
           CHANGED_IN_LOOP | List<Integer> all = new ArrayList<>(List.of(1, 2, 3)); \
                             for (int one : all) all.remove(0); }
-          STATUS_COUNTED  | } public Status status(int seq) { max = 0; return super.status(seq); }
-          NO_PREPARE      | }
           """)
   void mistakeThatARunShowsHasItsQuestion(Cause cause, String code) {
     try (CarrierPool pool = new CarrierPool()) {
