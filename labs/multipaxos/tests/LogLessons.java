@@ -34,10 +34,16 @@ class LogLessons {
     }
     append(paxos, 0, "");
     paxos.await();
+    boolean learned = runUntil(paxos, seconds(2), () -> followerHasExecuted(paxos, 6));
+    String latest =
+        paxos
+            .latest(HeartbeatReply.class)
+            .map(reply -> "; the latest says " + reply.executed())
+            .orElse("");
     expectWithHeartbeats(
         paxos,
-        runUntil(paxos, seconds(2), () -> followerHasExecuted(paxos, 6)),
-        "2 s after six appends, no reply to a heartbeat says that six slots are executed",
+        learned,
+        "2 s after six appends, no reply to a heartbeat says that six slots are executed" + latest,
         "How do followers learn what was chosen?");
   }
 
@@ -55,12 +61,13 @@ class LogLessons {
     long calls = paxos.remoteCalls();
     Duration start = paxos.now();
     complete(paxos, 0, commands);
-    long took = paxos.now().minus(start).toMillis();
+
     expectWithHeartbeats(
         paxos,
         prepare.equals(paxos.latest(PrepareArgs.class)),
         "a server ran phase 1 although there was a leader, no server failed and no message was lost",
         "For which slots does a promise hold?");
+    long took = paxos.now().minus(start).toMillis();
     paxos.expect(
         took <= 1_500,
         "%d commands took %d ms; the limit is 1,500 ms".formatted(commands, took),

@@ -58,7 +58,7 @@ final class Steps {
   /** Expects something that needs heartbeats. If it fails without any, the report says that. */
   static void expectWithHeartbeats(
       Service<Appender> paxos, boolean holds, String otherwise, String question) {
-    if (!holds) {
+    if (!holds && paxos.remoteCalls(HeartbeatArgs.class) == 0) {
       leader(paxos);
       paxos.expect(
           paxos.remoteCalls(HeartbeatArgs.class) > 0,

@@ -14,6 +14,7 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
 import raft.HonestRaft;
+import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 import raft.api.Writer;
 
@@ -34,10 +35,14 @@ class ElectionLessons {
     raft.run(seconds(10));
     // The handout's rate takes 200 heartbeats.
     raft.warnAboveRemoteCalls(before, 500);
-    raft.expect(
-        term(raft) == term,
+    String deposed =
         "a server led term %d, although the leader of term %d was alive and connected"
-            .formatted(term(raft), term));
+            .formatted(term(raft), term);
+    raft.expect(nobodyLedAfter(term, raft), deposed);
+  }
+
+  private static boolean nobodyLedAfter(int term, Service<Writer> raft) {
+    return raft.latest(EntriesArgs.class, sent -> sent.term() > term).isEmpty();
   }
 
   @Lesson(id = "T03", points = 3, title = "Two successive leaders crash")
@@ -54,7 +59,7 @@ class ElectionLessons {
     cutOff(raft, "", old, (old + 1) % 4);
     raft.run(seconds(5));
     raft.expect(
-        term(raft) == term,
+        nobodyLedAfter(term, raft),
         "a server led a new term while each side of the partition had two of four servers, which is not a majority");
     raft.heal();
     leaderAfter(term, raft);

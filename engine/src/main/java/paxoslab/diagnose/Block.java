@@ -16,6 +16,7 @@ record Block(Explanation told) {
   private static final int MOST_TITLE = 56;
 
   private static final int MOST_OUTPUT = 5;
+  private static final String SYMPTOM = "Only the symptom is known; the bug may be elsewhere.";
 
   String text() {
     boolean full = told.hints == Hints.FULL;
@@ -38,7 +39,8 @@ record Block(Explanation told) {
         ? broke
         : broke
             + paragraph("The rule", told.isAssertion() ? "" : told.rule())
-            + paragraph(told.label().words, told.where());
+            + paragraph(told.label().words, told.where())
+            + paragraph("", told.isSymptom() ? SYMPTOM : "");
   }
 
   private String run() {

@@ -32,6 +32,10 @@ public final class Explanation {
   /** A message's words have room for so many numbers. */
   private static final int TOLD_IN_WORDS = 2;
 
+  /** These say what became of a client's requests, but not why. */
+  private static final Set<String> UNEXPLAINED =
+      Set.of(Cause.SERVER_REFUSES.id(), Cause.SERVER_SILENT.id(), Cause.SERVER_REJECTED.id());
+
   final Heading heading;
   final Finding finding;
   final Trace trace;
@@ -175,6 +179,21 @@ public final class Explanation {
 
   static boolean isAssertion(Finding finding) {
     return finding.kind() == Finding.Kind.EXPECTATION && finding.cause() == null;
+  }
+
+  /**
+   * True if the violation is what a client or the test saw, and nothing shows which step of which
+   * node led to it.
+   */
+  boolean isSymptom() {
+    boolean onlyAClientsReply =
+        evidence.size() == 1
+            && evidence.get(0) instanceof Reply reply
+            && reply.to() >= trace.header().peers();
+    boolean seenFromOutside =
+        finding.kind() == Finding.Kind.EXPECTATION
+            || (finding.law() == null ? finding.kind() != Finding.Kind.OTHER : onlyAClientsReply);
+    return seenFromOutside && (finding.cause() == null || UNEXPLAINED.contains(finding.cause()));
   }
 
   LineLabel label() {

@@ -63,7 +63,7 @@ final class KeyEvents {
     long others = evidence.stream().filter(event -> !shown.contains(event)).distinct().count();
     long crashes =
         allCrashes(finding, evidence, trace).stream()
-            .filter(event -> event instanceof TraceEvent.Kill && !isThrown(finding))
+            .filter(event -> event instanceof TraceEvent.Kill && !isOneStep(finding))
             .filter(event -> !shown.contains(event) && !evidence.contains(event))
             .count();
     List<String> omitted = new ArrayList<>();
@@ -76,22 +76,24 @@ final class KeyEvents {
     return "Key events" + (omitted.isEmpty() ? "" : " (without " + Names.listed(omitted) + ")");
   }
 
-  private static boolean isThrown(Finding finding) {
-    return finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
+  /** True if the evidence is one step, whose node's fields date from its last restart. */
+  private static boolean isOneStep(Finding finding) {
+    return finding.kind() == Finding.Kind.EXPECTATION
+        || finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
   }
 
   private static Stream<TraceEvent> crashes(
       Finding finding, List<TraceEvent> evidence, Trace trace) {
     List<TraceEvent> all = allCrashes(finding, evidence, trace);
-    return all.stream().skip(Math.max(0, all.size() - (isThrown(finding) ? 1 : MOST_CRASHES)));
+    return all.stream().skip(Math.max(0, all.size() - (isOneStep(finding) ? 1 : MOST_CRASHES)));
   }
 
   private static List<TraceEvent> allCrashes(
       Finding finding, List<TraceEvent> evidence, Trace trace) {
     Set<Integer> nodes = new HashSet<>();
     evidence.forEach(event -> nodes.add(event.peer()));
-    // An exception has no earlier evidence, but the node's fields date from its last restart.
-    int first = isThrown(finding) || evidence.isEmpty() ? TraceEvent.NONE : evidence.get(0).id();
+
+    int first = isOneStep(finding) || evidence.isEmpty() ? TraceEvent.NONE : evidence.get(0).id();
     return trace.events().stream()
         .filter(e -> e instanceof TraceEvent.Kill || e instanceof TraceEvent.Restart)
         .filter(e -> nodes.contains(e.peer()) && e.id() > first && e.id() < finding.at())

@@ -1,6 +1,7 @@
 package paxoslab.junit;
 
 import java.util.NoSuchElementException;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Decoder;
 import paxoslab.wire.Value;
@@ -8,14 +9,19 @@ import paxoslab.wire.Value;
 /** The answer to a client's operation, available once the operation is complete. */
 public final class Answer<R> {
   private final Decoder decoder;
+  private final IntConsumer onRead;
+  private int completedAt;
   private boolean complete;
   private @Nullable Object value;
 
-  Answer(ClassLoader loader) {
-    decoder = new Decoder(loader);
+  /** An open answer; {@code onRead} gets the event that completed it whenever a test reads it. */
+  Answer(ClassLoader loader, IntConsumer onRead) {
+    this.decoder = new Decoder(loader);
+    this.onRead = onRead;
   }
 
-  void completed(@Nullable Value answer) {
+  void completed(@Nullable Value answer, int event) {
+    completedAt = event;
     complete = true;
     value = answer == null ? null : decoder.toObject(answer);
   }
@@ -34,6 +40,7 @@ public final class Answer<R> {
     if (!complete) {
       throw new NoSuchElementException("the operation isn't complete");
     }
+    onRead.accept(completedAt);
     return (R) value;
   }
 }

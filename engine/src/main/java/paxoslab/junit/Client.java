@@ -3,13 +3,11 @@ package paxoslab.junit;
 import paxoslab.api.KvClient;
 import paxoslab.host.Stimulus.Invoke;
 import paxoslab.host.Stimulus.Op;
-import paxoslab.scenario.ScriptPlayer;
-import paxoslab.sim.World;
 
 /** One client of a lesson's store. */
 public final class Client extends ServiceClient<KvClient> {
-  Client(World world, ScriptPlayer player, int node) {
-    super(world, player, node, KvClient.class);
+  Client(Cluster cluster, int node) {
+    super(cluster, node, KvClient.class);
   }
 
   /** Will replace the value of a key. */

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import paxoslab.api.Fate;
 import paxoslab.explore.Adversary;
@@ -17,6 +18,7 @@ import paxoslab.scenario.ScriptPlayer;
 import paxoslab.scenario.Supervisor;
 import paxoslab.scenario.WaitCondition;
 import paxoslab.sim.World;
+import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
 
@@ -97,14 +99,17 @@ public final class Cluster extends LessonNetwork {
     /** Its answer to {@code status(seq)}. */
     public Fate fate(int seq) {
       player.always(() -> world.watch(seq));
+      reads("status", result -> result.peer() == index && result.seq() == seq);
       return world().knowledge().fate(index, seq);
     }
 
     public int min() {
+      reads("min", result -> result.peer() == index);
       return world().knowledge().min(index);
     }
 
     public int max() {
+      reads("max", result -> result.peer() == index);
       return world().knowledge().max(index);
     }
   }
@@ -146,6 +151,7 @@ public final class Cluster extends LessonNetwork {
   /** The number of peers that report the instance as chosen. */
   public int decidedCount(int seq) {
     player.always(() -> world.watch(seq));
+    reads("status", result -> result.isChosen() && result.seq() == seq);
     return world().knowledge().chosenCount(seq);
   }
 
@@ -317,10 +323,17 @@ public final class Cluster extends LessonNetwork {
 
   /** The value that the peers agree on, if any of them reports it as chosen. */
   public Optional<Value> decision(int seq) {
+    reads("status", result -> result.isChosen() && result.seq() == seq);
     return IntStream.range(0, names.size())
         .mapToObj(peer -> world().knowledge().value(peer, seq))
         .flatMap(Optional::stream)
         .findFirst();
+  }
+
+  private void reads(String method, Predicate<Result> which) {
+    supervisor()
+        .lastRead()
+        .is(event -> event instanceof Result it && it.op().equals(method) && which.test(it));
   }
 
   /** Makes the calls of {@code start} that still wait. */

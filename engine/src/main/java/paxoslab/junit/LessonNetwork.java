@@ -125,7 +125,12 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
    */
   public void say(int from, int to, Record request, Consumer<Record> listener) {
     PlayedServers its = played();
-    player.step("say/" + from + '/' + to, () -> its.say(from, to, request, listener));
+    player.step(
+        "say/" + from + '/' + to,
+        () -> {
+          supervisor.lastRead().isNextExchange();
+          its.say(from, to, request, listener);
+        });
   }
 
   abstract PlayedServers played();
@@ -148,6 +153,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
 
   /** Virtual time since the run began. */
   public Duration now() {
+    supervisor.lastRead().isNothing();
     return Duration.ofNanos(world.now() * 1_000);
   }
 }

@@ -27,7 +27,10 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.SentRecords;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Decoder;
+import paxoslab.wire.Encoder;
+import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Value;
 
 /**
  * A lesson's servers and clients, on their network, in any lab. Clients' operations run while time
@@ -62,7 +65,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
         cluster,
         LabRules.PROGRESS.id(),
         explored,
-        node -> new ServiceClient<>(cluster.world, cluster.player, node, type));
+        node -> new ServiceClient<>(cluster, node, type));
   }
 
   /**
@@ -200,11 +203,32 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   public <M extends Record> Optional<M> latest(Class<M> type, Predicate<M> test) {
     SentRecords<?> all =
         messages.computeIfAbsent(type, any -> new SentRecords<>(supervisor.events(), type));
-    return all.latest(message -> test.test(type.cast(message))).map(type::cast);
+    Optional<M> found = all.latest(message -> test.test(type.cast(message))).map(type::cast);
+    supervisor.lastRead().is(event -> found.filter(message -> sends(event, message)).isPresent());
+    return found;
+  }
+
+  private static boolean sends(TraceEvent event, Record message) {
+    Value.Struct body = null;
+    if (event instanceof TraceEvent.Send send && send.msg() instanceof LabRequest request) {
+      body = request.body();
+    } else if (event instanceof TraceEvent.Reply reply && reply.msg() instanceof LabReply answer) {
+      body = answer.body();
+    }
+    return body != null
+        && body.type().equals(message.getClass().getName())
+        && body.equals(Encoder.encode(message));
   }
 
   /** All records of a type of the lab's that a server's disk has now, alone or in other ones. */
   public <R extends Record> List<R> onDisk(int server, Class<R> type) {
+    supervisor
+        .lastRead()
+        .is(
+            event ->
+                event instanceof TraceEvent.Disk write
+                    && write.peer() == server
+                    && disks.lastChange(server, type).equals(Optional.of(write)));
     Decoder decoder = new Decoder(type.getClassLoader());
     return disks.of(server, type).stream().map(decoder::record).map(type::cast).toList();
   }

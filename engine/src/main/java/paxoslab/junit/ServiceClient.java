@@ -14,10 +14,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Stimulus.Invoke;
+import paxoslab.scenario.LastRead;
 import paxoslab.scenario.ScriptPlayer;
 import paxoslab.sim.Completion;
 import paxoslab.sim.World;
 import paxoslab.solution.SolutionException;
+import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
@@ -41,6 +43,7 @@ public sealed class ServiceClient<C> permits Client {
   private final Class<C> type;
   private final World world;
   private final ScriptPlayer player;
+  private final LastRead lastRead;
 
   /** Its index among the nodes. */
   final int node;
@@ -51,10 +54,11 @@ public sealed class ServiceClient<C> permits Client {
   private int asked;
   private long calledMicros;
 
-  ServiceClient(World world, ScriptPlayer player, int node, Class<C> type) {
+  ServiceClient(Cluster cluster, int node, Class<C> type) {
     this.type = type;
-    this.world = world;
-    this.player = player;
+    this.world = cluster.world;
+    this.player = cluster.player;
+    this.lastRead = cluster.supervisor.lastRead();
     this.node = node;
   }
 
@@ -65,14 +69,23 @@ public sealed class ServiceClient<C> permits Client {
    * @return gets the answer once the operation is complete
    */
   public <R> Answer<R> ask(Function<C, R> operation) {
-    Answer<R> answer = new Answer<>(type.getClassLoader());
+    Answer<R> answer = new Answer<>(type.getClassLoader(), this::readsResult);
     R ignored = operation.apply(recorder(answer)); // The recorder has seen the call.
     return answer;
   }
 
   /** As {@link #ask}, for a method that returns nothing. */
   public void tell(Consumer<C> operation) {
-    operation.accept(recorder(new Answer<>(type.getClassLoader())));
+    operation.accept(recorder(new Answer<>(type.getClassLoader(), this::readsResult)));
+  }
+
+  /** A result comes from the last reply that the client received before it. */
+  private void readsResult(int completedAt) {
+    lastRead.is(
+        event ->
+            event instanceof TraceEvent.DeliverReply reply
+                && reply.to() == node
+                && reply.id() <= completedAt);
   }
 
   /** Will call any of these methods with any arguments. */
@@ -125,7 +138,9 @@ public sealed class ServiceClient<C> permits Client {
             (proxy, method, arguments) -> {
               Object[] given = arguments == null ? new Object[0] : arguments;
               List<Value> sent = Stream.of(given).map(Encoder::encode).toList();
-              add(Invoke.of(0, method.getName(), sent), answer::completed);
+              add(
+                  Invoke.of(0, method.getName(), sent),
+                  result -> answer.completed(result, world.latestEvent()));
               Class<?> returned = method.getReturnType();
               return returned.isPrimitive() && returned != void.class
                   ? Array.get(Array.newInstance(returned, 1), 0)

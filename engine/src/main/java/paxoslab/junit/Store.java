@@ -13,11 +13,7 @@ public final class Store extends Service<KvClient> {
       Stream.of(KvClient.class.getMethods()).sorted(Comparator.comparing(Method::getName)).toList();
 
   Store(Cluster cluster) {
-    super(
-        cluster,
-        StoreRules.KV_PROGRESS.id(),
-        null,
-        node -> new Client(cluster.world, cluster.player, node));
+    super(cluster, StoreRules.KV_PROGRESS.id(), null, node -> new Client(cluster, node));
   }
 
   @Override

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.rules.Cause;
-import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 
@@ -54,9 +53,11 @@ public final class BugKey {
       // The law has named the bug, and a shorter run must still show that one.
       return List.of(finding.rule(), finding.facts().key());
     }
-    boolean ofLesson = finding.rule().equals(Rules.LESSON.id());
-    String expected = finding.facts().key().isEmpty() ? finding.text() : finding.facts().key();
-    return Stream.of(finding.where(), finding.cause(), ofLesson ? expected : "")
+    if (finding.kind() == Finding.Kind.EXPECTATION) {
+      String key = finding.facts().key();
+      return List.of(finding.rule(), key.isEmpty() ? finding.text() : key);
+    }
+    return Stream.of(finding.where(), finding.cause(), "")
         .filter(Objects::nonNull)
         .findFirst()
         .map(what -> List.of(finding.rule(), what))

@@ -130,8 +130,9 @@ enum SameMistake {
     return a.cause() != null && a.cause().equals(b.cause());
   }
 
+  /** Many expectations may judge the replies of one line. */
   private static boolean haveOneLine(Finding a, Finding b) {
-    return a.where() != null && a.where().equals(b.where());
+    return a.kind() != Finding.Kind.EXPECTATION && a.where() != null && a.where().equals(b.where());
   }
 
   private static boolean breakOneRule(Finding a, Finding b) {

@@ -225,6 +225,8 @@ final class LessonRun implements ReplayableRun {
       if (lesson.lab() != null) {
         findings = lesson.lab().explained(findings, header, supervisor.events());
       }
+      // Only now, so that the evidence has no influence on which law explains a failure.
+      findings = findings.stream().map(one -> supervisor.lastRead().addedTo(one, world)).toList();
       if (supervisor.hasReachedALowerLimit()) {
         choices.take(Shortcut.EARLY_STOP);
       }

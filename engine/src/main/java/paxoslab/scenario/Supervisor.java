@@ -49,6 +49,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private final Header header;
   private final List<TraceEvent> events = new ArrayList<>();
   private final List<Finding> findings = new ArrayList<>();
+  private final LastRead lastRead = new LastRead(events);
   private final Checks checks;
   private final @Nullable Consumer<TraceEvent> service;
   private final @Nullable Causality causality;
@@ -106,6 +107,11 @@ public final class Supervisor implements Consumer<TraceEvent> {
   /** The violations and warnings so far. */
   public List<Finding> findings() {
     return findings;
+  }
+
+  /** What the test looked at last. */
+  public LastRead lastRead() {
+    return lastRead;
   }
 
   /** The events of the longest stall that ended by itself. */
