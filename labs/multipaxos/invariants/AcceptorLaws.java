@@ -90,6 +90,22 @@ final class AcceptorLaws {
         return;
       }
     }
+    Votes.proposals(args).stream().filter(isNew).forEach(proposal -> checkVote(now, proposal));
+  }
+
+  /** An accept promises its ballot too. A lower ballot can do harm only in the same slot. */
+  private void checkVote(Moment now, Proposal proposal) {
+    Votes.Vote vote = votes.of(now.node()).get(proposal.slot());
+    if (vote != null
+        && vote.replied()
+        && vote.proposal().ballot() > proposal.ballot()
+        && now.follows(vote.moment())) {
+      now.step("{p} accepts ballot %d", proposal.ballot())
+          .breaks(
+              "{p} accepted ballot %d after it had accepted ballot %d. Both are for slot %d, and accepting a ballot also promises it."
+                  .formatted(proposal.ballot(), vote.proposal().ballot(), proposal.slot()),
+              vote.moment());
+    }
   }
 
   private void checkReport(Moment now, PrepareArgs args, PrepareReply reply) {

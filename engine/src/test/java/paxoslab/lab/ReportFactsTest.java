@@ -51,6 +51,25 @@ class ReportFactsTest {
   }
 
   @Test
+  void acceptThatRaisesNoPromiseIsDetectedAtTheLowerAccept() throws IOException {
+    String check = "AcceptReply accept(AcceptArgs args) { if (%s) {";
+    SeedRun run =
+        mutated(
+            "multipaxos",
+            "Acceptor.java",
+            check.formatted("!promise(args.ballot())"),
+            check.formatted("args.ballot() < promised"),
+            "H11");
+    Finding failure = run.failure().orElseThrow();
+    RunIndex index = new RunIndex(run.trace().events());
+
+    assertThat(failure.rule()).isEqualTo("promise-kept");
+    assertThat(failure.evidence())
+        .hasSize(2)
+        .allMatch(id -> failure.where().equals(index.event(id).orElseThrow().at()));
+  }
+
+  @Test
   void rejectionOfPrevLogIndexZeroDeniesNoEntry() throws IOException {
     String check = "ok = hasEntry(args.prevLogIndex(), args.prevLogTerm());";
     SeedRun run =
