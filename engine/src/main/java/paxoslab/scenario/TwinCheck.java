@@ -1,6 +1,7 @@
 package paxoslab.scenario;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -14,6 +15,8 @@ import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.sim.World;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
 
 /** Has the servers' hosts check {@code save} and {@code restore} with twin state machines. */
 public record TwinCheck(World world, Supervisor supervisor) {
@@ -64,7 +67,11 @@ public record TwinCheck(World world, Supervisor supervisor) {
     if (supervisor.header().groups().isEmpty() || world.fault() != null || !mayFollow(failure)) {
       return failure;
     }
-    for (int server : live()) {
+    // All servers run the same code, so the twins of any that has restored would differ.
+    int answered = answerer(failure);
+    List<Integer> servers = new ArrayList<>(live());
+    servers.sort(Comparator.comparing(server -> server != answered));
+    for (int server : servers) {
       Optional<Finding> found =
           ask(server, true)
               .filter(it -> it.rule().equals(LabRules.SAVE_RESTORE.id()) && isViolation(it));
@@ -73,10 +80,25 @@ public record TwinCheck(World world, Supervisor supervisor) {
         String then =
             " In this run %s restored a snapshot, which may be why the rule %s was violated."
                 .formatted(supervisor.name(server), failure.rule());
-        return found.get().saying(found.get().text() + then);
+        Finding twins = found.get();
+        return twins.saying(twins.text() + then).shownBy(failure.evidence(), twins.where());
       }
     }
     return failure;
+  }
+
+  /** The server that a failure names; for a client's wrong result, the one that sent it. */
+  private int answerer(Finding failure) {
+    if (failure.peer() < world.peers()) {
+      return failure.peer();
+    }
+    RunIndex index = new RunIndex(supervisor.events());
+    return failure.evidence().stream()
+        .flatMap(id -> index.event(id).stream())
+        .filter(event -> event instanceof TraceEvent.Reply reply && reply.to() == failure.peer())
+        .reduce((earlier, later) -> later)
+        .map(TraceEvent::peer)
+        .orElse(TraceEvent.NONE);
   }
 
   /**

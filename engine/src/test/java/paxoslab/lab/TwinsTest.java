@@ -115,6 +115,20 @@ class TwinsTest {
   }
 
   @Test
+  void failureAfterARealRestoreNamesTheServerThatAnswered() {
+    Solution forgets = store(values("latest.put(done.clientId(), done));", "{});"));
+    SeedRun run = new LessonRunner(forgets, pool).run(FaultyRun.lesson(KV, "J08"), 3);
+    Finding found = run.failure().orElseThrow();
+
+    assertThat(found.rule()).isEqualTo(LabRules.SAVE_RESTORE.id());
+    assertThat(run.trace().events())
+        .filteredOn(
+            event -> event instanceof TraceEvent.Reply && found.evidence().contains(event.id()))
+        .last()
+        .matches(reply -> reply.peer() == found.peer());
+  }
+
+  @Test
   void failureWithoutARestoreKeepsItsOwnRule() {
     Solution twoBugs =
         store(OMITS_VALUES, values("before + operation.value()", "operation.value()"));
