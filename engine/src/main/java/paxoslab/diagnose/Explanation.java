@@ -29,6 +29,12 @@ public final class Explanation {
 
   private static final int LONGEST_WHOLE_STORY = 24;
 
+  /** The lines of a block that {@link #onOneScreen} aims at. */
+  private static final int SCREEN = 26;
+
+  /** With less evidence, the rows would no longer prove much. */
+  private static final int LEAST_EVIDENCE = 6;
+
   /** A message's words have room for so many numbers. */
   private static final int TOLD_IN_WORDS = 2;
 
@@ -44,6 +50,7 @@ public final class Explanation {
   private final List<TraceEvent> evidence;
   private final List<String> quorums;
   private List<Step> story;
+  private int mostEvidence = KeyEvents.MOST_EVIDENCE;
   private boolean edited;
 
   /** False if the story has only the key events. */
@@ -64,7 +71,11 @@ public final class Explanation {
     this.words = new EventText(index);
     this.evidence = finding.evidence().stream().flatMap(id -> index.event(id).stream()).toList();
     this.quorums = QuorumStory.of(finding, trace, words);
-    this.story = Story.ofKeyEvents(finding, KeyEvents.of(finding, evidence, trace), words);
+    this.story = keyRows();
+  }
+
+  private List<Step> keyRows() {
+    return Story.ofKeyEvents(finding, KeyEvents.of(finding, evidence, trace, mostEvidence), words);
   }
 
   /** Explains a finding by its evidence. Events that the trace lacks are left out of the story. */
@@ -115,6 +126,27 @@ public final class Explanation {
 
   private static boolean fits(List<Step> rows) {
     return !rows.isEmpty() && rows.size() <= LONGEST_WHOLE_STORY;
+  }
+
+  /**
+   * Leaves out details until the block fits about one screen: first the comparison, then the rows
+   * that are no evidence, then the middle of the evidence. Call this last.
+   */
+  public Explanation onOneScreen() {
+    debug = debug.stream().limit(1).toList();
+    if (isTooLong()) {
+      nearest = "";
+    }
+    for (int most = KeyEvents.MOST_EVIDENCE; most >= LEAST_EVIDENCE && isTooLong(); most--) {
+      mostEvidence = most;
+      story = evidence.isEmpty() ? story : keyRows();
+      whole = whole && evidence.isEmpty();
+    }
+    return this;
+  }
+
+  private boolean isTooLong() {
+    return text().lines().count() > SCREEN;
   }
 
   Explanation withStory(List<Step> steps) {
@@ -268,7 +300,7 @@ public final class Explanation {
 
   /** The heading of the rows, unless they are the whole run. */
   String keyEvents() {
-    return KeyEvents.heading(finding, evidence, trace);
+    return KeyEvents.heading(finding, evidence, trace, mostEvidence);
   }
 
   /** Explains the numbers behind clients' requests, if a row has one; else empty. */

@@ -16,7 +16,7 @@ import paxoslab.trace.TraceEvent.Call;
 
 /** Selects the events that a report lists when the whole run is too long. */
 final class KeyEvents {
-  private static final int MOST_EVIDENCE = 12;
+  static final int MOST_EVIDENCE = 12;
   private static final int MOST_CRASHES = 4;
 
   private KeyEvents() {}
@@ -25,8 +25,8 @@ final class KeyEvents {
    * Some of the evidence, the calls of its results, and the crashes and restarts of its nodes
    * meanwhile, in order.
    */
-  static List<TraceEvent> of(Finding finding, List<TraceEvent> evidence, Trace trace) {
-    return Stream.concat(fitting(finding, evidence), crashes(finding, evidence, trace))
+  static List<TraceEvent> of(Finding finding, List<TraceEvent> evidence, Trace trace, int most) {
+    return Stream.concat(fitting(finding, evidence, most), crashes(finding, evidence, trace))
         .flatMap(event -> Stream.concat(call(event, trace).stream(), Stream.of(event)))
         .distinct()
         .sorted(Comparator.comparingInt(TraceEvent::id))
@@ -44,7 +44,7 @@ final class KeyEvents {
   }
 
   /** Retries go first, then the middle: both ends show how it began and what went wrong. */
-  private static Stream<TraceEvent> fitting(Finding finding, List<TraceEvent> evidence) {
+  private static Stream<TraceEvent> fitting(Finding finding, List<TraceEvent> evidence, int most) {
     int last = evidence.size() - 1;
     return evidence.stream()
         .sorted(
@@ -54,12 +54,12 @@ final class KeyEvents {
                 .thenComparing(event -> event instanceof TraceEvent.Send)
                 .thenComparing(
                     event -> Math.min(evidence.indexOf(event), last - evidence.indexOf(event))))
-        .limit(MOST_EVIDENCE);
+        .limit(most);
   }
 
   /** The heading of the rows. It counts the evidence, and the crashes amid it, that get no row. */
-  static String heading(Finding finding, List<TraceEvent> evidence, Trace trace) {
-    List<TraceEvent> shown = of(finding, evidence, trace);
+  static String heading(Finding finding, List<TraceEvent> evidence, Trace trace, int most) {
+    List<TraceEvent> shown = of(finding, evidence, trace, most);
     long others = evidence.stream().filter(event -> !shown.contains(event)).distinct().count();
     long crashes =
         allCrashes(finding, evidence, trace).stream()

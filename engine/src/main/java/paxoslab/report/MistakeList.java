@@ -24,9 +24,7 @@ record MistakeList(Palette palette, RunAgain again, Hints hints, CodeLines code)
     if (mistakes.isEmpty()) {
       return "";
     }
-    StringBuilder out = new StringBuilder();
-    out.append(palette.strong(String.join("\n", LineWrap.wrap(headline(grading), Report.WIDTH))));
-    out.append('\n');
+    StringBuilder out = heading(grading);
     int told = Math.min(full, mistakes.size());
     for (int i = 0; i < told; i++) {
       entry(out, i + 1, mistakes.get(i), lines);
@@ -40,6 +38,26 @@ record MistakeList(Palette palette, RunAgain again, Hints hints, CodeLines code)
       out.append(listed > told ? "" : "\n").append(more(mistakes.subList(listed, mistakes.size())));
     }
     return out.toString();
+  }
+
+  /** Every mistake in full, with the tests that it fails. */
+  String all(Grading grading) {
+    List<Mistake> mistakes = grading.mistakes();
+    if (mistakes.isEmpty()) {
+      return "";
+    }
+    StringBuilder out = heading(grading);
+    for (int i = 0; i < mistakes.size(); i++) {
+      entry(out, i + 1, mistakes.get(i), Integer.MAX_VALUE);
+      String tests = "Fails " + String.join(" ", mistakes.get(i).lessonIds());
+      out.append(" ".repeat(MARGIN)).append(palette.faint(LineWrap.at(MARGIN, tests))).append('\n');
+    }
+    return out.toString();
+  }
+
+  private StringBuilder heading(Grading grading) {
+    String lines = String.join("\n", LineWrap.wrap(headline(grading), Report.WIDTH));
+    return new StringBuilder(palette.strong(lines)).append('\n');
   }
 
   /** A mistake in one line: what it is, and what it costs. */

@@ -1,7 +1,6 @@
 package paxoslab.report;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -135,14 +134,11 @@ public record Report(
         .collect(Collectors.joining());
   }
 
-  /** All that there is to say, for whoever asks for more: each mistake, lesson and remark. */
+  /** Every problem with the tests that it fails, and every warning. */
   public String everything(Grading grading) {
     return grading.refused()
         ? refusals(grading.mistakes())
-        : list().text(grading, Integer.MAX_VALUE, Integer.MAX_VALUE, 0)
-            + lessons(grading)
-            + advice(grading)
-            + total("Total", grading);
+        : (list().all(grading) + advice(grading) + total("Total", grading)).stripLeading();
   }
 
   /**
@@ -162,10 +158,10 @@ public record Report(
     return steps(Mistake.of(result));
   }
 
-  /** The trace whose failing step {@code ./lab why} adds, because no line is proved faulty. */
-  Optional<Path> unproved(Mistake mistake) {
+  /** The trace whose failing step {@code ./lab why} adds, if the hints allow that. */
+  Optional<Path> listed(Mistake mistake) {
     boolean showsRuns = hints == Hints.FULL || hints == Hints.STEPS;
-    return showsRuns && !mistake.isBrief() && !mistake.finding().origin().proved()
+    return showsRuns && !mistake.isBrief()
         ? traces.apply(mistake.first().lesson())
         : Optional.empty();
   }
@@ -189,14 +185,7 @@ public record Report(
       return List.of(refusals(List.of(mistake)) + begin);
     }
     Optional<Path> trace = traces.apply(mistake.first().lesson());
-    List<String> steps =
-        new ArrayList<>(new FailureBlock(again, hints).steps(mistake, trace, edited));
-    if (trace.isPresent() && (hints == Hints.FULL || hints == Hints.STEPS)) {
-      int last = steps.size() - 1;
-      steps.set(
-          last, steps.get(last) + "\nExport it as a page: " + again.story(trace.get()) + "\n");
-    }
-    return steps;
+    return new FailureBlock(again, hints).steps(mistake, trace, edited);
   }
 
   /** The table alone: by lesson if there are few or all of one topic, else by topic. */

@@ -45,11 +45,6 @@ public record RunAgain(
     return "./lab view " + quoted(name(trace)) + event;
   }
 
-  String story(Path trace) {
-    String page = String.valueOf(trace.getFileName()).replaceFirst("\\.jsonl$", ".html");
-    return "./lab export " + quoted(name(trace)) + " --to " + quoted(page) + " --story";
-  }
-
   public String replay(Path trace) {
     return "./lab replay " + quoted(name(trace)) + which();
   }

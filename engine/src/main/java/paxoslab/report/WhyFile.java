@@ -35,9 +35,9 @@ public record WhyFile(Path file) {
    * @param lessons the failed lessons, each with its own run
    * @param notice why that is not all; null if it is
    * @param ids of the failed lessons, by each of their names; null in a file of an earlier version
-   * @param unproved the traces in which no line is proved faulty, by {@link Told#lessons}; null in
-   *     a file of an earlier version
-   * @param proved the same for the traces in which one is
+   * @param listed the traces whose failing step is shown, by {@link Told#lessons}; null in a file
+   *     of an earlier version
+   * @param proved the same for the traces in which a line is proved faulty
    */
   private record Content(
       String everything,
@@ -45,7 +45,7 @@ public record WhyFile(Path file) {
       List<Told> lessons,
       @Nullable String notice,
       @Nullable Map<String, String> ids,
-      @Nullable Map<String, String> unproved,
+      @Nullable Map<String, String> listed,
       @Nullable Map<String, String> proved) {
     static final Content NOTHING = new Content("", List.of(), List.of(), null, null, null, null);
 
@@ -120,7 +120,7 @@ public record WhyFile(Path file) {
             told(lessons),
             notice,
             ids,
-            traces(all, report::unproved),
+            traces(all, report::listed),
             traces(all, report::proved)));
   }
 
@@ -165,7 +165,7 @@ public record WhyFile(Path file) {
   }
 
   /**
-   * The same with more at its end if no line is proved faulty.
+   * The same with the code of the failing step at its end.
    *
    * @param failingStep makes that text from the run's trace
    * @param isEdited tells from the trace whether its proved line has changed since
@@ -198,7 +198,7 @@ public record WhyFile(Path file) {
     List<String> all = edited ? told.edited() : told.steps;
     String steps = String.join("", all.subList(0, Math.min(shown, all.size())));
     if (shown >= all.size()) {
-      String trace = content.unproved == null ? null : content.unproved.get(told.lessons);
+      String trace = content.listed == null ? null : content.listed.get(told.lessons);
       return trace == null ? steps : steps + failingStep.apply(Path.of(trace));
     }
     Told more = new Told(told.lessons, told.steps, told.afterEdit, shown);

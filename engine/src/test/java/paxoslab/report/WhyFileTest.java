@@ -61,6 +61,20 @@ class WhyFileTest {
   }
 
   @Test
+  void listNamesTheFailedTestsAndNoPassingOne() {
+    RunAgain again = new RunAgain(ROOT, ROOT, "skeleton");
+    Grading grading =
+        grading(
+            failed(lesson("A01", "T", 1), finding("stable", "p1 changes.", "P.java:9")),
+            Runs.passed(lesson("A02", "T", 1)),
+            failed(lesson("A03", "T", 1), finding("stable", "p2 changes.", "P.java:9")));
+
+    assertThat(new Report(Palette.PLAIN, again, l -> Optional.empty()).everything(grading))
+        .contains("A01 A03", "1 of 3 tests")
+        .doesNotContain("A02");
+  }
+
+  @Test
   void lessonIsToldByItsOwnRun() throws IOException {
     write(
         Hints.FULL,

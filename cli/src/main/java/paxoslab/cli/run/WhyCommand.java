@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  ./lab why 1      the first problem: the rule, your line, the shortest run",
       "  ./lab why B05    the failure of test B05; its method name works too",
-      "  ./lab why        all problems, tests and warnings",
+      "  ./lab why        all problems and warnings",
       "",
       "Exit status: 0 success, 2 there is no such problem, or no report yet."
     })

@@ -67,7 +67,7 @@ class UnfinishedReportTest {
     assertThat(lab.run("why")).isZero();
     assertThat(lab.out())
         .startsWith("The last grading was interrupted after 1 of 104 tests.")
-        .contains("1 problem costs", "FAIL  " + failed.lesson().id());
+        .contains("1 problem costs", "Fails " + failed.lesson().id());
     assertThat(lab.run("why", "1")).isZero();
     assertThat(lab.out()).contains("interrupted", "What broke");
     assertThat(lab.run("why", "G01")).isEqualTo(ExitStatus.CANNOT_RUN);
