@@ -80,16 +80,16 @@ final class BusiestNode {
             .orElse(null);
   }
 
+  /** The repeated action, as a clause. */
+  String action(String name) {
+    return sends()
+        ? String.format(Locale.ROOT, "%s sent %,d requests", name, sent)
+        : String.format(Locale.ROOT, "%s's timers fired %,d times", name, woken);
+  }
+
   /** The fault, in one sentence. */
   String text(String name, int events, long micros) {
-    String what = sends() ? "%s sent %2$,d requests" : "%s's timers fired %3$,d times";
-    return String.format(
-        Locale.ROOT,
-        what + ", and the simulator ended the run at its limit, after %4$,d events in %5$s",
-        name,
-        sent,
-        woken,
-        events,
-        VirtualTime.of(micros));
+    String limit = "%s, and the simulator ended the run at its limit, after %,d events in %s";
+    return String.format(Locale.ROOT, limit, action(name), events, VirtualTime.of(micros));
   }
 }

@@ -212,7 +212,8 @@ final class Causes {
     String where = busiest.at(run.hosts().get(busiest.node).waiting());
     Finding finding =
         run.finding(HostRules.RUN_LIMITS, text, busiest.node, where)
-            .at(whole.latestOr(run.world().latestEvent()), busiest.node);
+            .at(whole.latestOr(run.world().latestEvent()), busiest.node)
+            .headed(whole.action(run.name(busiest.node)));
     Finding explained =
         explain(new StoppedRun(finding, run, TraceEvent.NONE, TraceEvent.NONE, TraceEvent.NONE));
 

@@ -63,14 +63,18 @@ record RunState(
         .loops
         .running(crowd.node)
         .filter(send -> crowd.sends())
-        .map(
-            send ->
-                finding
-                    .saying(
-                        "%s; it repeats the same %s although %s has replied"
-                            .formatted(finding.text(), Messages.name(send.msg()), name(send.to())))
-                    .at(send.id(), crowd.node)
-                    .shownBy(List.of(), send.at()))
+        .map(send -> repeating(finding, send))
         .orElse(finding);
+  }
+
+  private Finding repeating(Finding finding, TraceEvent.Send send) {
+    String repeats =
+        "repeats the same %s although %s has replied"
+            .formatted(Messages.name(send.msg()), name(send.to()));
+    return finding
+        .saying(finding.text() + "; it " + repeats)
+        .headed(name(send.from()) + " " + repeats)
+        .at(send.id(), send.from())
+        .shownBy(List.of(), send.at());
   }
 }
