@@ -40,6 +40,7 @@ public final class BugKey {
     }
     if (finding.where() != null
         && (Cause.STATE_LOST.id().equals(finding.cause())
+            || Cause.VOTE_SWAYED.id().equals(finding.cause())
             || Cause.STATE_UNSTORED.id().equals(finding.cause()))) {
       // One method that clears a peer's state breaks several rules, by several of its lines.
       return List.of(finding.cause(), PeerReplay.methodOf(finding.where()));

@@ -135,7 +135,9 @@ final class Causes {
 
           // ---- A peer's answer is wrong.
 
-          // An acceptor has lost, or never stored, what binds it.
+          // An acceptor votes otherwise once it knows the decision.
+          known(vote(), run -> new VoteOnceDecided(run).explain()),
+          // It has lost, or never stored, what binds it.
           known(vote(), run -> new LostState(run).ofVote()),
           // A condition lets it say yes, or lets a learner ignore a choose.
           proved(

@@ -30,6 +30,7 @@ public enum Cause {
   // Why an answer lacks what the peer knew; rules of the acceptor and of the learner.
   STATE_LOST,
   STATE_UNSTORED,
+  VOTE_SWAYED,
   STATE_EXPIRED,
   WRITTEN_LATE,
   UNWRITTEN,

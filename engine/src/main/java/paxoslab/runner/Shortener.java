@@ -96,7 +96,8 @@ public final class Shortener {
     ShrinkResult shortest = runner.shrink(result.lesson(), failing, budget);
     left -= (share - budget.left()) * Effort.ofEvent(result.lesson());
     Finding told = shortest.trace().failure().orElseThrow();
-    boolean located = Cause.STATE_LOST.id().equals(found.cause());
+    boolean located =
+        Cause.STATE_LOST.id().equals(found.cause()) || Cause.VOTE_SWAYED.id().equals(found.cause());
     if (located && !BugKey.of(told).equals(BugKey.of(found))) {
       // A shorter run breaks the same rule, but for another cause.
       shortest = new ShrinkResult(failing.trace(), shortest.runs(), false);

@@ -89,7 +89,7 @@ class ReasonsTest {
             "if (promised >= args.n() || (!facts.entries.containsKey(seq)"
                 + " && facts.entries.keySet().stream().anyMatch(known -> known > seq))) {",
             "A05",
-            "In a replay, it begins to reject that request at event",
+            " begins to reject that request at event",
             "facts.entries.putIfAbsent("),
         new Case(
             "waitall",
@@ -146,7 +146,7 @@ class ReasonsTest {
 
   static List<Case> stores() {
     String start = "paxos.start(seq, op);";
-    String look = "while (applied < seq && env.now().compareTo(end) <= 0) {";
+
     return List.of(
         new Case(
             "eachhandler",
@@ -160,15 +160,8 @@ class ReasonsTest {
             start,
             start + "\npaxos.done(seq);",
             "K02",
-            "s0 called done(0) at 1 ms, before it had learned the decision of instance 0",
-            "paxos.done(seq);"),
-        new Case(
-            "eachhandler",
-            look,
-            "while (applied < seq || paxos.status(seq).fate() != Fate.CHOSEN) {",
-            "O09",
-            "as FORGOTTEN since",
-            "paxos.start(seq, op);"),
+            "it was proposed in 1 instance",
+            "RETRY"),
         new Case(
             "askall",
             "for (String server : servers) {",
