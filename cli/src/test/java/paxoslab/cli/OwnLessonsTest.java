@@ -68,7 +68,7 @@ class OwnLessonsTest {
     lab.run("test", "--only", "A01", "--solution", peer);
     lab.run("test", "--only", "X02", "--solution", peer);
     assertThat(lab.run("why")).isZero();
-    assertThat(lab.out()).contains("A01").doesNotContain("X02");
+    assertThat(lab.out()).contains("1 of 1 tests passed").doesNotContain("X02");
     assertThat(root.resolve("target/lab/results.json")).content().contains("A01");
   }
 

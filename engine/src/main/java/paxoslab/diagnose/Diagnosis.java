@@ -40,6 +40,10 @@ public record Diagnosis(
     return new Diagnosis(cause, text + "; " + clause, peer, evidence, where, steps, headline);
   }
 
+  public Diagnosis withoutLine() {
+    return new Diagnosis(cause, text, peer, evidence, null, steps, headline);
+  }
+
   public Diagnosis headed(String words) {
     return new Diagnosis(cause, text, peer, evidence, where, steps, words);
   }

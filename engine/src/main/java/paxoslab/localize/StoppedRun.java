@@ -114,7 +114,15 @@ final class StoppedRun {
   /** The node that holds up the client. A scripted server is silent, but has no waiting handler. */
   Optional<Diagnosis> stalled() {
     return StalledOperation.in(events, node, header())
-        .filter(why -> !SILENT.contains(why.cause()) || !waiting(why).isEmpty());
+        .filter(why -> !SILENT.contains(why.cause()) || !waiting(why).isEmpty())
+        .map(why -> retriesAfterAWait(why) ? why.withoutLine() : why);
+  }
+
+  /** In part B, RETRY only says that a wait had no result, so the line of that wait says more. */
+  private boolean retriesAfterAWait(Diagnosis why) {
+    return finding.rule().equals(StoreRules.KV_PROGRESS.id())
+        && why.cause() == Cause.SERVER_REFUSES
+        && !waiting(why).isEmpty();
   }
 
   /** The lines at which most tasks wait, or the client that nobody keeps waiting. */

@@ -161,7 +161,7 @@ class ReasonsTest {
             start + "\npaxos.done(seq);",
             "K02",
             "it was proposed in 1 instance",
-            "RETRY"),
+            "env.sleep("),
         new Case(
             "askall",
             "for (String server : servers) {",
