@@ -129,12 +129,12 @@ public final class Explanation {
   }
 
   /**
-   * Leaves out details until the block fits about one screen: first the comparison, then the rows
-   * that are no evidence, then the middle of the evidence. Call this last.
+   * Leaves out details until the block fits about one screen: first the remarks and the comparison,
+   * then the rows that are no evidence, then the middle of the evidence. Call this last.
    */
   public Explanation onOneScreen() {
-    debug = debug.stream().limit(1).toList();
     if (isTooLong()) {
+      debug = debug.stream().limit(1).toList();
       nearest = "";
     }
     for (int most = KeyEvents.MOST_EVIDENCE; most >= LEAST_EVIDENCE && isTooLong(); most--) {

@@ -15,7 +15,7 @@ import paxoslab.api.PrepareReply;
 import paxoslab.api.SeqArgs;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
-import paxoslab.rules.Cause;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -170,9 +170,10 @@ class EvidenceTest {
   @Test
   void aQuestionAboutALineNamesIt() {
     Timeline run = run("It lost that.", "Acceptor.prepare, Acceptor.java:36", ANSWER);
-    Finding lost = run.trace().findings().get(0).because(Cause.STATE_LOST.id());
+    RuleEntry law = RuleEntry.ofLab(Severity.HARD, "law", "A law.", "", "What runs before {line}?");
+    Finding lost = run.trace().findings().get(0).by(law);
     assertThat(FindingCaptions.question(lost, run))
-        .startsWith("What had p1 stored before line 36 of Acceptor.java,");
+        .isEqualTo("What runs before line 36 of Acceptor.java?");
   }
 
   @Test
