@@ -16,7 +16,7 @@ import paxoslab.trace.TraceEvent.Call;
 
 /** Selects the events that a report lists when the whole run is too long. */
 final class KeyEvents {
-  private static final int MOST_EVIDENCE = 12;
+  static final int MOST_EVIDENCE = 12;
   private static final int MOST_CRASHES = 4;
 
   private KeyEvents() {}
@@ -25,8 +25,8 @@ final class KeyEvents {
    * Some of the evidence, the calls of its results, and the crashes and restarts of its nodes
    * meanwhile, in order.
    */
-  static List<TraceEvent> of(Finding finding, List<TraceEvent> evidence, Trace trace) {
-    return Stream.concat(fitting(finding, evidence), crashes(finding, evidence, trace))
+  static List<TraceEvent> of(Finding finding, List<TraceEvent> evidence, Trace trace, int most) {
+    return Stream.concat(fitting(finding, evidence, most), crashes(finding, evidence, trace))
         .flatMap(event -> Stream.concat(call(event, trace).stream(), Stream.of(event)))
         .distinct()
         .sorted(Comparator.comparingInt(TraceEvent::id))
@@ -44,7 +44,7 @@ final class KeyEvents {
   }
 
   /** Retries go first, then the middle: both ends show how it began and what went wrong. */
-  private static Stream<TraceEvent> fitting(Finding finding, List<TraceEvent> evidence) {
+  private static Stream<TraceEvent> fitting(Finding finding, List<TraceEvent> evidence, int most) {
     int last = evidence.size() - 1;
     return evidence.stream()
         .sorted(
@@ -54,16 +54,16 @@ final class KeyEvents {
                 .thenComparing(event -> event instanceof TraceEvent.Send)
                 .thenComparing(
                     event -> Math.min(evidence.indexOf(event), last - evidence.indexOf(event))))
-        .limit(MOST_EVIDENCE);
+        .limit(most);
   }
 
   /** The heading of the rows. It counts the evidence, and the crashes amid it, that get no row. */
-  static String heading(Finding finding, List<TraceEvent> evidence, Trace trace) {
-    List<TraceEvent> shown = of(finding, evidence, trace);
+  static String heading(Finding finding, List<TraceEvent> evidence, Trace trace, int most) {
+    List<TraceEvent> shown = of(finding, evidence, trace, most);
     long others = evidence.stream().filter(event -> !shown.contains(event)).distinct().count();
     long crashes =
         allCrashes(finding, evidence, trace).stream()
-            .filter(event -> event instanceof TraceEvent.Kill && !isThrown(finding))
+            .filter(event -> event instanceof TraceEvent.Kill && !isOneStep(finding))
             .filter(event -> !shown.contains(event) && !evidence.contains(event))
             .count();
     List<String> omitted = new ArrayList<>();
@@ -76,22 +76,24 @@ final class KeyEvents {
     return "Key events" + (omitted.isEmpty() ? "" : " (without " + Names.listed(omitted) + ")");
   }
 
-  private static boolean isThrown(Finding finding) {
-    return finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
+  /** True if the evidence is one step, whose node's fields date from its last restart. */
+  private static boolean isOneStep(Finding finding) {
+    return finding.kind() == Finding.Kind.EXPECTATION
+        || finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
   }
 
   private static Stream<TraceEvent> crashes(
       Finding finding, List<TraceEvent> evidence, Trace trace) {
     List<TraceEvent> all = allCrashes(finding, evidence, trace);
-    return all.stream().skip(Math.max(0, all.size() - (isThrown(finding) ? 1 : MOST_CRASHES)));
+    return all.stream().skip(Math.max(0, all.size() - (isOneStep(finding) ? 1 : MOST_CRASHES)));
   }
 
   private static List<TraceEvent> allCrashes(
       Finding finding, List<TraceEvent> evidence, Trace trace) {
     Set<Integer> nodes = new HashSet<>();
     evidence.forEach(event -> nodes.add(event.peer()));
-    // An exception has no earlier evidence, but the node's fields date from its last restart.
-    int first = isThrown(finding) || evidence.isEmpty() ? TraceEvent.NONE : evidence.get(0).id();
+
+    int first = isOneStep(finding) || evidence.isEmpty() ? TraceEvent.NONE : evidence.get(0).id();
     return trace.events().stream()
         .filter(e -> e instanceof TraceEvent.Kill || e instanceof TraceEvent.Restart)
         .filter(e -> nodes.contains(e.peer()) && e.id() > first && e.id() < finding.at())

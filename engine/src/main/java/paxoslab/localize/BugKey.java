@@ -1,13 +1,11 @@
 package paxoslab.localize;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.rules.Cause;
-import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 
@@ -15,7 +13,11 @@ import paxoslab.trace.Finding;
 public final class BugKey {
   /** Why a store's server doesn't complete an operation. */
   private static final Set<String> OF_SERVERS =
-      EnumSet.range(Cause.SERVER_DONE_EARLY, Cause.SERVER_IDLE).stream()
+      Stream.of(
+              Cause.SERVER_DONE_EARLY,
+              Cause.NEEDLESS_PROPOSAL,
+              Cause.PROPOSED_IN_MANY,
+              Cause.SERVER_FORGOT)
           .map(Cause::id)
           .collect(Collectors.toUnmodifiableSet());
 
@@ -52,9 +54,11 @@ public final class BugKey {
       // The law has named the bug, and a shorter run must still show that one.
       return List.of(finding.rule(), finding.facts().key());
     }
-    boolean ofLesson = finding.rule().equals(Rules.LESSON.id());
-    String expected = finding.facts().key().isEmpty() ? finding.text() : finding.facts().key();
-    return Stream.of(finding.where(), finding.cause(), ofLesson ? expected : "")
+    if (finding.kind() == Finding.Kind.EXPECTATION) {
+      String key = finding.facts().key();
+      return List.of(finding.rule(), key.isEmpty() ? finding.text() : key);
+    }
+    return Stream.of(finding.where(), finding.cause(), "")
         .filter(Objects::nonNull)
         .findFirst()
         .map(what -> List.of(finding.rule(), what))

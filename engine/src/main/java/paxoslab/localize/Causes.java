@@ -16,8 +16,7 @@ import paxoslab.diagnose.paxos.FailedRounds;
 import paxoslab.diagnose.paxos.MissingChoose;
 import paxoslab.diagnose.paxos.UndecidedCause;
 import paxoslab.diagnose.service.NeedlessProposals;
-import paxoslab.diagnose.service.RefusedOperation;
-import paxoslab.diagnose.service.StalledOperation;
+import paxoslab.diagnose.service.RepeatedProposals;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
@@ -65,7 +64,7 @@ final class Causes {
           flooded(
               cause(
                   breaks(StoreRules.KV_PROGRESS),
-                  run -> StalledOperation.busy(run.events, run.node, run.header()))),
+                  run -> RepeatedProposals.in(run.events, run.header()))),
           // A node wakes up without end.
           flooded(known(late(), run -> run.idleCrowd().map(node -> tooLong(run.state, node)))),
           // Servers propose what nobody needs.
@@ -84,31 +83,8 @@ final class Causes {
           cause(undecided(), run -> new MissingChoose(run.log()).cause()),
           // News of done is missing, or isn't used.
           cause(breaks(Rules.MIN_PROGRESS), StoppedRun::doneNews),
-          // A store's server, or its client, stopped.
-          cause(
-              breaks(StoreRules.KV_PROGRESS),
-              run -> StalledOperation.in(run.events, run.node, run.header())),
-          // A lab's client ignores an ok reply: servers that reject it afterwards may be right.
-          cause(
-              breaks(LabRules.PROGRESS),
-              run -> StalledOperation.acknowledged(run.events, run.node, run.header())),
-          // A lab's server refuses an operation, or its client stopped.
-          cause(
-              breaks(LabRules.PROGRESS),
-              run -> RefusedOperation.in(run.events, run.node, run.header())),
-          cause(
-              breaks(LabRules.PROGRESS),
-              run -> StalledOperation.byClient(run.events, run.node, run.header())),
-          // A lab's server gets the requests, and its handlers don't return.
-          cause(breaks(LabRules.PROGRESS), StoppedRun::ignored),
-
-          // ---- Tasks never end.
-
-          // A server waits for a forgotten instance.
-          cause(
-              breaks(HostRules.TASK_LEAK, HostRules.RUN_LIMITS),
-              run -> StalledOperation.forgotten(run.events, run.header())),
-
+          // A client stopped or asks in vain, or servers reject or ignore its requests.
+          cause(breaks(StoreRules.KV_PROGRESS, LabRules.PROGRESS), StoppedRun::stalled),
           // ---- Nothing is proved: this is the best that is left.
 
           // Most tasks wait at a line.
@@ -146,16 +122,10 @@ final class Causes {
           known(wrongGet(), MisappliedOperation::locate),
           // Only a replay tells such a write from one that was applied after the read.
           known(by(Cause.READ_TOO_SOON), MisappliedOperation::locate),
-          // Its store was right, and the answer came from elsewhere.
-          known(wrongGet(), run -> new StoreMistake(run).notFromStore()),
-
           // It learns decisions at a line, but is never done with them.
           line(
               by(Cause.DONE_UNCALLED).and(finding -> finding.where() == null),
               run -> run.peer().lineOfDecision()),
-          // It proposed nothing since a client asked it.
-          known(by(Cause.SERVER_IDLE), WithheldProposal::explain),
-
           // ---- A lab's answer is wrong.
 
           // A server took an operation for another one.
@@ -190,13 +160,9 @@ final class Causes {
           known(by(Cause.DONE_UNUSED), run -> new WrongTurn(run).unused()),
           // A ballot that the peer may not use, or that nobody promised.
           line(
-              breaks(Rules.BALLOT_UNIQUE, Rules.BALLOT_FRESH, Rules.QUORUM_BEFORE_ACCEPT)
+              breaks(Rules.BALLOT_FRESH, Rules.QUORUM_BEFORE_ACCEPT)
                   .or(by(Cause.SHARED_BALLOT, Cause.SAME_BALLOT, Cause.REFUSAL_UNHEEDED)),
               run -> new BallotOrigin(run).line()),
-          // A value that is announced, though another one had the votes.
-          line(
-              breaks(Rules.CHOOSE_EARNED).and(finding -> finding.cause() == null),
-              WrongDecision::line),
           // The peer stopped, though it still owed such a request.
           line(
               by(Cause.NO_PREPARE, Cause.GAVE_UP),
@@ -205,10 +171,6 @@ final class Causes {
           line(
               by(Cause.DONE_LOST, Cause.DONE_TOLD_ONCE),
               run -> new MissingRequest(run, SeqArgs.class).line()),
-          // A request that nobody needs.
-          line(
-              breaks(Rules.SENDS_FORGOTTEN, Rules.RESENDS_DECIDED_FOREVER, Rules.QUIET_WHEN_DONE),
-              run -> new WrongCondition(run).needless()),
           // A second proposer beside the first.
           line(by(Cause.RIVAL_PROPOSERS), run -> new WrongCondition(run).rivals()),
           line(
@@ -223,13 +185,7 @@ final class Causes {
           // Something that is wrong in every turn, such as a majority.
           known(
               breaks(Rules.QUORUM_BEFORE_ACCEPT, Rules.CHOOSE_EARNED, Rules.STABLE),
-              run -> run.repaired(run.finding)),
-
-          // ---- Nothing is proved, but the answer changed at this line.
-          known(
-              breaks(Rules.VALUE_PROPOSED, Rules.ONE_CHOICE, Rules.CHOOSE_EARNED, Rules.AGREEMENT)
-                  .or(breaks(Rules.MIN_BOUND, Rules.MAX_LAW)),
-              run -> new LostState(run).changed()));
+              run -> run.repaired(run.finding)));
 
   /**
    * A cause that the lab knows.
@@ -258,7 +214,8 @@ final class Causes {
     String where = busiest.at(run.hosts().get(busiest.node).waiting());
     Finding finding =
         run.finding(HostRules.RUN_LIMITS, text, busiest.node, where)
-            .at(whole.latestOr(run.world().latestEvent()), busiest.node);
+            .at(whole.latestOr(run.world().latestEvent()), busiest.node)
+            .headed(whole.action(run.name(busiest.node)));
     Finding explained =
         explain(new StoppedRun(finding, run, TraceEvent.NONE, TraceEvent.NONE, TraceEvent.NONE));
 

@@ -120,15 +120,7 @@ final class VoteOnceDecided {
   private Optional<Experiment> experiment(Request<?> asked, Object value) {
     int seq = Messages.seq(asked);
     int n = Messages.ballot(asked);
-    if (rule.equals(Rules.REFUSES_FRESH_BALLOT.id())) {
-      List<Request<?>> before =
-          asked instanceof AcceptArgs ? List.of(new PrepareArgs(seq, n)) : List.of();
-      return Optional.of(
-          new Experiment(
-              before,
-              new Question(asked, reply -> !Messages.isYes(reply)),
-              "rejects such a request"));
-    } else if (rule.equals(Rules.PROMISE_HONEST.id())) {
+    if (rule.equals(Rules.PROMISE_HONEST.id())) {
       Predicate<Record> hides = reply -> reply instanceof PrepareReply p && p.ok() && p.na() < n;
       return Optional.of(
           new Experiment(
