@@ -68,10 +68,6 @@ final class VarsReport {
         .isPresent();
   }
 
-  String failingStep() throws DebugException {
-    return failingStep("TRACE");
-  }
-
   /**
    * What {@code ./lab why} adds: the failing step's lines, and the waits if nothing progresses.
    *

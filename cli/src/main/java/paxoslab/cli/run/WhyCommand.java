@@ -12,6 +12,7 @@ import paxoslab.cli.common.LessonChoice;
 import paxoslab.cli.common.UserError;
 import paxoslab.debug.DebugException;
 import paxoslab.diagnose.Hints;
+import paxoslab.report.Shell;
 import paxoslab.report.WhyFile;
 import paxoslab.runner.AnyOperations;
 import paxoslab.runner.LessonMethod;
@@ -81,7 +82,8 @@ public final class WhyCommand extends LabCommand {
         return "\nThe failing step is not shown, because the run takes long to replay.\n";
       }
       Debuggers.Options asRecorded = new Debuggers.Options(null, null, false, Hints.FULL);
-      return new VarsReport(trace, Debuggers.open(trace, asRecorded, root()), false).failingStep();
+      return new VarsReport(trace, Debuggers.open(trace, asRecorded, root()), false)
+          .failingStep(Shell.ofProcess().path(surroundings().named(file)));
     } catch (DebugException e) {
       return "\n" + StepText.wrap("The failing step is not shown. ", "", e.notice().text());
     } catch (IOException e) {

@@ -90,7 +90,7 @@ class VarsCommandTest {
     assertThat(lab.run("vars", TRACE, "boxes[0].count")).isZero();
     assertThat(lab.out()).contains("boxes[0].count = 0");
     assertThat(lab.run("why", "1")).isZero();
-    assertThat(lab.out()).contains(" \"boxes[0].count\"\n");
+    assertThat(lab.out()).contains(TRACE + " \"boxes[0].count\"\n");
     assertThat(lab.run("vars", TRACE, "--hints", "none")).isZero();
     assertThat(lab.out()).doesNotContain("./lab vars " + TRACE);
   }
