@@ -177,9 +177,7 @@ abstract class CourseScenario {
           runner.succeed("ls " + ((Map<?, ?>) step.get("with")).get("path"));
         }
       }
-      assertThat(lastShown)
-          .as(push)
-          .containsPattern("\"scoreboard\":\\[" + draft.earned() + "\\b");
+      assertThat(lastShown).as(push).containsPattern("\"scoreboard\":\\[" + draft.earned() + "\\b");
     }
   }
 
@@ -198,11 +196,13 @@ abstract class CourseScenario {
   void aLecturerOpensTheFailingRun() throws Exception {
     assumeTrue(home.run("command -v Xvfb").status() == 0, "needs Xvfb");
 
-    try (Terminal.Job screen = home.start("exec Xvfb -displayfd 3 -fbdir . -nolisten tcp 3>display")) {
+    try (Terminal.Job screen =
+        home.start("exec Xvfb -displayfd 3 -fbdir . -nolisten tcp 3>display")) {
       String display = "DISPLAY=:" + home.awaitSuccess("grep . display", screen).text().strip();
       try (Terminal.Job view = staff.start(display + " ./lab view " + handedInRun())) {
         // Xvfb keeps its pixels in a file. Only a violation has this red, in either theme.
-        home.awaitSuccess("LC_ALL=C grep -qaP '\\x04\\x02\\xAD|\\x47\\x40\\xE2' Xvfb_screen0", view);
+        home.awaitSuccess(
+            "LC_ALL=C grep -qaP '\\x04\\x02\\xAD|\\x47\\x40\\xE2' Xvfb_screen0", view);
 
         assertThat(view.text()).doesNotContain("Exception");
       }

@@ -55,7 +55,7 @@ final class Shortcuts {
       Header header = run.trace().header();
       String text =
           ("stopped early: it failed like %s, from which any line or question here is taken;"
-                  + " \"--only %s --seed %d\" runs it to its end")
+                  + " \"./lab test --only %s --seed %d\" runs it to its end")
               .formatted(lesson, header.scenario(), header.seed());
       Finding same =
           failure

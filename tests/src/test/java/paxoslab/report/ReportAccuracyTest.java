@@ -28,7 +28,7 @@ class ReportAccuracyTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final int SAMPLE = 3;
   private static final String AGAIN =
-      "mvn test \"-Dlab.module=tests\" -Dtest=ReportAccuracyTest \"-Dlab.write=true\""
+      "mvn test -pl tests -am -Dtest=ReportAccuracyTest \"-Dlab.write=true\""
           + " \"-Dsurefire.failIfNoSpecifiedTests=false\"";
 
   /** A nightly build plays them all, others a few: other ones after each change of the page. */
