@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
@@ -19,6 +20,7 @@ import paxoslab.course.grading.HandedIn;
 import paxoslab.junit.Nightly;
 
 /** A search that several machines share is the search that one of them would make. */
+@Tag("slow")
 class ExploreShardsTest {
   @TempDir private Path root;
   private Lab lab;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import paxoslab.cli.common.Lab;
 import paxoslab.config.ProjectRoot;
 import paxoslab.report.QuietPeer;
 
+@Tag("slow")
 class MainTest {
   @TempDir private Path root;
   private Lab lab;

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -47,6 +48,7 @@ import paxoslab.trace.Trace;
 
 /** Lessons as JUnit tests: the engine is given properties, as Maven gives them. */
 @Isolated("replaces System.out and system properties")
+@Tag("slow")
 class MavenReportTest {
   @TempDir private Path root;
   private final Map<String, String> before = new LinkedHashMap<>();

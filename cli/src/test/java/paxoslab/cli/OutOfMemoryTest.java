@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.PrimitiveIterator;
 import java.util.concurrent.CompletionException;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
 
+@Tag("slow")
 class OutOfMemoryTest {
   @TempDir private Path root;
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
@@ -15,6 +16,7 @@ import paxoslab.host.GoodPeer;
 import paxoslab.runner.OwnLessons;
 
 /** Lessons that a student writes in {@code lessons/src}. */
+@Tag("slow")
 class OwnLessonsTest {
   private static final String LESSONS =
       """

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import paxoslab.trace.Folders;
  * stay two, no deduction rests on a date that wasn't understood, and a submission lowers no grade
  * of another lab.
  */
+@Tag("slow")
 class RandomTermsTest {
   private static final int TERMS = Integer.getInteger("lab.terms", Nightly.IS_ON ? 5 : 1);
   private static final int FIRST_SEED = Integer.getInteger("lab.terms.from", 1);

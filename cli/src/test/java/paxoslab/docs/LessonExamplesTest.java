@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 
 /** The lessons that pages show can be played as they are printed. */
+@Tag("slow")
 class LessonExamplesTest {
   private static final Path MINE = Path.of(OwnLessons.SOURCES, "MyLessons.java");
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,6 +21,7 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 
 /** What the pages show can be done. */
+@Tag("slow")
 class PagesTest {
   static final Path ROOT = ProjectRoot.ofProcess();
 

@@ -27,10 +27,12 @@ import org.assertj.core.api.AbstractListAssert;
 import org.assertj.core.api.ObjectAssert;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
 
+@Tag("slow")
 class BundleTest {
   private static final String TRACE =
       "{\"format\":\"paxoslab-trace\",\"version\":1,\"scenario\":\"A12\"%s}\n";

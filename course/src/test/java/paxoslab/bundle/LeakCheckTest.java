@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A copy of staff material is found however it was saved, or the file is named as unchecked. */
+@Tag("slow")
 class LeakCheckTest {
   @TempDir private Path root;
   private StaffTree tree;

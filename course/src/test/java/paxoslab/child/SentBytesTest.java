@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.grading.SecretSeeds;
@@ -29,6 +30,7 @@ import paxoslab.sim.PeerSeeds;
 import paxoslab.solution.Solution;
 
 /** Every byte that the child gets, as the pipe saw it: what a peer must be told, and no more. */
+@Tag("slow")
 class SentBytesTest {
   private static final Path TEE = Path.of("/usr/bin/tee");
   private static final String SECRET = "correct horse battery staple";

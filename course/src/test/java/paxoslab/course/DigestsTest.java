@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import paxoslab.graded.GradedSuite;
 import paxoslab.sim.World;
 import paxoslab.trace.Folders;
 
+@Tag("slow")
 class DigestsTest {
   private static final String BUILD = Digests.ofLab("1");
 

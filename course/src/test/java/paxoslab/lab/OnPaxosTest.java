@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.ZipFile;
@@ -40,6 +41,7 @@ import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
 
 /** A lab whose servers stand on the Paxos that the same student wrote in part A. */
+@Tag("slow")
 class OnPaxosTest {
   private static final Path PROJECT = ProjectRoot.ofProcess();
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
+@Tag("slow")
 class ModelRunTest {
   private static final int[] SIZES = {1, 2, 3, 3, 3, 4, 5};
 

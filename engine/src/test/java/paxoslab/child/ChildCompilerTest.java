@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.host.PeerSource;
 import paxoslab.junit.Nightly;
@@ -14,6 +15,7 @@ import paxoslab.solution.SolutionException;
 import paxoslab.solution.Sources;
 
 /** Javac in a process with limits. */
+@Tag("slow")
 class ChildCompilerTest {
   /** As in grading, but small. */
   private static final ChildLimits LIMITS = new ChildLimits(1 << 20, 1 << 20, 20, 30, 120, 64);

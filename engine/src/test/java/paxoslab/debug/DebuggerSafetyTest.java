@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.debug.DebuggedRun.named;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.diagnose.Hints;
 import paxoslab.junit.Nightly;
 import paxoslab.trace.TraceEvent;
 
 /** Looking changes nothing, and whatever can't be shown gets a notice. */
+@Tag("slow")
 class DebuggerSafetyTest {
   private static final DebuggedRun COUNTER = DebuggedRun.of("counter", "Z01");
   private static final String FIELD = "private int sum;";

@@ -2,12 +2,14 @@ package paxoslab.debug;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.diagnose.Hints;
 import paxoslab.junit.Nightly;
 import paxoslab.trace.TraceEvent;
 
 /** The step that the debugger opens for a failure. */
+@Tag("slow")
 class FailingStepTest {
   private static DebuggedRun incompleteRestore() {
     return DebuggedRun.of("kv", "J02", "saved.latest().forEach(", "List.<Done>of().forEach(");

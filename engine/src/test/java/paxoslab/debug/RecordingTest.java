@@ -6,11 +6,13 @@ import static paxoslab.debug.DebuggedRun.named;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.junit.Nightly;
 import paxoslab.trace.TraceEvent;
 
 /** What the debugger shows. In the counter's test Z01, client 1 adds 5 and then 2 at server 0. */
+@Tag("slow")
 class RecordingTest {
   private static final DebuggedRun COUNTER = DebuggedRun.of("counter", "Z01");
   private static final String FIELD = "private int sum;";

@@ -3,6 +3,7 @@ package paxoslab.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.host.CarrierPool;
 import paxoslab.solution.Solution;
@@ -10,6 +11,7 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Trace;
 
 /** The choices of an explored run are all that it takes to play it again. */
+@Tag("slow")
 class ReplayedSchedulesTest {
   private static final Path ROOT = Path.of(System.getProperty("lab.root", "."));
   private static final int SEEDS = 150;

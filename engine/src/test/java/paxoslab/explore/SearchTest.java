@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import paxoslab.host.CarrierPool;
@@ -14,6 +15,7 @@ import paxoslab.trace.TraceHash;
 
 /** A search finds and counts the same, however many schedules it plays at a time. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class SearchTest {
   private static final Scope DUEL = new Scope(3, 3, 0);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.config.ProjectRoot;
@@ -13,6 +14,7 @@ import paxoslab.rules.Severity;
 import paxoslab.runner.LessonMethod;
 
 /** A course's fault files keep working when a lab names a cause, or turns a rule into a warning. */
+@Tag("slow")
 class OutdatedFaultsTest {
   @ParameterizedTest
   @CsvSource({

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.history.KeyVerdict.Linearizable;
@@ -13,6 +14,7 @@ import paxoslab.history.KeyVerdict.NotLinearizable;
 import paxoslab.junit.Nightly;
 
 /** What is clever gives what the definition gives, on ten thousand small histories. */
+@Tag("slow")
 class CrossCheckTest {
   private static final int HISTORIES = Nightly.IS_ON ? 100_000 : 10_000;
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import paxoslab.host.local.LocalHost;
@@ -21,6 +22,7 @@ import paxoslab.wire.Value;
 
 /** Threads: how many there are, and how often the baton goes from one to another. */
 @Isolated("fills the heap")
+@Tag("slow")
 public class StageTest {
   private static final String CALLS_IN_CALLBACKS =
       """

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,6 +21,7 @@ import paxoslab.junit.Nightly;
  * Whatever an archive holds, there is a verdict. What is accepted was packed so: all but plain tars
  * have checksums of their contents.
  */
+@Tag("slow")
 class DamagedArchivesTest {
   private static final int TRIES = Nightly.IS_ON ? 2_000 : 400;
   private static final String HELPER = "package paxoslab.student;";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.diagnose.Question;
@@ -14,6 +15,7 @@ import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
 
 /** Peers that break the law in a step: locks, exceptions, messages, what is refused. */
+@Tag("slow")
 class BrokenPeersTest extends MisbehavingPeers {
   static Stream<Case> cases() {
     return Stream.of(locks(), exceptions(), messages(), answers(), refusals())

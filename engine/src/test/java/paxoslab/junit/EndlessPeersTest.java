@@ -2,10 +2,12 @@ package paxoslab.junit;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Peers that would not end: loops, recursions, waits for nothing, floods. */
 @Isolated("fills the heap")
+@Tag("slow")
 class EndlessPeersTest extends MisbehavingPeers {
   /** It takes a quarter of the time of all; the two cases after it show the same. */
   private static final String LONGEST = "sleepOfZeroForEver";

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import paxoslab.solution.Sources;
 import paxoslab.trace.Finding;
 
 /** A law's clue leads to the wrong line, also in servers that are unlike the staff's. */
+@Tag("slow")
 class BlamedLineTest {
   private static final String FILE = "RaftServer.java";
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import paxoslab.trace.DiskRecords;
 import paxoslab.trace.TraceEvent;
 
 /** A store that overwrites one key needs no more disk over time, whatever its base is. */
+@Tag("slow")
 class BoundedLogTest {
   private static final Path PROJECT = ProjectRoot.ofProcess();
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
 
 /** A report says what the student's server did, and not only what came of it. */
+@Tag("slow")
 class CauseFirstTest {
   @TempDir private Path folder;
 

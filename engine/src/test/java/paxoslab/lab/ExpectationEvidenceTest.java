@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.localize.BugKey;
@@ -14,6 +15,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.LabReply;
 
 /** A failed expectation has the event that the test judged, and no event if it judged none. */
+@Tag("slow")
 class ExpectationEvidenceTest {
   private static final String SERVER = "MultipaxosServer.java";
   private static final String LEARNS = "args.chosen().forEach(replica::learn);";

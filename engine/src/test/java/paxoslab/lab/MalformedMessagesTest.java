@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.rules.HostRules;
@@ -16,6 +17,7 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.Messages;
 
 /** A message that a test or an invariant can't read is the solution's bug, and not the lab's. */
+@Tag("slow")
 class MalformedMessagesTest {
   @TempDir private Path folder;
 

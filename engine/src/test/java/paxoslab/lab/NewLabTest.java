@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceHash;
 
+@Tag("slow")
 class NewLabTest {
   @TempDir private Path root;
 

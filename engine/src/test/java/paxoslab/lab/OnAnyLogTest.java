@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import paxoslab.trace.DiskRecords;
 import paxoslab.trace.Finding;
 
 /** A service that is written once runs on servers that agree by Paxos or by Raft. */
+@Tag("slow")
 class OnAnyLogTest {
   private static final Path PROJECT = ProjectRoot.ofProcess();
 

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ import paxoslab.trace.Finding;
  * the reference. Each {@code .txt} file there is a variant of that solution: edits in the format of
  * a fault file, whose rule is not used. A usual build runs every fourth test, and no variants.
  */
+@Tag("slow")
 class OtherSolutionsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final Path ALL = ROOT.resolve("engine/src/test/labs");

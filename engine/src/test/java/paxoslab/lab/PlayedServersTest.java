@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.child.ChildHosts;
@@ -24,6 +25,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceHash;
 
 /** One server runs the student's code, and the lesson plays the other. */
+@Tag("slow")
 class PlayedServersTest {
   private static final String LESSONS =
       """

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.diagnose.Explanation;
@@ -20,6 +21,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 
 /** Different bugs look the same in messages, so a report must not assert one of them. */
+@Tag("slow")
 class ReportFactsTest {
   @TempDir private Path folder;
 

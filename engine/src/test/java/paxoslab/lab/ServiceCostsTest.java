@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.child.ChildHosts;
@@ -31,6 +32,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 
 /** A new lab can test the memory and the messages that its servers use. */
+@Tag("slow")
 class ServiceCostsTest {
   private static final String LESSONS =
       """

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
@@ -29,6 +30,7 @@ import paxoslab.solution.Sources;
  * of them, in the form of a known mistake; its rule is not used. A usual build plays every third
  * lesson with one of them.
  */
+@Tag("slow")
 class ShardRoutesTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 

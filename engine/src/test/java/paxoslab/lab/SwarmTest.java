@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
@@ -24,6 +25,7 @@ import paxoslab.solution.Sources;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceHash;
 
+@Tag("slow")
 class SwarmTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final InstalledLab RAFT = Labs.find("raft", ROOT);

@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.child.ChildHosts;
 import paxoslab.child.ChildLimits;
@@ -29,6 +30,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /** Twin state machines find bugs in save and restore, and accuse no correct store. */
+@Tag("slow")
 class TwinsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final InstalledLab KV = Labs.find("kv", ROOT);

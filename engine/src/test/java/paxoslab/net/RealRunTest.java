@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import paxoslab.trace.TraceEvent;
 
 /** Real processes on free ports of this machine. */
 @Timeout(120)
+@Tag("slow")
 class RealRunTest {
   @TempDir private static Path sources;
   private static Solution solution;

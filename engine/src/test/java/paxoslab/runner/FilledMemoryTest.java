@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import paxoslab.host.CarrierPool;
@@ -17,6 +18,7 @@ import paxoslab.trace.Finding;
 
 /** Peers that fill the memory in one lesson after another don't take minutes. */
 @Isolated("fills the heap")
+@Tag("slow")
 class FilledMemoryTest {
   private static final String FILLS =
       """

@@ -2,6 +2,7 @@ package paxoslab.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.PeerSource;
@@ -10,6 +11,7 @@ import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
 
 /** Each waiting task costs a thread, so a peer that spawns thousands is stopped early, and once. */
+@Tag("slow")
 class ManyTasksTest {
   private static final int MOST_AT_FIRST = 2_100;
 

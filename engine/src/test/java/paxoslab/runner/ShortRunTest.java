@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import paxoslab.explore.ShrinkResult;
@@ -23,6 +24,7 @@ import paxoslab.trace.TraceHash;
 
 /** A lesson's failing run, made short. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ShortRunTest {
   private final CarrierPool pool = new CarrierPool();
   private LessonRunner runner;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.child.ChildHosts;
 import paxoslab.child.ChildLimits;
@@ -28,6 +29,7 @@ import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 
 /** A bug costs its full price once, and shortcuts change no verdict. */
+@Tag("slow")
 class ShortcutsTest {
   /** Repeats a request as many times as the value says. */
   private static final String REPEATS =

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.rules.Severity;
 import paxoslab.wire.Value;
 
+@Tag("slow")
 class SizeLimitTest {
   private static final int LIMIT = 40_000;
   private static final int EVENTS = 100;

@@ -11,9 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.junit.Nightly;
 
+@Tag("slow")
 class TraceStreamingTest {
   private static final int EVENTS = Nightly.IS_ON ? 1_000_000 : 100_000;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import paxoslab.graded.GradedSuite;
@@ -22,6 +23,7 @@ import paxoslab.solution.UncheckedSolution;
 
 /** How long a child is kept. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ChildHostsTest {
   private static final LessonMethod LESSON = GradedSuite.lessons().get(0);
   private static final RunOptions ONE_SEED = new RunOptions(1, null, false);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import paxoslab.trace.Finding;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Isolated("counts the child processes")
+@Tag("slow")
 class HostilePeersTest {
   /** As in grading, but small. */
   private static final ChildLimits LIMITS = new ChildLimits(4 << 20, 32 << 20, 2, 30, 60, 64);

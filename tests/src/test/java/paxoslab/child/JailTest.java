@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -27,6 +28,7 @@ import paxoslab.trace.Finding;
 
 /** What is put around the child, and what it holds back. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the sandbox is made of Linux tools")
+@Tag("slow")
 class JailTest {
   private static final List<String> PROGRAM = List.of("java", "Main");
   private static final Jail.Probe WORKS = jail -> Optional.empty();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ import paxoslab.trace.Finding;
  * <p>{@code lab.random.runs} says how many random runs each style gets; {@code lab.random.seed}
  * plays one of them alone.
  */
+@Tag("slow")
 class CorrectPeersAtRandomTest {
   private static final int RUNS = Integer.getInteger("lab.random.runs", 100);
   private static final Long ONLY = Long.getLong("lab.random.seed");

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +34,7 @@ import paxoslab.trace.Finding;
  * <p>Every lesson but the longest is played with one or two styles, under its first seed; in a
  * nightly build every lesson with every style, under all seeds.
  */
+@Tag("slow")
 class CorrectPeersTest {
   private static final RunOptions SEEDS =
       Nightly.IS_ON ? RunOptions.defaults() : new RunOptions(1, null, false);

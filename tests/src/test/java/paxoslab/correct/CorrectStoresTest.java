@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,6 +43,7 @@ import paxoslab.trace.TraceEvent;
  * <p>Each lesson but the longest is played with one of the styles, under its first seed; in a
  * nightly build with all, under all seeds.
  */
+@Tag("slow")
 class CorrectStoresTest {
   private static final Path ROOT = Path.of(System.getProperty("lab.root", "."));
   private static final Path TESTS = ROOT.resolve("tests/src/test");

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Finding;
 
 /** No rule accuses a peer that survives its crashes, however it uses its disk. */
+@Tag("slow")
 class DurablePeersTest {
   private static final Path ROOT = Path.of(System.getProperty("lab.root", "."));
   private static final Scope CRASHES = new Scope(3, 3, 0, true);

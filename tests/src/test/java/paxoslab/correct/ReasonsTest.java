@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,6 +31,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
 /** A mistake in a correct peer: the lab names its line, not the one where it shows. */
+@Tag("slow")
 class ReasonsTest {
   private static CarrierPool pool;
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.junit.Nightly;
@@ -16,6 +17,7 @@ import paxoslab.junit.Nightly;
  * The same solution, scenario and seed give the same trace, in any JVM: some lessons of every
  * topic, in a nightly build the whole suite.
  */
+@Tag("slow")
 class DeterminismTest {
   private static final int SEEDS = Nightly.IS_ON ? 2 : 1;
 

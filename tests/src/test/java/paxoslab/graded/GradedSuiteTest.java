@@ -6,11 +6,13 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.junit.Cluster;
 import paxoslab.runner.LessonMethod;
 
 /** The suite is whole: every lesson has its entry in the rubric, and a place in the order. */
+@Tag("slow")
 class GradedSuiteTest {
   private static final List<LessonMethod> LESSONS = GradedSuite.lessons();
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import paxoslab.api.ChooseArgs;
@@ -37,6 +38,7 @@ import paxoslab.wire.Value;
 
 /** What a lesson expects, and what becomes of it when a peer doesn't do it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ClusterTest {
   private final CarrierPool pool = new CarrierPool();
   private Solution good;

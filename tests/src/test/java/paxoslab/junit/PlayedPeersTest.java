@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
@@ -25,6 +26,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceHash;
 
 /** One peer runs the student's code, and a lesson of Paxos plays the others. */
+@Tag("slow")
 class PlayedPeersTest {
   private final CarrierPool pool = new CarrierPool();
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
@@ -22,6 +23,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /** What servers and clients of a store must not do ends their lesson, by the rule that says so. */
+@Tag("slow")
 class StoreGuardTest {
   private static final Path TESTS = Path.of(System.getProperty("lab.root", "."), "tests/src/test");
   private static final String START = "paxos.start(seq, op);";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultFile;
@@ -18,6 +19,7 @@ import paxoslab.store.Assignment;
 import paxoslab.trace.Finding;
 
 /** A lab whose servers crash and come back, on the peers of part D. */
+@Tag("slow")
 class DurableGroupsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 

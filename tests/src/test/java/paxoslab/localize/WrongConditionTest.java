@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 
 /** A peer's mistake often shows at innocent code; the report names the line that led to it. */
+@Tag("slow")
 class WrongConditionTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 

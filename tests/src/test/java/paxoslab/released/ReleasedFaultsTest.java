@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
@@ -25,6 +26,7 @@ import paxoslab.store.Assignment;
  * A course may have copied any released fault file, so each must still count as detected. Those
  * that equal today's are covered by the tests of today's catalogues.
  */
+@Tag("slow")
 class ReleasedFaultsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final Path RELEASED = ROOT.resolve("engine/src/test/released");

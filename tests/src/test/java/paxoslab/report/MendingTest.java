@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +34,7 @@ import paxoslab.solution.SolutionCompiler;
  * <p>Their peers are in {@code tests/src/test/students}, with the edits that mend them. They play
  * the whole suite but its longest lessons, under one seed each.
  */
+@Tag("slow")
 class MendingTest {
   private static final String PEER = "PaxosPeer.java";
   private static final Path STUDENTS =

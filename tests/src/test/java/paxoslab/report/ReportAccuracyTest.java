@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import paxoslab.config.ProjectRoot;
@@ -24,6 +25,7 @@ import paxoslab.store.Part;
  * No report has moved away from its mistake since the page on their accuracy was written. With
  * -Dlab.write=true the page is written anew, which takes minutes.
  */
+@Tag("slow")
 class ReportAccuracyTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final int SAMPLE = 3;
@@ -55,6 +57,7 @@ class ReportAccuracyTest {
   }
 
   @Test
+  @Nightly
   @EnabledIfSystemProperty(named = "lab.write", matches = "true")
   void pageIsWritten() throws IOException {
     Map<Part, List<Row>> rows = new EnumMap<>(Part.class);

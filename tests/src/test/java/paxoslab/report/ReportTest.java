@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ import paxoslab.runner.SeedRun;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 
+@Tag("slow")
 class ReportTest {
   private static final Path ROOT = Path.of("/lab");
   private static final RunAgain AGAIN = new RunAgain(ROOT, ROOT, "skeleton");

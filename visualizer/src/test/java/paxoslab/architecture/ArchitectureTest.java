@@ -25,10 +25,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 
 /** Which package may import which, and what only some classes may do. */
+@Tag("slow")
 class ArchitectureTest {
   private static JavaClasses main;
 

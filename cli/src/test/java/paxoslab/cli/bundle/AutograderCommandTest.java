@@ -21,6 +21,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -40,6 +41,7 @@ import paxoslab.solution.StaffPeers;
 
 /** The autograder in a directory that is laid out as Gradescope's container is. */
 @DisabledOnOs(OS.WINDOWS) // Gradescope's containers are Linux, and so are the scripts.
+@Tag("slow")
 class AutograderCommandTest {
   private static final String METADATA =
       """

@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.StaffTree;
 import paxoslab.cli.common.Lab;
 import paxoslab.junit.Nightly;
 
+@Tag("slow")
 class BundleCommandTest {
   private static final String LESSON =
       """

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.StaffTree;
@@ -18,6 +19,7 @@ import paxoslab.course.rubric.Base;
 import paxoslab.junit.Nightly;
 
 /** What a course doesn't teach isn't in its students' folder. */
+@Tag("slow")
 class CourseBundleTest {
   /** The protocol, but neither the product's name nor its packages. */
   private static final String PAXOS = "paxos(?!lab|-lab| lab)";

@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
@@ -19,6 +20,7 @@ import paxoslab.report.QuietPeer;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 
+@Tag("slow")
 class SubmitCommandTest {
   private static final String SKELETON = "lab-skeleton/src/main/java/paxoslab/student";
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
@@ -13,6 +14,7 @@ import paxoslab.course.grading.HandedIn;
 import paxoslab.lab.NewLab;
 
 /** A search follows the course's hints, and names the options that it doesn't use. */
+@Tag("slow")
 class ExploreOptionsTest {
   @TempDir private Path root;
   private Lab lab;

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import paxoslab.trace.Folders;
  * A term of raft, snapshots and kv, in which each submission contains several labs. The workers
  * read the points off the sources; a lab has 1000, and counts 100.
  */
+@Tag("slow")
 class RaftTermTest {
   private static final String COURSE =
       """
@@ -267,6 +269,7 @@ class RaftTermTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       value = {
         "                                     | 20 | 90 | 20 | own Raft",
         "'raft': 'reference',                 | 20 | 90 | 90 | reference",

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
@@ -13,6 +14,7 @@ import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.course.grading.HandedIn;
 
 /** A term of labs, from downloads to the total. */
+@Tag("slow")
 class CourseGradingTest {
   private static final String COURSE =
       """

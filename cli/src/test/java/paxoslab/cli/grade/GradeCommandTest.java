@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.Main;
@@ -25,6 +26,7 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.junit.Nightly;
 
 /** Whole gradings of small courses; only the one that is killed plays lessons. */
+@Tag("slow")
 class GradeCommandTest {
   private static final String FORMS = "gradescope,classroom,autolab,junit,csv,canvas,moodle,html";
 

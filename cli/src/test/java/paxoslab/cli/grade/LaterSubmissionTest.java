@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.course.grading.HandedIn;
 
 /** A submission that is added later gets the dates that the roster had for it. */
+@Tag("slow")
 class LaterSubmissionTest {
   private static final String COURSE =
       """

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
@@ -14,6 +15,7 @@ import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
 
 /** The commands on a trace that exceeded its size limit. */
+@Tag("slow")
 class AbbreviatedTraceTest {
   private static final String TRACE = "small.jsonl";
 

@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
 import paxoslab.host.GoodPeer;
 
 /** A student edits the code after a failing run, then asks why and replays it. */
+@Tag("slow")
 class EditAndReplayTest {
   private static final String CHECK = "if (args.n() < slot.np) return new AcceptReply(";
   private static final String WRONG = "if (args.n() < slot.na) return new AcceptReply(";

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
 
 @Timeout(120)
+@Tag("slow")
 class RunCommandTest {
   @TempDir private Path root;
   private Lab lab;

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
@@ -33,6 +34,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
 
+@Tag("slow")
 class TraceCommandsTest {
   private static final String TRACE = "target/lab/A01-1.jsonl";
 
@@ -299,6 +301,7 @@ class TraceCommandsTest {
 
     assertThat(lab.run("test", "--solution", clocks.toString())).isEqualTo(1);
     assertThat(lab.out())
-        .matches("PaxosPeer.java:\\d+: System.nanoTime is forbidden; use env.now\\(\\)\n");
+        .matches(
+            "PaxosPeer.java:\\d+: System.nanoTime is forbidden; use env.now\\(\\)\ngraded .*\n");
   }
 }

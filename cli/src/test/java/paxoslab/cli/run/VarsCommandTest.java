@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.ZipFile;
@@ -25,6 +26,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 
 /** {@code ./lab vars} and the step in {@code ./lab why}, in a student's tree. */
+@Tag("slow")
 class VarsCommandTest {
   private static final String TRACE = "target/lab/A01-1.jsonl";
   private static final String BUG = "max = seq + 1;";

@@ -137,7 +137,7 @@
 
   <profiles>
     <profile>
-      <!-- Replays one recorded run of Paxos: mvn test "-Dlab.trace=FILE". -->
+      <!-- Replays one recorded run: mvn test "-Dlab.trace=FILE". -->
       <id>replay</id>
       <activation>
         <property>

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import paxoslab.solution.bytecode.Refusal;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Isolated("counts the child processes")
+@Tag("slow")
 class HostileSubmissionsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final Path ATTACKS = ROOT.resolve("course/src/test/hostile");

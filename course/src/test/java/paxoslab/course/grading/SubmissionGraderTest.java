@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.child.ChildCompiler;
@@ -36,6 +37,7 @@ import paxoslab.store.Part;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 
+@Tag("slow")
 class SubmissionGraderTest {
   /** Two submissions that several tests look at, each graded once: that takes seconds. */
   @TempDir private static Path shared;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Label;
@@ -21,6 +22,7 @@ import paxoslab.solution.LabKit;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
 
+@Tag("slow")
 class ClassRewriterTest {
   @Test
   void endlessLoopRunsOutOfFuelAtTheSamePlaceEachTime() {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.TraceReader;
@@ -19,6 +20,7 @@ import paxoslab.visualizer.playback.source.Code;
 import paxoslab.visualizer.playback.state.Roles;
 
 /** What-if names the first thing that a choice changes, and why. */
+@Tag("slow")
 class ConsequenceTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
 
+@Tag("slow")
 class TwoClustersTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.playback.source.Code;
 import paxoslab.visualizer.playback.state.Operations;
 
+@Tag("slow")
 class WhatIfTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final Solution REFERENCE = Runs.reference();

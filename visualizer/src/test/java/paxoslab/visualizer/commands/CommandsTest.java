@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -33,6 +34,7 @@ import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.sample.Samples;
 import picocli.CommandLine;
 
+@Tag("slow")
 class CommandsTest {
   @TempDir Path directory;
   private Path trace;

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +34,7 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.sample.HandRun;
 
 /** The page on the checks says what the code says; with -Dlab.write=true it is written anew. */
+@Tag("slow")
 class ChecksPageTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final String AGAIN =

@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -39,6 +40,7 @@ import paxoslab.visualizer.sample.LongSample;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
 
+@Tag("slow")
 class DiagramTest {
   private static final TextMeasure MEASURE =
       (text, font) -> text.length() * font.size() * (font.bold() ? 0.68 : 0.6);

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,6 +43,7 @@ import paxoslab.visualizer.sample.TraceBuilder;
  * -Dlab.traces=FOLDER} checks the traces in a folder instead of the galleries, and {@code
  * -Dlab.bugs=raft/} the seeded bugs whose names begin so.
  */
+@Tag("slow")
 class DiagramsMatchTracesTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final DrawingOptions FRAME = new DrawingOptions(1280, 560, Theme.DARK, 1);

@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareArgs;
 import paxoslab.trace.Trace;
@@ -17,6 +18,7 @@ import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.sample.TraceBuilder;
 
 /** Twenty clients, of which most do something at the beginning only. */
+@Tag("slow")
 class IdleClientsTest {
   private static final TextMeasure MEASURE = (text, font) -> text.length() * font.size() * 0.6;
   private static final DrawingOptions FRAME = new DrawingOptions(1280, 720, Theme.DARK, 1);

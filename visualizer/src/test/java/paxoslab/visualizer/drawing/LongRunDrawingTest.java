@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
@@ -24,6 +25,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.LongSample;
 
 /** How much is drawn of a long run. */
+@Tag("slow")
 class LongRunDrawingTest {
   private static final DrawingOptions FRAME = new DrawingOptions(1280, 720, Theme.DARK, 1);
   private static final TextMeasure MEASURE = (text, font) -> text.length() * font.size() * 0.55;

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import paxoslab.visualizer.playback.file.Notes.Note;
 
 /** The folder docs/gallery is what {@code ./lab gallery} writes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class GalleryTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final Path FOLDER = ROOT.resolve(Exhibit.FOLDER);

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
@@ -22,6 +23,7 @@ import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.source.Code;
 
+@Tag("slow")
 class OwnExhibitsTest {
   private static final Path GALLERY = ProjectRoot.ofProcess().resolve(Exhibit.FOLDER);
 

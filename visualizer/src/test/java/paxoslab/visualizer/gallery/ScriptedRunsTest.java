@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.file.TraceFile;
 
 /** The runs for class in the folders of labs are what {@code ./lab gallery} makes of scripts. */
+@Tag("slow")
 class ScriptedRunsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final String AGAIN = "%s isn't what its script says; run ./lab gallery";

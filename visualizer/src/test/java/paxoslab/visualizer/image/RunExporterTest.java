@@ -34,6 +34,7 @@ import paxoslab.visualizer.playback.source.Code;
 import paxoslab.visualizer.sample.LongSample;
 import paxoslab.visualizer.sample.Samples;
 
+@Tag("slow")
 class RunExporterTest {
   @TempDir Path directory;
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.trace.Trace;
@@ -16,6 +17,7 @@ import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 
+@Tag("slow")
 class LongRunTest {
   private static final int EVENTS = 30_000;
 

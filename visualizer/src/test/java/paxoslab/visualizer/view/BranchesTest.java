@@ -9,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
@@ -28,6 +29,7 @@ import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.view.whatif.Branches;
 
 /** What-if in the window: W, an end that didn't come true, both runs, and back. */
+@Tag("slow")
 class BranchesTest {
   private static final Solution REFERENCE = Runs.reference();
   private static final Trace RUN = Runs.of("A01", REFERENCE);

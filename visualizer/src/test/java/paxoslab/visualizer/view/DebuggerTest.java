@@ -17,6 +17,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.text.Text;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.api.PrepareReply;
@@ -35,6 +36,7 @@ import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.widgets.Copying;
 
 /** The debugger pane, on runs of the reference solution. */
+@Tag("slow")
 class DebuggerTest {
   private static final Trace PAXOS = Runs.of("A01", Runs.reference());
 

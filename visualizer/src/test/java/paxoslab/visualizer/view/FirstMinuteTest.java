@@ -18,6 +18,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import paxoslab.visualizer.view.start.StartView;
 import paxoslab.visualizer.view.whatif.Branches;
 
 /** What somebody who never saw the window does first: keys, focus, a way out, and no surprise. */
+@Tag("slow")
 class FirstMinuteTest {
   private static final int FINDING = 20;
 

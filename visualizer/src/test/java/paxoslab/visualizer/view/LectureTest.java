@@ -16,6 +16,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.text.Text;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.sample.Samples;
 
 /** A lecture is walked with one key, and its questions wait. */
+@Tag("slow")
 class LectureTest {
   @TempDir Path directory;
 

@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.trace.TraceEvent;
@@ -20,6 +21,7 @@ import paxoslab.visualizer.sample.LongSample;
 import paxoslab.visualizer.view.run.RunScreen;
 
 /** Both threads are queues here, which the test runs by hand. */
+@Tag("slow")
 class OpenerTest {
   private static final int EVENTS = 20_000;
 

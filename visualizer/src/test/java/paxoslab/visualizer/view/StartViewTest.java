@@ -12,10 +12,12 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The start page shows the labs of the course, and nothing else. */
+@Tag("slow")
 class StartViewTest {
   private static final String ROOT = "lab.root";
 

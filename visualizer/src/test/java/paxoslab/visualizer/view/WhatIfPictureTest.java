@@ -19,6 +19,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
@@ -35,6 +36,7 @@ import paxoslab.visualizer.view.whatif.Excerpt;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /** The pictures of a question and of its outcome, at the end of a lecture. */
+@Tag("slow")
 class WhatIfPictureTest {
   private static final List<KeyCode> SECOND_STOP = List.of(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
   private static final List<KeyCode> THIRD_STOP = Collections.nCopies(3, KeyCode.PAGE_DOWN);

@@ -16,6 +16,7 @@ import javafx.scene.input.MouseButton;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
@@ -28,6 +29,7 @@ import paxoslab.visualizer.view.whatif.Branches;
 import paxoslab.visualizer.view.widgets.CanvasView;
 
 /** The window under real key presses and mouse drags, on a screen in memory. */
+@Tag("slow")
 class WindowSmokeTest {
   private static final int FINDING = 20;
 

@@ -20,6 +20,7 @@ import paxoslab.config.ProjectRoot;
  * With all wording scrambled, a solution gets the same points, its failures are grouped into the
  * same bugs, and its diagrams draw the same events.
  */
+@Tag("slow")
 class WordingDecidesNothingTest {
   private static final ClassLoader SCRAMBLED = new ScramblingClassLoader();
 

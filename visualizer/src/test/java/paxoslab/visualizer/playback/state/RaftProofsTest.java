@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
@@ -38,6 +39,7 @@ import paxoslab.visualizer.playback.source.Code;
 import paxoslab.wire.Value;
 
 /** Boxes, line and table tell the truth about servers with Raft's known faults. */
+@Tag("slow")
 class RaftProofsTest {
   private static final String DELETION = "log.subList(index - 1, log.size()).clear();";
 
