@@ -84,7 +84,9 @@ public final class Moment {
    * The same for the step at which the mistake is made, if a later one only shows it. Reports then
    * name this step's line; for an answer that arrives, that is the line of its call.
    *
-   * <p>If a proof has several such steps, reports name the line of the last one.
+   * <p>A request may have several answers as possible causes. If their {@linkplain #at clue} names
+   * its wrong field, as {@code .leaderCommit()} does, a replay keeps the first answer after which
+   * the node sends that value.
    */
   public Moment cause(String words, Object... values) {
     return told(true, words, values);

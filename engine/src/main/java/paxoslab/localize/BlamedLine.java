@@ -21,7 +21,7 @@ import paxoslab.trace.TraceEvent;
  */
 final class BlamedLine {
   /** Each line that is tried plays all earlier turns again, so a later step isn't searched. */
-  private static final int LATEST_TURN = 2_000;
+  static final int LATEST_TURN = 2_000;
 
   /** A task may go from one sync to the next for a whole run. */
   private static final int MOST_CAUSES = 6;
@@ -49,7 +49,7 @@ final class BlamedLine {
 
   /** The run's finding, whose blamed step has its line if one fits the clue. */
   static Finding in(FailedRun run, Solution solution) {
-    Finding finding = run.finding;
+    Finding finding = DecisiveReply.in(run);
     return finding
         .blamed()
         .filter(step -> !step.clue().equals(Finding.Clue.NONE))
