@@ -71,9 +71,14 @@ final class MajorityFirst {
         || (index > logs.committed(now)
             && matches.having(now, args.term(), index).size() < now.majority() - 1)) {
       Place place = logs.at(args.term(), index).orElse(new Place(index, args.term()));
+      Moment early =
+          now.asks(
+              "What made {p} raise leaderCommit, and which entries had each server acknowledged by then?");
       Moment sent =
-          logs.at(args.term(), index).isPresent() ? logs.evidence(args.term(), index).get(0) : now;
-      breaks(now, place, sent, "announced entry %d as committed".formatted(index), "commits");
+          logs.at(args.term(), index).isPresent()
+              ? logs.evidence(args.term(), index).get(0)
+              : early;
+      breaks(early, place, sent, "announced entry %d as committed".formatted(index), "commits");
     }
   }
 
