@@ -86,7 +86,7 @@ record FailureBlock(RunAgain again, Hints hints) {
         tried == 1
             ? ""
             : PricedMistake.seeds(result.failedRuns(), tried)
-                + (tried < result.lesson().seeds() ? ", the others were not run" : "");
+                + (tried < result.lesson().seeds() ? ", later ones were not run" : "");
     if (events == 0) {
       return mistake.finding().rule().equals(HostRules.EXCEPTION_ESCAPED.id())
           ? "The exception came before the first event, so there is no trace to view or replay."
