@@ -53,8 +53,6 @@ record Terminal(Path folder) {
     if (repository != null) {
       environment.merge("MAVEN_OPTS", "-Dmaven.repo.local=" + repository, (a, b) -> a + " " + b);
     }
-    // Two courses run at a time, and must not be pinned to the same processor.
-    environment.put("LAB_CPU", "any");
     environment.remove("DISPLAY");
     Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     process.getOutputStream().close();
