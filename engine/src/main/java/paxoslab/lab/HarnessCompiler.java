@@ -189,7 +189,8 @@ public final class HarnessCompiler {
      */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-      if (!provides(name)) {
+      // Javac may also have compiled sources from the harness's jar, which must stay one class.
+      if (name.startsWith("paxoslab.") || !provides(name)) {
         return super.loadClass(name, resolve);
       }
       synchronized (getClassLoadingLock(name)) {

@@ -2,22 +2,31 @@ package paxoslab.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.opentest4j.TestAbortedException;
 
 class HarnessLoaderTest {
-  interface Client {}
+  private static ClassLoader withCopyOf(Class<?> type) throws IOException {
+    try (InputStream file = type.getResourceAsStream(type.getSimpleName() + ".class")) {
+      return new HarnessCompiler.Loader(Map.of(type.getName(), file.readAllBytes()));
+    }
+  }
 
   @Test
   void aLabsClassIsNotTakenFromTheClassPath() throws Exception {
-    String name = Client.class.getName();
-    try (InputStream file = Client.class.getResourceAsStream("HarnessLoaderTest$Client.class")) {
-      ClassLoader lab = new HarnessCompiler.Loader(Map.of(name, file.readAllBytes()));
+    ClassLoader lab = withCopyOf(TestAbortedException.class);
 
-      assertThat(lab.loadClass(name).getClassLoader()).isSameAs(lab);
-      assertThat(lab.loadClass(name)).isSameAs(lab.loadClass(name));
-      assertThat(lab.loadClass(Lab.class.getName())).isSameAs(Lab.class);
-    }
+    Class<?> loaded = lab.loadClass(TestAbortedException.class.getName());
+
+    assertThat(loaded.getClassLoader()).isSameAs(lab);
+    assertThat(lab.loadClass(loaded.getName())).isSameAs(loaded);
+  }
+
+  @Test
+  void theHarnessIsNeverLoadedTwice() throws Exception {
+    assertThat(withCopyOf(Lab.class).loadClass(Lab.class.getName())).isSameAs(Lab.class);
   }
 }
