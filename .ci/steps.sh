@@ -1,0 +1,15 @@
+# Shared by the scripts in this folder, which set "out" to the folder for logs.
+
+say() { printf '\n== %s\n' "$*"; }
+
+# Runs a step with its output in a file; shows its end if the status is not the expected one.
+step() {
+  local expected=$1 file=$2 status=0
+  shift 2
+  "$@" >"$out/$file" 2>&1 </dev/null || status=$?
+  if [ "$status" -ne "$expected" ]; then
+    printf 'failed with status %s (expected %s): %s\n' "$status" "$expected" "$*"
+    tail -n 40 "$out/$file"
+    exit 1
+  fi
+}
