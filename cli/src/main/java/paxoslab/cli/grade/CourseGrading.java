@@ -43,11 +43,11 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
 
 /**
- * Grades every lab of a course that some submissions hold: each in a folder of results of its own
- * below {@value #LABS}, and all together in a table with one row for each student.
+ * Grades every lab of a course that the submissions contain. Each lab gets its own results folder
+ * under {@value #LABS}, and the course gets a table of all labs with one row per student.
  */
 final class CourseGrading implements Closeable {
-  /** The folder, below that of the course, with the results of each lab. */
+  /** The subfolder of the course's results folder that holds each lab's results. */
   static final String LABS = "labs";
 
   static final String COURSE = "course";
@@ -58,17 +58,17 @@ final class CourseGrading implements Closeable {
   final SavedGradingInputs memory;
   private final CourseFile course;
 
-  /** The labs to grade; all have their place in the total. */
+  /** The labs to grade in this run. The total includes the course's other labs too. */
   private final List<Assignment> chosen;
 
   private final Closeable lock;
   private final Map<Assignment, LabGrading> labs = new LinkedHashMap<>();
 
   /**
-   * Opens a course's folder.
+   * Opens and locks a course's results folder.
    *
-   * @param compare the folder of a course whose scores are compared; null for none
-   * @param parts the folders of a course that are to be merged
+   * @param compare another course results folder to compare scores with, or null
+   * @param parts the course results folders to merge
    */
   CourseGrading(
       LabGrading.Settings settings,
@@ -103,12 +103,12 @@ final class CourseGrading implements Closeable {
     }
   }
 
-  /** The rules of the whole course. */
+  /** The course-wide rubric. */
   CourseRubric rubric() {
     return course.rubric().orElse(CourseRubric.SUITE);
   }
 
-  /** True for a folder that a course was graded into. */
+  /** True if the folder holds the results of a whole course. */
   static boolean isCourse(ResultFolder results) {
     return Files.isDirectory(results.root().resolve(LABS));
   }
@@ -118,11 +118,11 @@ final class CourseGrading implements Closeable {
   }
 
   /**
-   * Grades submissions, and writes the course's table.
+   * Grades the submissions and writes the course's table.
    *
-   * @param handedIn what is known of their students
-   * @param given the roster that the user named; null for that of the last run
-   * @param again names of submissions to grade even if they have a result
+   * @param handedIn the submitters, as the download describes them
+   * @param given the roster that the user named, or null to use the last run's
+   * @param again names of submissions to regrade even if they have a result
    * @return the exit status
    */
   int grade(
@@ -183,7 +183,7 @@ final class CourseGrading implements Closeable {
         writeTotal(people, grades, uses), needsLook ? ExitStatus.FAILED : ExitStatus.PASSED);
   }
 
-  /** Keeps this run's rubric, and notes the labs that count less by it. */
+  /** Saves this run's rubric and records the labs whose weight it lowers or removes. */
   private void keepRubric() throws IOException {
     Optional<Path> last = memory.rubric();
     if (last.isPresent()) {
@@ -203,7 +203,7 @@ final class CourseGrading implements Closeable {
     memory.keepRubric(options.rubricFile());
   }
 
-  /** Combines folders that other machines graded the course into, or restores earlier results. */
+  /** Merges course results from other machines, or restores earlier results. */
   int merge(List<ResultFolder> parts, @Nullable RosterFile given) throws IOException {
     CoursePeople people = people(results);
     Map<Assignment, List<ResultFolder>> sources = new HashMap<>();
@@ -222,7 +222,7 @@ final class CourseGrading implements Closeable {
     Map<LabStudents, Roster> dated = new HashMap<>();
     for (Assignment lab : labs.keySet()) {
       List<ResultFolder> its = sources.getOrDefault(lab, List.of());
-      // A lab that no part has still counts in the total.
+      // A lab that none of the merged folders has still counts in the total.
       if (!its.isEmpty() || lab(lab).results.exists()) {
         List<String> names = its.isEmpty() ? List.of() : lab(lab).merge(its);
         boolean isNew = !ResultMerge.isUndo(lab(lab).results, its);
@@ -249,7 +249,7 @@ final class CourseGrading implements Closeable {
     return writeTotal(people, grades, uses);
   }
 
-  /** The results of each lab in a folder that is to be merged. */
+  /** Finds each lab's results in a folder that is being merged. */
   private Map<Assignment, ResultFolder> labsIn(ResultFolder part) throws IOException {
     Map<Assignment, ResultFolder> found = new HashMap<>();
     for (Assignment lab : labs.keySet()) {
@@ -259,7 +259,7 @@ final class CourseGrading implements Closeable {
         found.put(lab, below(part, lab));
       }
     }
-    // A shard may have had only stubs, and so no lab.
+    // A shard may have contained only stubs, so it has no results for any lab.
     if (found.isEmpty() && !(part.exists() && part.names().isEmpty())) {
       throw new CourseException(
           "%s has no results of this course; name a shard's folder, or one like %s"
@@ -268,7 +268,7 @@ final class CourseGrading implements Closeable {
     return found;
   }
 
-  /** The platforms' assignments, each with the points that it gets. */
+  /** Matches each assignment on a learning platform to the labs whose points it gets. */
   private List<Use> uses(CoursePeople people) throws IOException {
     Map<String, CourseRubric> rules = new LinkedHashMap<>();
     labs.forEach((lab, grading) -> rules.put(lab.name(), grading.rubric));
@@ -302,14 +302,14 @@ final class CourseGrading implements Closeable {
     return lab.lab() == null ? "Part " + lab.name() : "Lab " + lab.name();
   }
 
-  /** The people of a course's folder. */
+  /** Loads the list of people from a course's results folder. */
   private CoursePeople people(ResultFolder course) throws IOException {
     Map<String, ResultFolder> folders = new LinkedHashMap<>();
     labs.keySet().forEach(lab -> folders.put(lab.name(), below(course, lab)));
     return new SavedGradingInputs(course, COURSE).people(folders);
   }
 
-  /** The plan for each lab that somebody hands in now, or has a result of. */
+  /** Plans the grading of each lab that has a new submission or an existing result. */
   private Map<Assignment, LabPlan> plans(
       CourseSubmissions held,
       CoursePeople people,
@@ -350,7 +350,7 @@ final class CourseGrading implements Closeable {
     return plans;
   }
 
-  /** Writes the course's own forms; returns the exit status. */
+  /** Writes and prints the course-wide grades; returns the exit status. */
   private int writeTotal(
       CoursePeople people, Map<Assignment, GradeReport.Written> grades, List<Use> uses)
       throws IOException {
@@ -391,13 +391,13 @@ final class CourseGrading implements Closeable {
     return PeopleReport.print(settings.surroundings(), results, people, status);
   }
 
-  /** The day on which a lab is due; empty if that is over, or if there is none. */
+  /** The day a lab is due, or empty if it is past or the lab has no due date. */
   private String dueLater(Assignment lab) {
     Instant due = lab(lab).rubric.due();
     return due == null || due.isBefore(Instant.now()) ? "" : rubric().zone().day(due);
   }
 
-  /** The points that the course gives for a lab: those of its lessons, unless it says otherwise. */
+  /** A lab's points in the course total: its weight, or by default the sum of its tests' points. */
   private BigDecimal weight(Assignment lab) {
     Integer weight = course.weights().get(lab.name());
     return BigDecimal.valueOf(

@@ -93,7 +93,7 @@ public final class CourseOptions {
     this(900, 3_500);
   }
 
-  /** Makes options with other defaults: seconds, and megabytes. */
+  /** Creates options with different defaults, in seconds and megabytes. */
   public CourseOptions(int timeLimit, int memory) {
     this.timeLimit = timeLimit;
     this.memory = memory;
@@ -103,7 +103,7 @@ public final class CourseOptions {
     return ((RootCommand) command.root().userObject()).surroundings();
   }
 
-  /** The same options for one of the course's labs. */
+  /** Copies these options for one of the course's labs. */
   CourseOptions of(Assignment one) {
     CourseOptions its = new CourseOptions(timeLimit, memory);
     its.command = command;
@@ -120,15 +120,15 @@ public final class CourseOptions {
     return lab != null;
   }
 
-  /** True if the user chose some lessons of one lab. */
+  /** True if the user selected only some of a lab's tests. */
   boolean isNarrow() {
     return stage != null || !only.isEmpty();
   }
 
-  /** What is graded. */
+  /** The lab or part to grade. */
   public Assignment assignment() {
     Path root = surroundings().root();
-    // Not the file in the user's directory, which may be a student's: see takeCourseFile.
+    // Ignore the file in the working directory, which may be a student's (see takeCourseFile).
     Path course = rubric == null ? root.resolve(CourseFile.NAME) : surroundings().file(rubric);
     return Assignment.of(lab == null ? "A" : lab, root, course);
   }
@@ -146,17 +146,17 @@ public final class CourseOptions {
   }
 
   /**
-   * Uses the project's course file, or else the one in the user's directory, if the user named no
-   * other.
+   * Uses the project's course file, or else the one in the working directory, unless the user named
+   * a rubric.
    *
-   * @param submissions what is graded; a file that a student has handed in is never the course's
+   * @param submissions the paths being graded; a course file inside a submission is never used
    */
   public void takeCourseFile(List<Path> submissions) throws IOException {
     Path own = surroundings().root().resolve(CourseFile.NAME);
     Path here = surroundings().directory().resolve(CourseFile.NAME);
     boolean isHere = Files.isRegularFile(here);
     for (Path submission : submissions) {
-      // The directory decides, because a student's file may be a link to anywhere.
+      // Check the directory rather than the file, because a student's file may link anywhere.
       if (isHere && Files.isDirectory(submission)) {
         isHere = !surroundings().directory().toRealPath().startsWith(submission.toRealPath());
       }
@@ -169,14 +169,14 @@ public final class CourseOptions {
     }
   }
 
-  /** Uses this rubric if the user named none; returns true if so. */
+  /** Uses this rubric unless one is already set; returns true if it is used. */
   boolean takeRubric(Path file) {
     boolean none = rubric == null;
     rubric = none ? file : rubric;
     return none;
   }
 
-  /** The stage to grade, or null; the folder of its results remembers it. */
+  /** The stage to grade, or null. The results folder remembers it for later runs. */
   @Nullable String stage() {
     return stage;
   }
@@ -191,7 +191,7 @@ public final class CourseOptions {
     lab = lab == null ? name : lab;
   }
 
-  /** The rules of another rubric for the lab that is graded. */
+  /** Reads a different rubric file for the lab being graded. */
   CourseRubric rubric(Path file) throws IOException {
     CourseRubric whole =
         CourseFile.read(file, surroundings().root(), assignment())
@@ -219,7 +219,10 @@ public final class CourseOptions {
     return stage == null ? whole : whole.at(stage);
   }
 
-  /** The labs other than Paxos that the rubric, once it was read, may name, and what is graded. */
+  /**
+   * The installed labs (not Paxos's parts) that are graded or that the rubric may name. Call it
+   * after {@link #rubric()}.
+   */
   public List<InstalledLab> labs() {
     Path root = surroundings().root();
     List<Assignment> named = new ArrayList<>(known.labs());
@@ -232,7 +235,7 @@ public final class CourseOptions {
     return named.stream().flatMap(one -> Stream.ofNullable(one.lab())).distinct().toList();
   }
 
-  /** All lessons that the rubric, once it was read, may name. */
+  /** All tests that the rubric may name. Call it after {@link #rubric()}. */
   List<LessonMethod> known() {
     return known.all();
   }
@@ -246,7 +249,7 @@ public final class CourseOptions {
     }
     if (assignment().lab() != null) {
       InstalledLab its = assignment().lab();
-      // The base's invariants are checked too, and another base gives other results.
+      // Include the base lab: its invariants are checked too, so changing it changes results.
       Path base = its.below() == null ? its.folder() : its.below().folder();
       for (Path folder : Stream.of(its.folder(), its.origin(), base).distinct().toList()) {
         build += " with " + Digests.ofLessons(folder);
@@ -291,7 +294,7 @@ public final class CourseOptions {
     return WorkerHeaps.within(memory);
   }
 
-  /** The text of the rubric's file, which must be valid; null if there is none. */
+  /** Validates the rubric and returns its file's bytes, or null if there is no file. */
   public byte @Nullable [] rubricFile() throws IOException {
     rubric();
     return rubric == null ? null : Files.readAllBytes(surroundings().file(rubric));
@@ -306,12 +309,12 @@ public final class CourseOptions {
     return arguments;
   }
 
-  /** The options that name no file. */
+  /** The command-line arguments for all options except {@code --rubric}. */
   public List<String> numbers() {
     List<String> words = new ArrayList<>();
     words.addAll(List.of("--time-limit", String.valueOf(timeLimit)));
     words.addAll(List.of("--memory", String.valueOf(memory)));
-    // Without a name, a course with several labs would be graded as a whole.
+    // Without --lab, a course with several labs would be graded as a whole.
     String name = lab == null ? "A" : lab;
     boolean isUsual = name.equalsIgnoreCase("A") && known.named().size() < 2;
     words.addAll(isUsual ? List.of() : List.of("--lab", name));

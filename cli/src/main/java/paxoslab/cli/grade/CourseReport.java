@@ -9,20 +9,20 @@ import paxoslab.cli.common.Surroundings;
 import paxoslab.course.Student;
 import paxoslab.gradebook.CourseTotal;
 
-/** Prints the table of a course, and where its forms are. */
+/** Prints a course's table of grades and the paths of its exported files. */
 record CourseReport(Surroundings surroundings, CourseTotal total) {
   private static final int MOST_ROWS = 40;
 
   /**
-   * Prints it.
+   * Prints the report.
    *
-   * @param notes sentences on the whole course
-   * @param written the forms of the whole course
+   * @param notes remarks about the whole course
+   * @param written the course-wide files that were exported
    */
   void print(List<String> notes, List<Path> written) {
     List<CourseTotal.Row> rows = total.rows().stream().filter(row -> !row.isEmpty()).toList();
     List<List<String>> lines = new ArrayList<>();
-    // What a lab counts stands below its name, so that a term's labs fit side by side.
+    // Each lab's weight goes below its name, so that a term's labs fit side by side.
     lines.add(line("", total.heads().stream().map(CourseTotal.Head::name).toList()));
     lines.add(line("", total.heads().stream().map(CourseTotal.Head::outOf).toList()));
     rows.stream()
@@ -69,7 +69,7 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
         .forEach(path -> surroundings.out().println("  " + surroundings.named(path)));
   }
 
-  /** The name; of namesakes with what tells them apart. */
+  /** The student's name, plus an identifier if another student has the same name. */
   private String name(Student student) {
     long namesakes =
         total.rows().stream().filter(row -> row.student().name().equals(student.name())).count();

@@ -12,12 +12,15 @@ import paxoslab.course.versions.AttemptDetector;
 import paxoslab.course.versions.AttemptDetector.Content;
 import paxoslab.store.Assignment;
 
-/** The submissions of one command, by the labs that they contain. */
+/** Groups the submissions of one command by the labs that they contain. */
 final class CourseSubmissions {
   private final Map<Assignment, List<Submission>> held = new LinkedHashMap<>();
   private final Map<Submission, Map<Assignment, Content>> contents = new LinkedHashMap<>();
 
-  /** Reads them. One that can't be read may be meant for any lab that others contain. */
+  /**
+   * Inspects the submissions. An unreadable one is assigned to every lab that the others contain,
+   * because it could be meant for any of them.
+   */
   CourseSubmissions(List<Assignment> labs, List<Submission> submissions) {
     for (Submission submission : submissions) {
       Map<Assignment, Content> its = new LinkedHashMap<>();
@@ -52,10 +55,10 @@ final class CourseSubmissions {
   }
 
   /**
-   * Names the submissions that count for no lab because they are stubs or can't be read.
+   * Lists the submissions that count for no lab because they are stubs or are unreadable.
    *
-   * @param counted those that count for some lab
-   * @return true if the staff must look at one
+   * @param counted the submissions that count for some lab
+   * @return true if the staff must review one
    */
   boolean report(Surroundings surroundings, Set<Path> counted) {
     List<String> stubs = new ArrayList<>();

@@ -152,10 +152,10 @@ public final class GradeCommand extends LabCommand {
 
   @Mixin private CourseOptions options = new CourseOptions();
 
-  /** Moodle's worksheet has at least so many columns that a roster hasn't. */
+  /** A table with at least this many unrecognized columns may be an edited Moodle worksheet. */
   private static final int UNUSED_IN_A_WORKSHEET = 4;
 
-  /** The known data of the students of this run's submissions. */
+  /** The students who made this run's submissions, as far as they are known. */
   private final List<Student> handedIn = new ArrayList<>();
 
   @Override
@@ -166,7 +166,8 @@ public final class GradeCommand extends LabCommand {
           new LabGrading.Settings(
               surroundings(), lab().workers(), jobs, secret(), forms(), publish, lowered));
     } finally {
-      // Also if a later lab fails or is stopped: the next command would see no change.
+      // Print even if a later lab fails or is interrupted, because the next command would see no
+      // change.
       lowered.print();
     }
   }
@@ -202,7 +203,7 @@ public final class GradeCommand extends LabCommand {
     return all;
   }
 
-  /** True if all labs of a course are to be graded, and not one lab into a folder of its own. */
+  /** True if a whole course is being graded, false for a single lab with its own results folder. */
   private boolean isCourse(ResultFolder results) throws IOException {
     if (CourseGrading.isCourse(results) || parts().stream().anyMatch(CourseGrading::isCourse)) {
       return true;
@@ -252,11 +253,11 @@ public final class GradeCommand extends LabCommand {
 
   private int gradeLab(LabGrading.Settings settings, ResultFolder results)
       throws IOException, InterruptedException {
-    // Before anything is graded: it may be the same folder.
+    // Read the old scores before grading, because --compare may name the output folder.
     ScoreComparison.Before old = compare == null ? null : ScoreComparison.Before.in(file(compare));
     List<ResultFolder> parts = parts();
     try (LabGrading grading = new LabGrading(settings, options, results, old, parts, false)) {
-      // A table that can't be filled in is refused before anything changes.
+      // Reject a worksheet that can't be filled in before changing anything.
       Optional<Worksheet> worksheet = worksheet().map(one -> one.of(grading.rubric.assignment()));
       parts.stream().filter(ResultFolder::isWithoutHiddenFiles).forEach(this::tellHiddenFiles);
       List<Submission> found = List.of();
@@ -307,7 +308,7 @@ public final class GradeCommand extends LabCommand {
     }
   }
 
-  /** The people of a folder with one lab. */
+  /** Loads the list of people for a single-lab results folder, including the merged folders'. */
   private static CoursePeople people(LabGrading grading, List<ResultFolder> parts)
       throws IOException {
     CoursePeople people = grading.memory.people(Map.of(grading.name(), grading.results));
@@ -319,7 +320,7 @@ public final class GradeCommand extends LabCommand {
     return people;
   }
 
-  /** The platform's own table, if that is the roster. */
+  /** The roster as a learning platform's worksheet, if it is one. */
   private Optional<Worksheet> worksheet() throws IOException {
     return roster == null || !Files.isRegularFile(file(roster))
         ? Optional.empty()
@@ -392,14 +393,12 @@ public final class GradeCommand extends LabCommand {
     return read;
   }
 
-  /**
-   * The folders to merge. Without {@code --merge} the paths are submissions, whatever they hold.
-   */
+  /** The folders to merge. Without {@code --merge}, the paths are always submissions. */
   private List<ResultFolder> parts() {
     return merge ? paths.stream().map(this::file).map(ResultFolder::new).toList() : List.of();
   }
 
-  /** Without them late students would get all their points, and names would be gone. */
+  /** Warns that the saved roster and rubric are missing, which loses names and late penalties. */
   private void tellHiddenFiles(ResultFolder part) {
     tell(
         "%s has lost its hidden files, which hold the roster and rubric; copy them too, or"

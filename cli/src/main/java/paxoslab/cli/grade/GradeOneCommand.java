@@ -88,7 +88,7 @@ public final class GradeOneCommand extends LabCommand {
     return ExitStatus.PASSED;
   }
 
-  /** The peers' process can't start, before anything of the submission has run in it. */
+  /** Thrown if the child process for the peers can't start, before any submitted code has run. */
   private static final class CannotPlay extends RuntimeException {
     CannotPlay(ChildStartException cause) {
       super(cause.getMessage(), cause);
@@ -113,7 +113,7 @@ public final class GradeOneCommand extends LabCommand {
     }
   }
 
-  /** What to grade by; {@code seed} is the course's secret, or null. */
+  /** The grading settings; {@code seed} is the course's secret, or null. */
   public GradingSettings job(@Nullable String seed) throws IOException {
     return options.job(options.rubric(), seed);
   }
@@ -134,12 +134,12 @@ public final class GradeOneCommand extends LabCommand {
     return line == null || line.isEmpty() ? null : line;
   }
 
-  /** The grading that started this worker holds its input: if it is killed, nobody waits. */
+  /** Halts this worker when its input closes, which means that the parent process has died. */
   private static void endWith(Reader in) {
     try {
       in.transferTo(Writer.nullWriter());
     } catch (IOException e) {
-      // It ends as well where it can't be read.
+      // Unreadable input counts as closed.
     }
     Runtime.getRuntime().halt(ExitStatus.CANNOT_RUN);
   }

@@ -16,7 +16,7 @@ import paxoslab.course.grading.TimeLeft;
 import paxoslab.course.results.GradeResult;
 import paxoslab.wire.Brief;
 
-/** Shows the progress of a round: a row for each finished submission, and a line for the others. */
+/** Shows grading progress: a row per finished submission and a status line for the rest. */
 final class GradeProgress implements RoundListener {
   private static final int MOST_NAMED = 5;
   private static final int LONGEST_NAME = 32;
@@ -93,19 +93,21 @@ final class GradeProgress implements RoundListener {
     return note + shown(result.reasonInShort(), terminal ? room : Integer.MAX_VALUE);
   }
 
-  /** A name that is safe on a terminal: no control characters, which could move the cursor. */
+  /**
+   * Shortens a name and replaces its control characters, which could move the terminal's cursor.
+   */
   static String shown(String name) {
     return shown(name, LONGEST_NAME);
   }
 
-  /** The first few of some names, and how many more there are. */
+  /** Lists the first few names and counts the rest. */
   static String some(List<String> names) {
     int more = names.size() - MOST_NAMED;
     return line(String.join("; ", more > 0 ? names.subList(0, MOST_NAMED) : names))
         + (more > 0 ? " and " + more + " more" : "");
   }
 
-  /** A sentence with names in it, safe on a terminal. */
+  /** Replaces the control characters in a line that contains student-supplied names. */
   static String line(String text) {
     return shown(text, Integer.MAX_VALUE);
   }
@@ -132,7 +134,7 @@ final class GradeProgress implements RoundListener {
     return work.of() == 0 ? name : "%s %d%%".formatted(name, 100 * work.done() / work.of());
   }
 
-  /** Such as {@code 40 s}, {@code 12 min} or {@code 3 h 5 min}. */
+  /** Formats a duration, such as {@code 40 s}, {@code 12 min} or {@code 3 h 5 min}. */
   static String words(Duration time) {
     long seconds = time.toSeconds();
     if (seconds < 90) {

@@ -39,9 +39,9 @@ import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
 
 /**
- * Ends a grading: writes all forms, and prints a summary.
+ * Finishes a grading run by exporting the grades in every format and printing a summary.
  *
- * @param inCourse true for one lab of a course, whose table follows and names the files
+ * @param inCourse true for one lab of a course; the course's report then lists the files
  */
 record GradeReport(
     Surroundings surroundings,
@@ -53,7 +53,7 @@ record GradeReport(
     List<Worksheet> worksheets,
     boolean inCourse) {
 
-  /** Explains for submissions that already have a result why it doesn't count. */
+  /** Prints why submissions that already have a result are being regraded. */
   void tellWhyAgain(ResultFolder folder, List<Submission> open, GradingSettings job)
       throws IOException {
     Map<String, Integer> reasons = new TreeMap<>();
@@ -74,16 +74,16 @@ record GradeReport(
   }
 
   /**
-   * The outcome for the command.
+   * The outcome of the export.
    *
    * @param status the exit status
-   * @param grades one for each student with a result in the folder
-   * @param later those of which students may not see all parts yet
-   * @param changed the scores that differ from those that were written before
+   * @param grades one per student with a result in the folder
+   * @param later the grades that have parts still hidden from students
+   * @param changed the scores that differ from the previous export
    */
   record Written(int status, List<Grade> grades, List<Grade> later, List<ScoreChange> changed) {}
 
-  /** Writes all forms, of all results in the folder. */
+  /** Exports every result in the folder, not only this run's, and prints the summary. */
   Written write(
       List<String> submissions,
       Roster roster,
@@ -138,7 +138,7 @@ record GradeReport(
       sandboxes(grades).forEach(this::note);
       warnings.tellMissing(roster, every, damaged);
     }
-    // A course says this once for each lab, and not again whenever another lab is graded.
+    // In a course, don't repeat a lab's warnings when only other labs were graded.
     if (!inCourse || !grades.isEmpty()) {
       warnings.tell(students, worksheets, closes);
     }
@@ -180,7 +180,7 @@ record GradeReport(
         changed);
   }
 
-  /** What kept the peers of some submissions from doing harm, or why nothing did. */
+  /** Describes the sandboxes that the submissions ran in, or why there was none. */
   static List<String> sandboxes(List<Grade> grades) {
     return grades.stream()
         .flatMap(grade -> Stream.ofNullable(grade.result().sandbox()))
@@ -200,9 +200,9 @@ record GradeReport(
     surroundings.out().println("look at " + GradeProgress.shown(name) + ": " + why);
   }
 
-  /** The way to upload a form to its platform. */
+  /** Instructions for uploading an exported file to its learning platform. */
   static Optional<String> upload(Path file) {
-    // The files of several labs together have their names in between.
+    // A file for several labs has their names after the platform's, as in moodle-B+D.csv.
     return Optional.ofNullable(
         switch (file.getFileName()
             .toString()
@@ -217,9 +217,9 @@ record GradeReport(
   }
 
   /**
-   * What to check about an upload, if a file is this worksheet filled in.
+   * Lists what the staff should check when uploading a file, if it is this worksheet filled in.
    *
-   * @param isTotal true for a total, which changes with each lab
+   * @param isTotal true for a course total, which is expected to change with each lab
    */
   static List<String> checks(Worksheet sheet, Path file, boolean isTotal) throws IOException {
     boolean isTable = upload(file).isPresent() && file.toString().endsWith(".csv");
@@ -267,7 +267,7 @@ record GradeReport(
         : status.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
-  /** Reports results of other submissions, because the forms contain them too. */
+  /** Mentions the folder's other results, because the exported files include them too. */
   private void tellOthers(List<GradeResult> graded, List<GradeResult> others) {
     if (others.isEmpty()) {
       return;
@@ -293,7 +293,9 @@ record GradeReport(
     list(changes);
   }
 
-  /** Lists grades that rise by other dates; those that fall are listed at the command's end. */
+  /**
+   * Lists the grades that rose because dates changed. {@link LoweredGrades} lists those that fell.
+   */
   private void tellOtherDates(List<ScoreChange> changes) {
     List<ScoreComparison> late =
         changes.stream()

@@ -22,7 +22,7 @@ import paxoslab.course.rubric.Visibility;
 import paxoslab.course.scores.Grade;
 import paxoslab.gradebook.ExportFormat;
 
-/** Warns of grades that would be wrong, or missing, in a gradebook. */
+/** Warns about grades that would be wrong or missing in a learning platform's gradebook. */
 record GradeWarnings(
     Surroundings surroundings,
     CourseRubric rubric,
@@ -30,15 +30,15 @@ record GradeWarnings(
     Instant now,
     boolean publish) {
   /**
-   * Prints all warnings.
+   * Prints the warnings about the exported grades.
    *
-   * @param grades one for each student
-   * @param worksheets the platforms' own tables
-   * @param closes the time after which nobody can submit; null if that isn't known
+   * @param grades one per student
+   * @param worksheets the tables exported from the platforms
+   * @param closes the time after which nobody can submit, or null if unknown
    */
   void tell(List<Grade> grades, List<Worksheet> worksheets, @Nullable Instant closes) {
     tellAnonymous(grades);
-    // Of the others the staff must say first who they are.
+    // Skip students whose identity the staff must confirm first.
     List<Grade> known = grades.stream().filter(g -> g.student().doubt().isEmpty()).toList();
     tellUnknown(known);
     tellNoTimes(known);
@@ -50,7 +50,7 @@ record GradeWarnings(
     surroundings.tell("lab grade: " + line.formatted(values));
   }
 
-  /** Warns of students in the roster whose submission isn't there. */
+  /** Warns about students in the roster who have no submission. */
   void tellMissing(Roster roster, List<Grade> grades, List<String> damaged) {
     Set<String> there = new HashSet<>(damaged);
     grades.forEach(grade -> there.add(grade.name()));
@@ -60,13 +60,13 @@ record GradeWarnings(
             .map(student -> student.submission().isEmpty() ? student.name() : student.submission())
             .distinct()
             .toList();
-    // Of hidden names nobody can tell who is missing.
+    // With anonymous grading there is no way to know who is missing.
     if (!missing.isEmpty() && grades.stream().noneMatch(g -> g.student().isAnonymous())) {
       warn("in the roster, but not submitted: %s", GradeProgress.some(missing));
     }
   }
 
-  /** Warns where a platform's own table lacks students, or counts to another maximum. */
+  /** Warns if a platform's worksheet lacks students or has a different maximum. */
   private void tellMisfits(Worksheet sheet, List<Grade> grades) {
     String platform = sheet.platform().title();
     Set<String> rows = new HashSet<>(sheet.table().rows().stream().map(sheet::id).toList());
@@ -108,7 +108,9 @@ record GradeWarnings(
     }
   }
 
-  /** Warns that Canvas's table names the members of a group, and its download only one of them. */
+  /**
+   * Warns that only one member of a group gets a grade, because Canvas's download names only one.
+   */
   private void tellGroups(List<Grade> grades) {
     Map<String, List<Student>> members =
         grades.stream()
@@ -128,7 +130,7 @@ record GradeWarnings(
     }
   }
 
-  /** Warns that no table of Canvas's can name the students in anonymous grading. */
+  /** Warns that anonymously graded students can't be matched to rows in Canvas's table. */
   private void tellAnonymous(List<Grade> grades) {
     long hidden = grades.stream().filter(g -> g.student().isAnonymous()).count();
     if (hidden > 0 && forms.contains(ExportFormat.CANVAS)) {
@@ -141,9 +143,9 @@ record GradeWarnings(
   }
 
   /**
-   * Names the dates that can't be read, whether they keep a grade open or not.
+   * Lists the unreadable dates, whether or not they put a grade on hold.
    *
-   * @return true if a grade is open because of them
+   * @return true if they put a grade on hold
    */
   boolean tellUnreadDates(List<Grade> grades) {
     PrintWriter out = surroundings.out();
@@ -176,7 +178,9 @@ record GradeWarnings(
     return !open.isEmpty();
   }
 
-  /** Lateness can cost nothing where nobody knows when a submission came. */
+  /**
+   * Warns if the late policy can't be applied because due dates or submission times are missing.
+   */
   private void tellNoTimes(List<Grade> grades) {
     List<Student> without =
         grades.stream()
@@ -218,7 +222,7 @@ record GradeWarnings(
     }
   }
 
-  /** Warns of rows that a gradebook's import will skip, because it can't identify the student. */
+  /** Warns about rows that a gradebook's import will skip because it can't identify the student. */
   private void tellUnknown(List<Grade> grades) {
     if (forms.contains(ExportFormat.CANVAS)) {
       tellUnknown("canvas.csv", "id, sis_id or login", grades, s -> s.id() + s.sisId() + s.login());

@@ -39,15 +39,15 @@ import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
 import paxoslab.runner.LessonMethod;
 
-/** Grades submissions of one lab into a folder of results, and writes all forms of that folder. */
+/** Grades one lab's submissions into a results folder and exports the folder's grades. */
 final class LabGrading implements Closeable {
   private static final int PATIENCE_SECONDS = 5;
 
   /**
-   * The choices that all gradings of one command share.
+   * The settings that all labs in one command share.
    *
-   * @param forms the forms that the user asked for
-   * @param secret null if there are only visible parts
+   * @param forms the export formats that the user asked for
+   * @param secret the secret seed, or null to use only the visible seeds
    * @param lowered collects the grades that the command lowers
    */
   record Settings(
@@ -73,14 +73,14 @@ final class LabGrading implements Closeable {
   private @Nullable GradingSettings job;
   private @Nullable Closeable lock;
 
-  /** The folder with results that new ones replaced. */
+  /** The folder with the results that this run replaced. */
   private Optional<ResultFolder> replaced = Optional.empty();
 
   /**
-   * Prepares a grading by the rubric of the last run, unless the options name another one.
+   * Prepares to grade with the last run's rubric, unless the options name another.
    *
-   * @param compared the scores to compare with; null for none
-   * @param parts folders that are to be merged, whose rubric counts too
+   * @param compared the scores to compare with, or null
+   * @param parts the folders to merge, whose saved settings also apply
    * @param inCourse true for one lab of a course
    */
   LabGrading(
@@ -128,15 +128,14 @@ final class LabGrading implements Closeable {
   }
 
   /**
-   * Takes the folder, and makes sure that nothing in it keeps these students' submissions from
-   * being graded and written.
+   * Opens the folder and validates its manual point changes, so that errors show before grading.
    */
   void check(Roster students, CoursePeople people) throws IOException {
     open();
     var unused = PointChange.in(results, students, people, name());
   }
 
-  /** Takes the folder, and makes sure that its results are of the same kind of grading. */
+  /** Locks the folder and checks that this run can replace its results without losing any tests. */
   void open() throws IOException {
     if (lock != null) {
       return;
@@ -149,17 +148,17 @@ final class LabGrading implements Closeable {
     }
   }
 
-  /** The lab's name in the list of people; none in a folder that has no other. */
+  /** The lab's name in the list of people; empty in a single-lab results folder. */
   String name() {
     return inCourse ? options.assignment().name() : "";
   }
 
   /**
-   * Looks up the students of this lab.
+   * Records this run's submissions and looks up the lab's students.
    *
-   * @param given the table that the user named now; null for none
-   * @param handedIn the students of this run's submissions
-   * @param chosen submissions that count, should their students have handed in several
+   * @param given the roster named in this run, or null
+   * @param handedIn the students who made this run's submissions
+   * @param chosen the submissions to prefer if their students submitted several
    */
   LabStudents students(
       CoursePeople people,
@@ -171,17 +170,17 @@ final class LabGrading implements Closeable {
     return known(people, given, handedIn);
   }
 
-  /** The same once the list of people has this run's submissions. */
+  /** Looks up the lab's students when this run's submissions are already recorded. */
   LabStudents known(CoursePeople people, @Nullable RosterFile given, List<Student> handedIn)
       throws IOException {
     return new LabStudents(people, name(), given, handedIn, memory.roster());
   }
 
   /**
-   * Grades the submissions without a result.
+   * Grades the submissions that have no valid result.
    *
-   * @param again names of submissions to grade even if they have one
-   * @return false if the grading was stopped
+   * @param again names of submissions to regrade even if they have one
+   * @return false if grading was interrupted
    */
   boolean grade(List<Submission> submissions, Set<String> again)
       throws IOException, InterruptedException {
@@ -201,15 +200,15 @@ final class LabGrading implements Closeable {
   }
 
   /**
-   * Grades versions that count only if they raise a grade; returns false if the grading was
-   * stopped.
+   * Grades trials, the versions that count only if they raise a grade; returns false if
+   * interrupted.
    */
   boolean gradeTrials(List<Submission> submissions, Set<String> again)
       throws IOException, InterruptedException {
     return round(results.trials(), submissions, again);
   }
 
-  /** Lets the results of some trials count, under the names that are the keys. */
+  /** Makes trial results count, each under the result name that is its key. */
   void adopt(Map<String, GradeResult> tried) throws IOException {
     try (Replacement place = new Replacement(results, tried.keySet())) {
       for (Map.Entry<String, GradeResult> one : tried.entrySet()) {
@@ -251,9 +250,7 @@ final class LabGrading implements Closeable {
     }
   }
 
-  /**
-   * Merged results keep their verdicts, and so their points if the rubric changes more than these.
-   */
+  /** Warns that merged results keep their old points, because they couldn't be repriced. */
   private void tellOtherPoints(long others) {
     if (others > 0) {
       settings
@@ -266,12 +263,14 @@ final class LabGrading implements Closeable {
     }
   }
 
-  /** A rubric with which results were graded; the lab's own if there is no file. */
+  /**
+   * Reads the rubric that earlier results were graded with; the default one if there is no file.
+   */
   private CourseRubric rubric(Optional<Path> file) throws IOException {
     try {
       return file.isPresent() ? options.rubric(file.get()) : CourseRubric.SUITE;
     } catch (CourseException e) {
-      // It names what this lab no longer has, so all has to be graded again anyway.
+      // The old rubric names something that no longer exists, so everything is regraded anyway.
       return rubric;
     }
   }
@@ -289,10 +288,10 @@ final class LabGrading implements Closeable {
   }
 
   /**
-   * Writes all forms, and prints a summary.
+   * Exports the grades in every format and prints a summary.
    *
-   * @param submissions the names of those that this run was about
-   * @param worksheets the platforms' tables for this lab, one of each at most
+   * @param submissions the names of this run's submissions
+   * @param worksheets this lab's worksheets, at most one per platform
    */
   GradeReport.Written write(
       List<String> submissions, Roster students, CoursePeople people, List<Worksheet> worksheets)
@@ -313,7 +312,7 @@ final class LabGrading implements Closeable {
     return written;
   }
 
-  /** Combines results of several folders in this one; returns their names. */
+  /** Merges the results of several folders into this one; returns the submissions' names. */
   List<String> merge(List<ResultFolder> parts) throws IOException {
     lock = results.lock();
     ResultMerge all = ResultMerge.into(results, parts, ids(options.known()));

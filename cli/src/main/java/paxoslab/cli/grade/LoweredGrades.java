@@ -12,7 +12,7 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreChange.Cause;
 
-/** The grades that a command has lowered or removed, which it lists last. */
+/** Collects the grades that a command lowered or removed, and prints them at the end. */
 final class LoweredGrades {
   private final Surroundings surroundings;
   private final List<String> lines = new ArrayList<>();
@@ -22,10 +22,10 @@ final class LoweredGrades {
   }
 
   /**
-   * Notes the losses among some changes.
+   * Records the score changes that are losses.
    *
-   * @param lab its name in a course; empty in a folder of one lab
-   * @param replaced the results that new ones have replaced; null if there are none
+   * @param lab the lab's name in a course; empty for a single-lab results folder
+   * @param replaced the folder with the replaced results, or null
    */
   void add(
       String lab, ResultFolder results, @Nullable ResultFolder replaced, List<ScoreChange> all) {
@@ -78,9 +78,9 @@ final class LoweredGrades {
   }
 
   /**
-   * Notes the labs that count less in the total than they did.
+   * Records the labs that were removed from the course or now weigh less.
    *
-   * @param before the weight of each lab with results in the last run, if it had one
+   * @param before the last run's weight, if any, of each lab that has results
    */
   void add(Map<String, Optional<Integer>> before, Map<String, Optional<Integer>> now) {
     int listed = lines.size();

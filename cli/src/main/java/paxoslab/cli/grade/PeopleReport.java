@@ -7,16 +7,16 @@ import paxoslab.cli.common.Surroundings;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.ResultFolder;
 
-/** Tells the staff whose grade waits for a decision, and how to make it. */
+/** Reports whose grade is on hold until the staff decide something, and how to decide it. */
 final class PeopleReport {
   private static final int MOST_NAMED = 5;
 
   private PeopleReport() {}
 
   /**
-   * Prints it.
+   * Prints the report.
    *
-   * @param status the exit status of a grading in which everybody is known
+   * @param status the exit status to return if nothing needs a decision
    * @return the exit status
    */
   static int print(
@@ -47,7 +47,7 @@ final class PeopleReport {
         : Math.max(status, ExitStatus.FAILED);
   }
 
-  /** Prints the first few lines below a heading; nothing if there are none. */
+  /** Prints a heading and the first few lines; prints nothing if there are no lines. */
   static void print(PrintWriter out, String head, List<String> lines) {
     if (!lines.isEmpty()) {
       out.printf("%n%s%n", head);

@@ -14,7 +14,7 @@ import paxoslab.intake.Intake;
 final class RegradeNames {
   private RegradeNames() {}
 
-  /** The names in a list between commas, which names such as {@code Doe, Jane} have as well. */
+  /** Resolves a list that was split at commas, rejoining names such as {@code Doe, Jane}. */
   static List<String> resolve(List<String> parts, List<String> names) {
     Map<String, String> known = new TreeMap<>(Comparator.comparing(Intake::folded));
     names.forEach(name -> known.put(name, name));

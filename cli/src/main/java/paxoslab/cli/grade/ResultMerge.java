@@ -14,9 +14,9 @@ import paxoslab.course.results.Replacement;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.results.ResultInputs;
 
-/** Results of several folders, combined in one, and the folder with those that they replaced. */
+/** Merges several results folders into one, and holds the merged names and the replaced results. */
 record ResultMerge(List<String> names, Optional<ResultFolder> replaced) {
-  /** Copies all results; {@code known} are the ids of all lessons that the course may grade. */
+  /** Copies all results; {@code known} has the ids of all tests that the course may grade. */
   static ResultMerge into(ResultFolder target, List<ResultFolder> parts, List<String> known)
       throws IOException {
     Map<String, ResultFolder> from = new TreeMap<>();
@@ -61,8 +61,9 @@ record ResultMerge(List<String> names, Optional<ResultFolder> replaced) {
   }
 
   /**
-   * True if the merge restores results that the target has replaced. They return as they were,
-   * whatever version, tests and rubric made them, and the target already knows their students.
+   * True if the merge restores results that the target replaced earlier. They are restored
+   * unchanged, whichever version, tests and rubric produced them, and the target already knows
+   * their students.
    */
   static boolean isUndo(ResultFolder target, List<ResultFolder> parts) throws IOException {
     for (ResultFolder part : parts) {

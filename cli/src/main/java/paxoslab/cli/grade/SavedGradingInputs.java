@@ -22,23 +22,23 @@ import paxoslab.course.scores.ScoreHistory;
 import paxoslab.trace.WholeFile;
 
 /**
- * The rubric, the roster and the platform's worksheet with which a folder of results was last
- * written. Each command writes all forms again, so a command that grades a single submission needs
- * them too, or every student would lose name and due date.
+ * Saves the rubric, roster and worksheets last used with a results folder. Every command exports
+ * all grades again, so even one that grades a single submission needs them, or all other students
+ * would lose their names and due dates.
  */
 final class SavedGradingInputs {
   private static final String STAGE = ".stage";
 
-  /** Two lines: the base that the results are graded on, and the one that the course asked for. */
+  /** A file with two lines: the base that was graded on, and the base that the course asked for. */
   private static final String BASE = ".base";
 
-  /** Holds the name of the kept rubric if the user named it, and not the project's course.json. */
+  /** A file with the saved rubric's name, present only if the user named a rubric explicitly. */
   private static final String NAMED = ".rubric-named";
 
   private static final String LAST_RUBRIC =
       "using the rubric of the last run; --rubric chooses another one";
 
-  /** The changes by hand as a merge took them from its parts. */
+  /** A copy of the manual point changes that the last merge collected. */
   private static final String MERGED = ".changes-merged.csv";
 
   private final ResultFolder results;
@@ -47,9 +47,9 @@ final class SavedGradingInputs {
   final KeptWorksheets worksheets;
 
   /**
-   * Opens the memory of a folder.
+   * Opens the inputs saved in a results folder.
    *
-   * @param graded the name of the lab that is graded there, or of a whole course
+   * @param graded the name of the lab graded there, or the name that stands for a whole course
    */
   SavedGradingInputs(ResultFolder results, String graded) {
     this.results = results;
@@ -58,7 +58,7 @@ final class SavedGradingInputs {
     worksheets = new KeptWorksheets(results);
   }
 
-  /** Uses the rubric of the last run, or of a merge's parts, if the user named none. */
+  /** Uses the rubric of the last run, or of the merged folders, if the user named none. */
   void chooseRubric(CourseOptions options, List<ResultFolder> parts, PrintWriter out) {
     if (rubric().filter(options::takeRubric).isPresent()) {
       out.println(LAST_RUBRIC);
@@ -66,7 +66,9 @@ final class SavedGradingInputs {
     rubric(parts).ifPresent(options::takeRubric);
   }
 
-  /** Uses the rubric that the user once named for a folder, rather than the project's own. */
+  /**
+   * Uses the rubric that the user named for this folder earlier, instead of the project's default.
+   */
   static boolean takeNamedRubric(ResultFolder results, CourseOptions options, PrintWriter out)
       throws IOException {
     Path named = results.root().resolve(NAMED);
@@ -96,7 +98,7 @@ final class SavedGradingInputs {
     return Files.isRegularFile(file) ? Optional.of(Files.readString(file)) : Optional.empty();
   }
 
-  /** Keeps the name of a stage; null leaves the old one. */
+  /** Saves the stage's name; null keeps the old one. */
   void keepStage(@Nullable String name) throws IOException {
     if (name != null) {
       WholeFile.writeSafely(results.root().resolve(STAGE), name.getBytes(StandardCharsets.UTF_8));
@@ -104,10 +106,10 @@ final class SavedGradingInputs {
   }
 
   /**
-   * The base that the user chose for this folder. It holds until the course's file says something
-   * new.
+   * The base that the user chose for this folder. The choice lasts until the course file asks for a
+   * different base.
    *
-   * @param courses the base that the course's file asks for now
+   * @param courses the base that the course file asks for now
    * @param isStated false if that is only the default
    */
   Optional<String> base(String courses, boolean isStated) throws IOException {
@@ -116,7 +118,7 @@ final class SavedGradingInputs {
       List<String> lines = Files.readAllLines(file);
       return lines.stream().findFirst().filter(chosen -> lines.equals(List.of(chosen, courses)));
     }
-    // Earlier labs kept the choice in the results alone.
+    // Earlier versions recorded the choice only in the results.
     return results.all().stream()
         .flatMap(result -> Stream.ofNullable(result.graded()))
         .filter(graded -> !isStated && graded.isOnOtherPeers())
@@ -129,7 +131,7 @@ final class SavedGradingInputs {
     WholeFile.writeSafely(results.root().resolve(BASE), lines.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Keeps the text of a rubric; null leaves the old one. */
+  /** Saves the rubric's text; null keeps the old one. */
   void keepRubric(byte @Nullable [] text) throws IOException {
     if (text != null) {
       WholeFile.writeSafely(rubric, text);
@@ -137,9 +139,9 @@ final class SavedGradingInputs {
   }
 
   /**
-   * The people of this folder.
+   * Loads this folder's list of people.
    *
-   * @param labs the folder of each lab by its name in the list, in the course's order
+   * @param labs each lab's results folder by its name in the list, in course order
    */
   CoursePeople people(Map<String, ResultFolder> labs) throws IOException {
     return CoursePeople.in(results, labs, worksheets.all());
@@ -157,8 +159,8 @@ final class SavedGradingInputs {
   }
 
   /**
-   * Takes the changes that the staff made by hand from a merge's parts, unless there are others
-   * here. What was corrected in a part since the last merge counts.
+   * Collects the manual point changes from the merged folders, unless the staff have made their own
+   * here. Corrections made in those folders since the last merge are picked up.
    */
   private void adoptChanges(List<ResultFolder> parts) throws IOException {
     Path changes = results.root().resolve(ResultFolder.CHANGES);
@@ -182,7 +184,7 @@ final class SavedGradingInputs {
     }
   }
 
-  /** The rubric that a merge's parts were graded with, if they have kept it. */
+  /** The rubric that the merged folders were graded with, if they saved it. */
   Optional<Path> rubric(List<ResultFolder> parts) {
     return parts.stream()
         .map(part -> part.root().resolve(rubric.getFileName()))
@@ -191,8 +193,8 @@ final class SavedGradingInputs {
   }
 
   /**
-   * Takes roster, worksheets, changes by hand and history from the folders of a merge, where the
-   * results have none.
+   * Copies the roster, worksheets, manual point changes and score history from the merged folders,
+   * where this folder has none.
    */
   void adopt(List<ResultFolder> parts) throws IOException {
     adoptChanges(parts);

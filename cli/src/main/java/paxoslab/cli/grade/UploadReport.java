@@ -15,13 +15,13 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.CourseTables.Use;
 import paxoslab.gradebook.CourseTotal;
 
-/** Says which file of a course goes to which assignment, and which assignments are missing. */
+/** Prints which exported file to upload to which assignment, and which labs have no assignment. */
 record UploadReport(
     Surroundings surroundings, ResultFolder course, CourseTotal total, List<Use> uses) {
   /**
-   * Prints it.
+   * Prints the report.
    *
-   * @param given the platforms' tables, the newest first
+   * @param given the platforms' worksheets, newest first
    */
   void print(List<Worksheet> given) throws IOException {
     Map<String, List<String>> menus = new LinkedHashMap<>();

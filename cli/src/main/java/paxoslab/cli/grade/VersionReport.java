@@ -7,7 +7,7 @@ import paxoslab.cli.common.Surroundings;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.LabPlan;
 
-/** Tells the staff which new versions of a lab count, and which don't. */
+/** Reports which resubmissions of a lab count and which don't. */
 final class VersionReport {
   private VersionReport() {}
 
