@@ -8,12 +8,12 @@ import paxoslab.course.scores.Grade;
 import paxoslab.diagnose.Hints;
 
 /**
- * The readers of a page.
+ * Decides which results and hints the readers of a page may see.
  *
  * @param staff true for readers who may see everything
- * @param now the time at which the page is made
+ * @param now the time at which the page is generated
  * @param published true once the grades are published
- * @param closes the time after which nobody can submit; null if that isn't known
+ * @param closes the time after which nobody can submit, or null if unknown
  */
 record Audience(boolean staff, Instant now, boolean published, @Nullable Instant closes) {
   boolean sees(Visibility visibility) {

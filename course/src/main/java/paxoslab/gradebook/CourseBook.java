@@ -29,13 +29,13 @@ import paxoslab.gradebook.CourseTotal.Row;
 import paxoslab.intake.Intake;
 
 /**
- * Writes the grades of a course with several labs: a table, pages on which each point can be
- * traced, and the tables that platforms take.
+ * Exports the grades of a course with several labs: a CSV table, pages that account for every
+ * point, and the worksheets for learning platforms.
  *
- * @param results the course's folder, with the results of each lab in {@code labs/NAME}
- * @param later the grades of which students may not see all parts yet
- * @param uses the platforms' assignments; each lab fills in its own
- * @param person tells whose a row of such a table is, by the number of {@link Student#person}
+ * @param results the course's folder, with each lab's results in {@code labs/NAME}
+ * @param later the grades that have parts still hidden from students
+ * @param uses the platforms' assignments; those for a single lab are filled in by that lab
+ * @param person maps a worksheet row to its {@link Student#person} number
  */
 public record CourseBook(
     ResultFolder results,
@@ -47,7 +47,7 @@ public record CourseBook(
   private static final String PAGES = "html";
   private static final String NOTHING = "nothing handed in";
 
-  /** Writes all forms; returns their paths. */
+  /** Writes all files; returns their paths. */
   public List<Path> write() throws IOException {
     FormFiles files = new FormFiles(results);
     List<Path> written = new ArrayList<>(files.table("grades.csv", total.csv().forExcel()));
@@ -72,9 +72,9 @@ public record CourseBook(
   }
 
   /**
-   * Deletes a folder's filled tables that no assignment has any more, so that nobody uploads them.
+   * Deletes filled worksheets that no longer belong to an assignment, so that nobody uploads them.
    *
-   * @param folder the course's, or that of a lab in it
+   * @param folder the course's results folder, or that of one of its labs
    */
   public static void removeStale(ResultFolder course, ResultFolder folder, List<Use> uses)
       throws IOException {
@@ -89,7 +89,7 @@ public record CourseBook(
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** A folder for each student: the name, and for namesakes a number or address too. */
+  /** Chooses a unique folder name for each student, adding an id or email for namesakes. */
   private Map<Row, String> folders() {
     List<String> names = total.rows().stream().map(row -> alike(row.student().name())).toList();
     Set<String> taken = new HashSet<>();
@@ -107,17 +107,17 @@ public record CourseBook(
     return folders;
   }
 
-  /** A name that begins or ends with a dot is no folder's on some systems. */
+  /** Makes a valid folder name. Some systems don't allow a leading or trailing dot. */
   private static String folder(String name) {
     return FormFiles.plain(name).replaceAll("^\\.|[. ]+$", "_");
   }
 
-  /** Equal for names that are one folder on some systems. */
+  /** A key that is equal for names that some file systems treat as the same folder. */
   private static String alike(String name) {
     return Intake.folded(folder(name));
   }
 
-  /** The total, and beside it the page of each lab. */
+  /** A student's pages by file name: the total and one for each lab. */
   private SortedMap<String, byte[]> pages(Row row) throws IOException {
     SortedMap<String, byte[]> pages = new TreeMap<>();
     HtmlTable table = new HtmlTable("adds");
@@ -179,7 +179,7 @@ public record CourseBook(
     return results.root().resolve("labs").resolve(lab.name()).resolve(PAGES);
   }
 
-  /** The page for the staff: the table, with links to the pages of each lab. */
+  /** The staff's index page: the table of grades, with links to each lab's pages. */
   private String index(Map<Row, String> folders) {
     List<String> heads = new ArrayList<>(List.of("student"));
     total
@@ -235,7 +235,7 @@ public record CourseBook(
     List<Path> written =
         new ArrayList<>(
             files.table(use.file() + ".csv", new FilledWorksheet(sheet, entries).bytes()));
-    // Canvas takes files back for a submission only, and a total has none.
+    // Canvas accepts feedback files only for a submission, and a total has none.
     if (sheet.isMoodles() && !feedback.isEmpty()) {
       written.add(files.file(use.file() + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
     }

@@ -15,23 +15,23 @@ import paxoslab.course.Student;
 import paxoslab.course.scores.Grade;
 
 /**
- * The grades of a course with several labs: a row for each student, and a total.
+ * The grade table of a course with several labs: a row per student, with a weighted total.
  *
- * @param labs the course's labs, in their order
+ * @param labs the course's labs, in order
  */
 public record CourseTotal(List<Lab> labs, List<Row> rows) {
-  /** The mark of a grade that the staff must decide on first. */
+  /** The cell for a grade that is on hold until the staff decide something. */
   public static final String OPEN = "open";
 
   /**
    * One lab.
    *
-   * @param weight the points that it counts in the total
-   * @param due the day on which it is due, while that is yet to come; else empty
+   * @param weight its points in the total
+   * @param due its due day if that is in the future; otherwise empty
    */
   public record Lab(String name, String title, BigDecimal weight, String due) {}
 
-  /** The head of a column: a lab or the total, and its points, such as {@code of 100}. */
+  /** A column heading: a lab or the total, and its points, such as {@code of 100}. */
   public record Head(String name, String outOf) {
     Head(String name, BigDecimal points) {
       this(name, "of " + points.toPlainString());
@@ -41,12 +41,12 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
   /**
    * One student.
    *
-   * @param grades one for each lab; null where nothing was handed in
+   * @param grades one per lab; null where nothing was submitted
    */
   public record Row(Student student, List<@Nullable Grade> grades) {
     /**
-     * False while a grade is open, or it isn't clear who the student is: a total would be a wrong
-     * one.
+     * False while a grade is on hold or the student's identity is unclear, because the total could
+     * be wrong.
      */
     public boolean isFinal() {
       return student.doubt().isEmpty()
@@ -58,7 +58,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
     }
   }
 
-  /** The same with some of the labs. */
+  /** This table with only the named labs. */
   CourseTotal only(List<String> names) {
     List<Integer> some =
         IntStream.range(0, labs.size())
@@ -72,7 +72,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
             .toList());
   }
 
-  /** The points that a row's grade in a lab counts; empty if there is none. */
+  /** A student's weighted points for a lab; empty if they have no grade in it. */
   Optional<BigDecimal> counted(Row row, int lab) {
     Grade grade = row.grades().get(lab);
     if (grade == null) {
@@ -86,7 +86,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
             .divide(BigDecimal.valueOf(of), 2, RoundingMode.HALF_UP));
   }
 
-  /** The points of all labs; what wasn't handed in counts nothing. */
+  /** The sum over all labs. A lab without a submission counts as 0. */
   public BigDecimal total(Row row) {
     BigDecimal total = BigDecimal.ZERO;
     for (int lab = 0; lab < labs.size(); lab++) {
@@ -95,12 +95,14 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
     return total;
   }
 
-  /** True if a lab counts for a student already: it was handed in, or should have been. */
+  /**
+   * True if a lab already counts for a student: they submitted it, or it has no future due date.
+   */
   boolean counts(Row row, int lab) {
     return row.grades().get(lab) != null || labs.get(lab).due().isEmpty();
   }
 
-  /** The most points that a student can have now. */
+  /** The most points that a student can have so far. */
   BigDecimal most(Row row) {
     return IntStream.range(0, labs.size())
         .filter(lab -> counts(row, lab))
@@ -112,7 +114,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
     return labs.stream().map(Lab::weight).reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 
-  /** The heads of all columns but the student's: each lab, and the total. */
+  /** The headings after the student's column: each lab, then the total. */
   public List<Head> heads() {
     List<Head> heads = new ArrayList<>();
     labs.forEach(lab -> heads.add(new Head(lab.name(), lab.weight())));
@@ -120,7 +122,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
     return heads;
   }
 
-  /** The cells below them: empty where nothing was handed in. */
+  /** A row's cells under {@link #heads}; empty where nothing was submitted. */
   public List<String> cells(Row row) {
     List<String> cells = new ArrayList<>();
     for (int lab = 0; lab < labs.size(); lab++) {
@@ -145,7 +147,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
             .collect(Collectors.groupingBy(row -> row.student.name(), Collectors.counting()));
     for (Row row : rows) {
       Student is = row.student;
-      // Canvas tells no addresses.
+      // Canvas exports no emails, so namesakes need another identifier.
       boolean isClear = !is.email().isEmpty() || names.getOrDefault(is.name(), 0L) == 1;
       List<String> cells = new ArrayList<>(List.of(isClear ? is.name() : is.inFull(), is.email()));
       cells.addAll(cells(row));

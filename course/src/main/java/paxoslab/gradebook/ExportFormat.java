@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.people.Worksheet.Platform;
 
-/** A form in which grades are written. */
+/** A format in which grades are exported. */
 public enum ExportFormat {
   /** {@code gradescope/NAME.json}: Gradescope's results.json. */
   GRADESCOPE,
@@ -18,18 +18,18 @@ public enum ExportFormat {
   AUTOLAB,
   /** {@code junit/NAME.xml}. */
   JUNIT,
-  /** {@code grades.csv}: all data, one row a submission. */
+  /** {@code grades.csv}: all data, one row per student. */
   CSV,
-  /** {@code grades-excel.csv}: the same with a mark by which Excel knows the encoding. */
+  /** {@code grades-excel.csv}: the same with a byte order mark, so that Excel detects UTF-8. */
   EXCEL,
-  /** {@code canvas.csv}, for the import of Canvas's gradebook. */
+  /** {@code canvas.csv}, for importing into Canvas's gradebook. */
   CANVAS,
   /** {@code moodle.csv}, a grading worksheet. */
   MOODLE,
   /** {@code html/students/NAME.html} for each student, {@code html/index.html} for the staff. */
   HTML;
 
-  /** The form of this name, in lower case. */
+  /** The format with this lower-case name. */
   public static Optional<ExportFormat> named(String name) {
     return Stream.of(values()).filter(form -> form.toString().equals(name)).findFirst();
   }
@@ -46,7 +46,7 @@ public enum ExportFormat {
     return Stream.of(values()).map(ExportFormat::toString).collect(Collectors.joining(", "));
   }
 
-  /** The file or folder that holds it, beside the results. */
+  /** The name of the exported file or folder in the results folder. */
   String target() {
     return switch (this) {
       case CSV -> "grades.csv";

@@ -13,17 +13,17 @@ import paxoslab.course.people.Worksheet;
 import paxoslab.course.scores.Grade;
 
 /**
- * A platform's own worksheet with the grades in it. All else stays as it was exported, because the
- * platform finds its columns by their names.
+ * Fills grades into a platform's worksheet. Everything else stays as exported, because the platform
+ * finds its columns by name.
  *
- * @param entries by the number that the worksheet has for a student
+ * @param entries keyed by the student's id in the worksheet
  */
 record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
   /**
-   * A grade as a platform takes it.
+   * One grade to fill in.
    *
-   * @param of the most points that can be earned
-   * @param comment for the student, where the worksheet has a column for it
+   * @param of the maximum points
+   * @param comment the feedback for the student, used if the worksheet has a column for it
    */
   record Entry(BigDecimal score, BigDecimal of, String comment) {}
 
@@ -52,17 +52,21 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
           cells.set(comments, MoodleComment.in(cells.get(comments), entry.comment()));
         }
       } else if (sheet.isMoodles()) {
-        // The import would set grade and comment back to what the export has kept of them.
+        // Omit the row, because importing it would reset the grade and comment to the exported
+        // ones.
         continue;
       }
-      // An apostrophe before a teacher's comment would be imported with it.
+      // Don't escape a teacher's comment, because the apostrophe would be imported with it.
       table.row(
           columns.stream().map(cells::get).toList(), column -> comments >= 0 && column >= comments);
     }
     return table.bytes();
   }
 
-  /** The score; a share of the platform's maximum if the table asks for it, or if that is less. */
+  /**
+   * The score, scaled to the platform's maximum if the worksheet requires it or that maximum is
+   * lower.
+   */
   private String score(Entry entry) {
     BigDecimal most = sheet.maximum();
     if (most.signum() == 0) {
@@ -72,7 +76,7 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
         entry.of().compareTo(most) <= 0 && !sheet.hasShares()
             ? entry.score()
             : entry.score().multiply(most).divide(entry.of(), 2, RoundingMode.HALF_UP);
-    // Platforms leave a grade out that is above the maximum, which a bonus can bring about.
+    // Platforms skip a grade above the maximum, which a bonus can cause.
     return CourseTotal.plain(share.min(most));
   }
 }

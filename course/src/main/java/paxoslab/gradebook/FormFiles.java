@@ -14,22 +14,22 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.trace.Folders;
 import paxoslab.trace.WholeFile;
 
-/** Writes forms beside results, each whole or not at all. */
+/** Writes exported files and folders into a results folder, never leaving one half-written. */
 record FormFiles(ResultFolder results) {
-  /** Before the name of a copy that shows how the lab wrote a table. */
+  /** Prefixes the hidden copy of a table as the grader wrote it, which reveals manual edits. */
   private static final String WRITTEN = ".written-";
 
-  /** A person's name as a part of a file's name that each system allows, without underscores. */
+  /** Makes a person's name safe for a file name on every system, and removes underscores. */
   static String plain(String name) {
     return name.replaceAll("[_\\\\/:*?\"<>|\\p{Cntrl}]", " ").strip();
   }
 
-  /** The name by which Moodle finds a page's reader: the number follows the first underscore. */
+  /** The file name by which Moodle finds a page's student: the id follows the first underscore. */
   static String forMoodle(Student reader, String page) {
     return plain(reader.name()) + "_" + reader.number() + "_assignfeedback_file_" + page;
   }
 
-  /** Writes a table; one that its reader has changed since the lab wrote it is kept beside it. */
+  /** Writes a table. If someone has edited the old one, it is kept under another name. */
   List<Path> table(String name, byte[] content) throws IOException {
     List<Path> changed = keepChanged(name, content);
     Path table = file(name, content);
@@ -53,7 +53,10 @@ record FormFiles(ResultFolder results) {
     return List.of(Files.copy(table, results.root().resolve(kept)));
   }
 
-  /** Deletes the tables that the lab wrote for a platform, with their pages, unless they stay. */
+  /**
+   * Deletes the tables exported for a platform and their feedback zips, except those in {@code
+   * stays}.
+   */
   void removeUploads(ExportFormat platform, Predicate<Path> stays) throws IOException {
     if (!Files.isDirectory(results.root())) {
       return;
@@ -78,7 +81,7 @@ record FormFiles(ResultFolder results) {
     return file;
   }
 
-  /** Writes a whole folder beside the existing one, and then replaces that. */
+  /** Writes a folder under a temporary name and then replaces the existing one. */
   Path folder(String name, Map<String, byte[]> contents) throws IOException {
     Path folder = results.root().resolve(name);
     Path partial = results.root().resolve("." + name + ".partial");
@@ -93,7 +96,7 @@ record FormFiles(ResultFolder results) {
       Folders.delete(folder);
       return Files.move(partial, folder);
     } finally {
-      // A full disk needs the room.
+      // Free the space, in case the disk is full.
       Folders.delete(partial);
     }
   }

@@ -13,15 +13,15 @@ import paxoslab.diagnose.Hints;
 import paxoslab.report.CodeLines;
 import paxoslab.report.PricedMistake;
 
-/** Sentences that several forms share. */
+/** Builds the sentences that several export formats share. */
 final class GradeText {
-  /** The note on mistakes that messages don't show. */
+  /** The note for violations that the grader can't observe in messages. */
   static final String ATTESTED =
       "This was reported by the process that runs the submission; the grader can't verify it.";
 
   private GradeText() {}
 
-  /** The part of the lab that was graded, and the peers: a sentence; empty if it isn't known. */
+  /** A sentence on which lab was graded and on which base; empty if that is unknown. */
   static String graded(GradeResult result) {
     GradedPart graded = result.graded();
     if (graded == null) {
@@ -34,7 +34,7 @@ final class GradeText {
     }
     String lab =
         graded.isOther() ? "Lab " + graded.part() : "Part %s (the store)".formatted(graded.part());
-    // Results of earlier labs don't say on what a lab other than B was built.
+    // Results from earlier versions don't record the protocol that a lab other than B builds on.
     String protocol =
         graded.on() != null ? graded.on() : graded.isOther() ? "consensus protocol" : "Paxos";
     String base =
@@ -48,7 +48,9 @@ final class GradeText {
     return "%s was graded on %s.%s".formatted(lab, base.formatted(protocol), better);
   }
 
-  /** The score of students who share a submission: {@code 10 or 8} if one of them was later. */
+  /**
+   * The score of students who share a submission, such as {@code 10 or 8} if one of them was late.
+   */
   static String scores(List<Grade> members) {
     return members.stream().map(Grade::scoreText).distinct().collect(Collectors.joining(" or "));
   }
@@ -73,7 +75,7 @@ final class GradeText {
     return "./lab test --only %s --seed %s%s".formatted(lesson, seed, which);
   }
 
-  /** The reason why a part failed, in one sentence, with no more than the hints allow. */
+  /** Why a part failed, in one sentence that reveals no more than the hint level allows. */
   static String why(PartResult part, Hints hints) {
     Failing failure = part.failure();
     if (failure == null) {
@@ -83,7 +85,7 @@ final class GradeText {
         hints.permitted(failure.rule(), failure.text()), failure.where(), hints);
   }
 
-  /** As {@link #why}, with the whole block if this part reports it. */
+  /** Like {@link #why}, followed by the full report if this part has it. */
   static String inFull(PartResult part, Hints hints) {
     Failing failure = part.failure();
     if (failure == null) {

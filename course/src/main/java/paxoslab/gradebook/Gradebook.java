@@ -25,12 +25,12 @@ import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.scores.Grade;
 
 /**
- * Writes the grades of a course beside its results.
+ * Exports one lab's grades into its results folder, in the requested formats.
  *
- * @param results the folder of the results, with their traces and diagrams
- * @param now the time, which decides what students may see
- * @param closes the time after which nobody can submit; null if that isn't known
- * @param worksheets the platforms' own tables, to be filled in
+ * @param results the results folder, with the traces and diagrams
+ * @param now the current time, which decides what students may see
+ * @param closes the time after which nobody can submit, or null if unknown
+ * @param worksheets the platforms' worksheets to fill in
  */
 public record Gradebook(
     ResultFolder results,
@@ -39,7 +39,7 @@ public record Gradebook(
     boolean published,
     @Nullable Instant closes,
     List<Worksheet> worksheets) {
-  /** The end of the name of a table that somebody had changed by hand. */
+  /** The file name suffix for the kept copy of a manually edited table. */
   public static final String CHANGED = "-changed.csv";
 
   private Audience students() {
@@ -52,8 +52,8 @@ public record Gradebook(
   }
 
   /**
-   * Makes sure that forms replace only files that a grading wrote: in a folder without results, a
-   * file of such a name belongs to somebody else.
+   * Checks that the export would overwrite only the grader's own files. In a folder without
+   * results, a file with the same name belongs to someone else.
    */
   public static void requireNoOthers(ResultFolder results, Set<ExportFormat> forms) {
     if (results.exists()) {
@@ -68,7 +68,9 @@ public record Gradebook(
     }
   }
 
-  /** The forms that a folder of results has: what isn't written again with them goes stale. */
+  /**
+   * The formats already exported to a folder. They would go stale unless they are exported again.
+   */
   public static Set<ExportFormat> written(ResultFolder results) {
     return ExportFormat.all().stream()
         .filter(form -> results.exists() && Files.exists(results.root().resolve(form.target())))
@@ -76,11 +78,11 @@ public record Gradebook(
   }
 
   /**
-   * Writes grades in some forms.
+   * Exports the grades.
    *
-   * @param grades one for each student; those who share a submission follow one another
-   * @return the paths written, below the results' directory: a file or a folder for each form
-   * @throws IOException if one can't be written; it is then as it was before
+   * @param grades one per student, with those who share a submission adjacent
+   * @return the paths written in the results folder: a file or folder for each format
+   * @throws IOException if a file can't be written; the old one is then unchanged
    */
   public List<Path> write(Set<ExportFormat> forms, List<Grade> grades) throws IOException {
     List<Path> written = new ArrayList<>();
@@ -128,8 +130,8 @@ public record Gradebook(
   }
 
   /**
-   * The name by which a platform hands a page to its reader; empty if it isn't known. Canvas finds
-   * the student by a file that he or she handed in.
+   * The file name by which a platform routes feedback to a student; empty if unknown. Canvas
+   * identifies the student by a file that they submitted.
    */
   private static String feedbackName(Platform platform, Student student) {
     if (platform == Platform.CANVAS) {

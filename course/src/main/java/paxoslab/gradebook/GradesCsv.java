@@ -16,9 +16,9 @@ import paxoslab.course.results.GradedPart;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.scores.Grade;
 
-/** Grades as CSV files, one row a student. */
+/** Formats grades as CSV files, with one row per student. */
 record GradesCsv(CourseRubric rubric) {
-  /** All data: a column for each part, and at the end the part of the lab. */
+  /** All data, with a column for each test part and, at the end, the lab that was graded. */
   CsvTable all(List<Grade> grades) {
     Set<String> parts = new LinkedHashSet<>();
     Set<String> measures = new LinkedHashSet<>();
@@ -60,7 +60,9 @@ record GradesCsv(CourseRubric rubric) {
     return table;
   }
 
-  /** Empty if it is open: staff who enter grades by hand must not take it for a 0. */
+  /**
+   * Empty for a grade on hold, so that staff who enter grades manually don't mistake it for a 0.
+   */
   private static String score(Grade grade) {
     return grade.isFinal() ? grade.scoreText() : "";
   }
@@ -79,9 +81,9 @@ record GradesCsv(CourseRubric rubric) {
   }
 
   /**
-   * A grading worksheet for Moodle's assignments.
+   * A grading worksheet for a Moodle assignment.
    *
-   * @param readers the readers of the comments
+   * @param readers the audience of the comments
    */
   byte[] moodle(List<Grade> grades, Audience readers) {
     String header =
@@ -92,7 +94,7 @@ record GradesCsv(CourseRubric rubric) {
       Student student = grade.student();
       table.row(
           List.of(
-              // Moodle cuts the length of "Participant " off, whatever stands there.
+              // Moodle strips as many characters as "Participant " has, whatever they are.
               student.id().matches("\\d+") ? "Participant " + student.id() : student.id(),
               student.name(),
               student.email(),

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import paxoslab.trace.Markup;
 
 /**
- * A self-contained page: no script, nothing loaded; a policy in it forbids both, so that even a
- * text that got past {@link #text} could do nothing.
+ * Builds self-contained HTML pages with no scripts or external resources. A content security policy
+ * forbids both, so even text that bypassed {@link #text} would be harmless.
  */
 final class Html {
   private static final String STYLE = "pages.css";
@@ -20,10 +20,10 @@ final class Html {
   private Html() {}
 
   /**
-   * A page; all but its title and its heading is HTML.
+   * Builds a page. {@code below} and {@code main} are HTML, and the other arguments are escaped.
    *
-   * @param over the line above the heading: whose page it is
-   * @param below what stands below the heading; may be empty
+   * @param over the line above the heading, which says whose page it is
+   * @param below the content directly below the heading; may be empty
    */
   static String page(String title, String over, String heading, String below, String main) {
     return """
@@ -63,8 +63,8 @@ final class Html {
   }
 
   /**
-   * Text for an element or an attribute in double quotes. Control characters, and those that
-   * reverse the direction of a text, appear as symbols.
+   * Escapes text for an element or a double-quoted attribute. Control characters, including those
+   * that reverse the text direction, become replacement characters.
    */
   static String text(String text) {
     return Markup.escape(UNSEEN.matcher(text).replaceAll("\ufffd"));

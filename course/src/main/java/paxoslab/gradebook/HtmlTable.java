@@ -1,6 +1,6 @@
 package paxoslab.gradebook;
 
-/** A table of HTML: the caller must have escaped the texts. The last column holds numbers. */
+/** Builds an HTML table whose last column holds numbers. The caller must escape the cells. */
 final class HtmlTable {
   private final StringBuilder out = new StringBuilder();
 
@@ -25,7 +25,7 @@ final class HtmlTable {
     out.append("</tr>\n");
   }
 
-  /** A row for those below it. */
+  /** Adds a heading row for the rows that follow. */
   void head(String text, String last) {
     out.append(
         """

@@ -7,12 +7,16 @@ import paxoslab.course.scores.Grade;
 import paxoslab.diagnose.Hints;
 import paxoslab.trace.Markup;
 
-/** A grade for build servers: a suite for each topic, a test case for each part. */
+/**
+ * Formats a grade as JUnit XML for build servers: a suite per topic and a test case per test part.
+ */
 record JUnitXml(Grade grade, Hints hints) {
   private static final Pattern ILLEGAL =
       Pattern.compile("[^\\t\\n\\r\\x20-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]");
 
-  /** The document. Students read it on build servers: pass only the parts that they may see. */
+  /**
+   * The XML document. Students can read it, so the grade must have only the parts visible to them.
+   */
   String document() {
     StringBuilder out = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
     out.append(head("testsuites", grade.name(), grade.result().parts()));
@@ -65,7 +69,7 @@ record JUnitXml(Grade grade, Hints hints) {
             text(GradeText.inFull(part, hints)));
   }
 
-  /** Most control characters can't be in XML at all. */
+  /** Escapes text and replaces the control characters that XML can't contain. */
   private static String text(String text) {
     return Markup.escape(ILLEGAL.matcher(text).replaceAll("\ufffd"));
   }

@@ -17,19 +17,21 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 
 /**
- * A mistake in full, folded: in words, step by step, and as a run to download.
+ * Renders one bug's full report as a collapsed section: a description, a step-by-step explanation
+ * and a trace to download.
  *
  * @param hints how much to reveal
- * @param staff true for readers who have the submission, and another solution in their tree
- * @param results the folder with runs and diagrams
+ * @param staff true for readers whose commands must name the submission, because their tree has
+ *     another solution
+ * @param results the folder with the traces and diagrams
  */
 record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
-  /** A link to a mistake in full; browsers unfold it. */
+  /** A link to a bug's report, which browsers expand when following it. */
   static String link(int number, String words) {
     return "<a href=\"#mistake-%d\">%s</a>".formatted(number, Html.text(words));
   }
 
-  /** The mistake with this number on the page. */
+  /** Renders the bug with this number on the page. */
   String of(Grade grade, int number, GradedMistake mistake) throws IOException {
     Failing failure = mistake.failure();
     StringBuilder out = new StringBuilder("<details><summary>");
@@ -62,7 +64,10 @@ record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
     return out.append("</div></details>\n").toString();
   }
 
-  /** The story of the run; the run as a diagram and as text is folded where there is a story. */
+  /**
+   * The step-by-step explanation with the diagram and text collapsed below it, or only those two if
+   * there is no explanation.
+   */
   private String told(Grade grade, Failing failure, Told told) throws IOException {
     boolean full = hints == Hints.FULL;
     String run = full && told.diagram() != null ? diagram(grade, told.diagram()) : "";
@@ -70,7 +75,7 @@ record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
     if (block != null && !block.strip().equals(failure.text().strip())) {
       run += "<pre>" + Html.text(block) + "</pre>\n";
     }
-    // The lab drew it, and escaped all that is the student's.
+    // This is safe HTML: the grader generated it and escaped all student content.
     String story =
         full && told.story() != null ? new String(bytes(grade, told.story()), UTF_8) : "";
     return story.isEmpty()
@@ -84,7 +89,7 @@ record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
             Html.text(rule.sentence()), Html.text(rule.source()), Html.text(rule.section(" · ")));
   }
 
-  /** As an image, so that it can contain nothing active. */
+  /** Embeds the diagram as an image, so that it can't contain active content. */
   private String diagram(Grade grade, String file) throws IOException {
     String svg = base64(grade, file);
     return svg.isEmpty()
@@ -104,12 +109,14 @@ record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
             .formatted(name, trace, name, staff ? replay(name) : "");
   }
 
-  /** The command that plays a failed lesson again, for a mistake without a run to download. */
+  /** The command that reruns a failed test, for a bug without a trace to download. */
   private String again(String lesson, long seed) {
     return "<p>To run it: <code>%s</code></p>\n".formatted(GradeText.again(staff, lesson, seed));
   }
 
-  /** The command for the staff: in their tree, the student's Maven command plays the reference. */
+  /**
+   * The replay command for the staff. In their tree, the student's command would run the reference.
+   */
   private static String replay(String name) {
     return "; to replay it in the staff's tree: <code>./lab replay %s --solution SUBMISSION</code>"
         .formatted(name);
@@ -119,7 +126,9 @@ record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
     return Base64.getEncoder().encodeToString(bytes(grade, file));
   }
 
-  /** A file beside the result, whatever folders its name contains; empty if it is gone. */
+  /**
+   * Reads a file in the result's folder, ignoring any directories in its name; empty if it is gone.
+   */
   private byte[] bytes(Grade grade, String file) throws IOException {
     Path path = results.of(grade.name()).resolve(Path.of(file).getFileName());
     return Files.isRegularFile(path) ? Files.readAllBytes(path) : new byte[0];

@@ -5,10 +5,10 @@ import java.util.regex.Pattern;
 import paxoslab.trace.Markup;
 
 /**
- * The lab's comment on a grade in Moodle. The import of a worksheet replaces whole comments, so
- * what teachers have written must be in it again; and it takes them for HTML. The export has that
- * HTML in older versions. Newer ones strip all tags, so only the quotes tell where the lab's part
- * ends.
+ * Merges the grader's comment into a student's feedback in Moodle. Importing a worksheet replaces
+ * whole comments and treats them as HTML, so teachers' text must be included again. Older Moodle
+ * versions export that HTML. Newer ones strip all tags, so only the quotation marks show where the
+ * grader's part ends.
  *
  * @see <a
  *     href="https://github.com/moodle/moodle/blob/main/public/mod/assign/feedback/offline/locallib.php">Moodle's
@@ -23,10 +23,10 @@ final class MoodleComment {
   private static final Pattern OWN =
       Pattern.compile("(?s)<p[^>]*>\\s*" + AUTHOR + ".*?</p>|" + AUTHOR + "\u201c.*?\u201d");
 
-  /** What HTML has, and plain text hardly ever. */
+  /** Matches markup that is common in HTML and rare in plain text. */
   private static final Pattern MARKUP = Pattern.compile("</\\w+>|<(?:br|img)\\b|&#?\\w+;");
 
-  /** A comment of earlier labs, which didn't name themselves, and wrote no HTML. */
+  /** Matches a comment from earlier versions, which wrote plain text without the author prefix. */
   private static final Pattern EARLIER =
       Pattern.compile(
           "(?s)(?:\\d+ of \\d+ lessons passed|\\d+ mistakes? costs? |needs a look: "
@@ -39,7 +39,7 @@ final class MoodleComment {
     return "<p>" + AUTHOR + "\u201c" + Html.text(text.replace('\u201d', '"')) + "\u201d</p>";
   }
 
-  /** A student's comment with the lab's part renewed, and all else as it was. */
+  /** Replaces the grader's part of a comment and keeps the rest. */
   static String in(String comment, String text) {
     String html =
         MARKUP.matcher(comment).find() ? comment : Markup.escape(comment).replaceAll("\\R", "<br>");

@@ -21,7 +21,7 @@ import paxoslab.course.scores.Grade;
 import paxoslab.report.PricedMistake;
 import paxoslab.report.ResultsFile;
 
-/** One grade in the formats of learning systems. */
+/** Formats one grade for an autograding platform: Gradescope, GitHub Classroom or Autolab. */
 record PlatformResults(CourseRubric rubric) {
   private static final Gson ONE_LINE = new GsonBuilder().serializeNulls().create();
 
@@ -31,11 +31,11 @@ record PlatformResults(CourseRubric rubric) {
    * @see <a href="https://gradescope-autograders.readthedocs.io/en/latest/specs/">its pages</a>
    */
   String gradescope(Grade given) {
-    // Gradescope needs a score, so a date that can't be read costs nothing there.
+    // Gradescope requires a score, so an unreadable date causes no late penalty there.
     Grade grade = given.unreadDates().isEmpty() ? given : given.withoutLateDays();
     Grade shown = atOnce(grade);
     JsonObject all = new JsonObject();
-    // As 10, not as 1E+1.
+    // Parse the text so that JSON has 10, not 1E+1.
     all.addProperty("score", new BigDecimal(grade.scoreText()));
     all.addProperty("output", summary(shown) + late(shown) + changes(shown));
     all.addProperty("output_format", "text");
@@ -136,7 +136,7 @@ record PlatformResults(CourseRubric rubric) {
     return ONE_LINE.toJson(result) + "\n";
   }
 
-  /** The same as the line of a step's output: {@code cat} it to {@code $GITHUB_OUTPUT}. */
+  /** The same result as a workflow step's output line: {@code cat} it to {@code $GITHUB_OUTPUT}. */
   String classroomOutput(Grade grade) {
     byte[] json = classroom(grade).strip().getBytes(StandardCharsets.UTF_8);
     return "result=" + Base64.getEncoder().encodeToString(json) + "\n";
@@ -175,7 +175,7 @@ record PlatformResults(CourseRubric rubric) {
     return rubric.visibility(part.lesson(), part.part());
   }
 
-  /** A report whose last line is for Autolab: a score for each of its problems. */
+  /** A text report whose last line is for Autolab, with a score per topic (its "problems"). */
   String autolab(Grade whole) {
     Grade grade = atOnce(whole);
     StringBuilder out = new StringBuilder(summary(grade)).append('\n');

@@ -15,7 +15,7 @@ import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.PointChange;
 import paxoslab.diagnose.Hints;
 
-/** The sum that makes a grade: all lessons, minus each mistake, minus late days. */
+/** Renders how a grade adds up: the points of all tests, minus each bug and the late penalty. */
 final class PointsTable {
   private final CourseRubric rubric;
   private final Hints hints;
@@ -31,10 +31,10 @@ final class PointsTable {
   }
 
   /**
-   * The table.
+   * Renders the table.
    *
-   * @param members the grades of all who handed it in together; each has a sum if they differ
-   * @param last the name of the sum
+   * @param members the grades of the submission's authors; each gets a sum if they differ
+   * @param last the label of the sum
    */
   String of(List<Grade> members, String last) {
     GradeResult result = members.get(0).result();
@@ -105,7 +105,10 @@ final class PointsTable {
         minus(cost));
   }
 
-  /** Such as {@code 2 days − 1 free day = 1 day, at 10% a day: 10% of 570 is 57.} */
+  /**
+   * Explains the penalty, as in {@code 2 days − 1 free day = 1 day, at 10% a day: 10% of 570 is
+   * 57.}
+   */
   private String price(Grade grade, String cost) {
     LatePolicy late = rubric.late();
     int days = grade.daysLate();
@@ -127,7 +130,7 @@ final class PointsTable {
     return "−&nbsp;" + points;
   }
 
-  /** The name is HTML: the caller must have escaped its texts. */
+  /** Adds a row. The name is HTML, so the caller must escape its text. */
   private void row(String kind, String name, Object points) {
     rows.append(
         "<tr class=\"%s\"><th scope=\"row\">%s</th><td class=\"points\">%s</td></tr>\n"

@@ -19,12 +19,12 @@ import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.scores.Grade;
 import paxoslab.report.PricedMistake;
 
-/** The page for the staff: the course's results, its hardest lessons, and the rules broken. */
+/** Renders the staff's overview page: the class's results, hardest tests and violated rules. */
 record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades) {
   private static final int BARS = 10;
   private static final int HARDEST = 20;
 
-  /** The page for the grades of these students, who may share submissions. */
+  /** Creates the page from one grade per student; students may share submissions. */
   StaffIndex(CourseRubric rubric, List<Grade> students) {
     this(rubric, students, Grade.bySubmission(students));
   }
@@ -63,7 +63,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
         .collect(Collectors.joining());
   }
 
-  /** Stands out: these submissions could have done things from which no sandbox kept them. */
+  /** A prominent warning if submissions ran without a full sandbox. */
   private String notSandboxed() {
     String reasons =
         grades.stream()

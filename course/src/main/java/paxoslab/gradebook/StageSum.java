@@ -21,21 +21,22 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.trace.WholeFile;
 
 /**
- * The scores of a course's stages, which were graded into folders of their own.
+ * Adds up the scores of a course's stages, which were graded into separate folders. An instance
+ * holds one stage.
  *
- * @param scores by student; empty while a grade is open
- * @param most the points that can be earned
+ * @param scores by student; empty while a grade is on hold
+ * @param most the stage's maximum points
  */
 public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, BigDecimal most) {
   private static final List<String> COLUMNS =
       List.of("submission", "name", "email", "score", "points");
 
   /**
-   * Writes {@code sum.csv}: a row for each student, a column for each stage, and the sum.
+   * Writes {@code sum.csv}: a row per student, a column per stage, and the sum.
    *
    * @param results the folder that gets the file
-   * @param folders the result folders of the stages, in order; each needs a {@code grades.csv}
-   * @param people the people of that folder; those of the stages are added
+   * @param folders the stages' results folders, in order; each needs a {@code grades.csv}
+   * @param people the list of people of {@code results}, to which the stages' students are added
    * @return the file
    */
   public static Path write(ResultFolder results, List<Path> folders, CoursePeople people)
@@ -46,7 +47,7 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
     header.add(
         "sum of " + stages.stream().map(StageSum::most).reduce(BigDecimal.ZERO, BigDecimal::add));
     CsvTable sums = new CsvTable().row(header);
-    // Later stages may tell that two people of an earlier one are one.
+    // Add all stages first, because a later one may show that two people are the same.
     stages.forEach(stage -> people.people(List.copyOf(stage.scores.keySet())));
     List<Map<Integer, Optional<BigDecimal>>> scores = new ArrayList<>();
     for (StageSum stage : stages) {
@@ -109,7 +110,7 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
     return stages;
   }
 
-  /** A number as a spreadsheet saves it. */
+  /** Parses a number that a spreadsheet may have saved with a decimal comma. */
   private static BigDecimal number(String cell, Path file, RosterTable.Row row) {
     try {
       return new BigDecimal(cell.replace(',', '.'));

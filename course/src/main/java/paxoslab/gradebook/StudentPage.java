@@ -19,14 +19,16 @@ import paxoslab.report.PricedMistake;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 
-/** The page of one submission: the student's view, or all of it for the staff. */
+/**
+ * Renders one submission's grade page, either as the student may see it or in full for the staff.
+ */
 record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results) {
   private static final int MOST_FILES = 50;
 
   /**
-   * The page.
+   * Renders the page.
    *
-   * @param members the grades of all who handed it in together
+   * @param members the grades of the submission's authors
    */
   String of(List<Grade> members) throws IOException {
     List<Grade> each = members.stream().map(one -> audience.view(one, rubric)).toList();
@@ -38,7 +40,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
             ? ""
             : " A failed test counts once, under the first bug that it hit.";
     String last = audience.staff() ? "Points" : "Your points";
-    // A crash is the staff's to look into.
+    // Only the staff see the details of a grader crash.
     boolean tells = audience.staff() || result.status() != Status.CRASHED;
     String reason =
         tells && result.reason() != null ? "<pre>" + Html.text(result.reason()) + "</pre>\n" : "";
@@ -88,7 +90,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
         : "<p><b>This is not a grade yet: the staff must first confirm whose submission it is.</b></p>\n";
   }
 
-  /** Says that this is not the whole grade yet, and no more: not even how much is to come. */
+  /** Notes that more results will follow, without revealing how many points they are worth. */
   private String later(Grade grade) {
     Instant closes = audience.closes();
     boolean more =
@@ -147,7 +149,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     out.append("Submission ").append(Html.text(grade.name())).append(", graded by Paxos Lab ");
     out.append(Html.text(grade.result().basis().lab())).append(".");
     String sandbox = grade.result().sandbox();
-    // How well the grader's machine is protected is no student's business.
+    // Students must not learn how the grading machine is protected.
     if (sandbox != null && audience.staff()) {
       out.append(" Sandbox: ").append(Html.text(sandbox)).append(".");
     }

@@ -1,8 +1,8 @@
 /**
- * Writes grades in the forms that learning systems, build servers and people read.
+ * Exports grades for learning platforms, build servers and people.
  *
- * <p>Each form is made from a {@link paxoslab.course.scores.Grade} alone. Everything that comes
- * from a submission is hostile: names, compilers' errors, findings.
+ * <p>Each export is made from a {@link paxoslab.course.scores.Grade} alone. Everything that comes
+ * from a submission is untrusted: names, compiler errors and violation texts.
  *
  * <p>Imports {@code bundle}, {@code course}, {@code course.people}, {@code course.results}, {@code
  * course.rubric}, {@code course.scores}, {@code course.versions}, {@code diagnose}, {@code intake},
