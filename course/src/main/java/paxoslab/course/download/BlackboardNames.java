@@ -10,11 +10,11 @@ import paxoslab.course.download.DownloadForm.Part;
 import paxoslab.intake.DecodedText;
 
 /**
- * The students in a Blackboard download. Its files are called {@code ASSIGNMENT_LOGIN_attempt_…},
- * and both parts may have an underscore, as in {@code Paxos_Lab_j_doe}. The text beside the files
- * tells the login: {@code Name: Jane Doe (j_doe)}.
+ * Extracts the students from a Blackboard download. Its files are named {@code
+ * ASSIGNMENT_LOGIN_attempt_…}, and both parts may contain underscores, as in {@code
+ * Paxos_Lab_j_doe}. The accompanying text file gives the login: {@code Name: Jane Doe (j_doe)}.
  *
- * @param students by the part of the names before {@code _attempt_}
+ * @param students keyed by the part of the file name before {@code _attempt_}
  */
 record BlackboardNames(Map<String, Student> students) {
   private static final Pattern PERSON = Pattern.compile("(?m)^[^:\\n]*:(.*)\\(([^()\\s]+)\\)\\s*$");
@@ -51,7 +51,7 @@ record BlackboardNames(Map<String, Student> students) {
     return new BlackboardNames(students);
   }
 
-  /** The beginning that all names share, up to an underscore; of one name, up to its last one. */
+  /** The names' longest common prefix that ends in an underscore and is shorter than each name. */
   private static String common(Iterable<String> names) {
     String common = names.iterator().next();
     for (String name : names) {

@@ -18,14 +18,14 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 import paxoslab.trace.Folders;
 
 /**
- * The files of a download, which is a directory or a zip, by path. Hidden ones are left out. The
- * path of a folder ends in a slash, and so does that of a link, which is taken for an empty folder:
- * a student who handed in nothing must not disappear.
+ * The files in a downloaded directory or zip, by path, without hidden files. A folder's path ends
+ * in a slash. A link is treated as an empty folder, so that a student who submitted nothing usable
+ * doesn't disappear.
  */
 record Download(Closeable source, SortedMap<String, Download.Content> files) implements Closeable {
   /**
-   * The end of a path, from the first hidden name on. Platforms write "." for a missing first or
-   * last name.
+   * Matches a path from its first hidden name to the end. A dot before a space or comma is not
+   * hidden, because platforms write "." for a missing first or last name.
    */
   private static final Pattern HIDDEN =
       Pattern.compile(
@@ -35,7 +35,7 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
   interface Content {
     InputStream open() throws IOException;
 
-    /** The first bytes, as many as asked for if there are so many. */
+    /** Reads at most this many bytes from the start. */
     default byte[] bytes(int most) throws IOException {
       try (InputStream in = open()) {
         return in.readNBytes(most);
@@ -43,7 +43,7 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
     }
   }
 
-  /** A file on the first level. */
+  /** A top-level file. */
   Content file(String name) {
     return Objects.requireNonNull(files.get(name));
   }
@@ -51,12 +51,12 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
   /**
    * Opens a download.
    *
-   * @param whole false if two levels of a directory are enough: it may hold hundreds of cloned
+   * @param whole false to list only two levels of a directory, which may hold hundreds of cloned
    *     repositories
    */
   static Download open(Path path, boolean whole) throws IOException {
     if (Files.isDirectory(path)) {
-      // The user may have named a link to it.
+      // The path may be a link to the directory.
       Path top = path.toRealPath();
       Download download = new Download(() -> {}, new TreeMap<>());
       for (Path file : Folders.files(top, whole ? Integer.MAX_VALUE : 2, true)) {
@@ -86,7 +86,7 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
   private void add(String path, boolean isFile, Content content) {
     String name = path.replace('\\', '/').replaceFirst("^\\./", "");
     String whole = isFile ? name : name.replaceFirst("/*$", "/");
-    // Of a hidden file the folder remains.
+    // Drop a hidden file but keep its folder.
     String seen = HIDDEN.matcher(whole).replaceFirst("");
     if (!seen.isEmpty()) {
       files.put(seen, content);
@@ -101,7 +101,7 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
         .toList();
   }
 
-  /** The content of a folder; of the download itself, if the name is empty. */
+  /** The content of a folder, or the whole download if the name is empty. */
   Download in(String folder) {
     return folder.isEmpty() ? this : new Download(source, files(folder));
   }
@@ -111,15 +111,14 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
   }
 
   /**
-   * The files at or below a name of the first level, by their path from there: for a file itself
-   * the path is empty.
+   * The files under a top-level name, by relative path. If the name is a file, its path is empty.
    */
   SortedMap<String, Content> files(String name) {
     SortedMap<String, Content> found = new TreeMap<>();
     if (files.containsKey(name)) {
       found.put("", files.get(name));
     }
-    // All that begins with the name and a slash, after which comes 0, but not the folder itself.
+    // Every path that starts with "name/" ('0' follows '/' in ASCII), except the folder itself.
     files
         .subMap(name + "/\0", name + "0")
         .forEach((path, content) -> found.put(path.substring(name.length() + 1), content));

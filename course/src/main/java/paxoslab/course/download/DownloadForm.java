@@ -15,7 +15,7 @@ import paxoslab.course.Student;
 import paxoslab.intake.Intake;
 
 /**
- * The platforms whose downloads are known, with the names that they give.
+ * The supported learning platforms, each with the pattern of the file names in its downloads.
  *
  * @see <a
  *     href="https://github.com/moodle/moodle/blob/main/mod/assign/classes/downloader.php">Moodle</a>
@@ -25,7 +25,7 @@ import paxoslab.intake.Intake;
  *     href="https://github.com/instructure/canvas-lms/blob/master/lib/content_zipper.rb">Canvas</a>
  */
 public enum DownloadForm {
-  /** {@code Jane Doe_12345_assignsubmission_file}, a folder or the beginning of a file's name. */
+  /** {@code Jane Doe_12345_assignsubmission_file}, a folder or a file name prefix. */
   MOODLE(
       "Moodle download",
       "(?<name>.*?)(?:_(?<id>\\d+))?_assignsubmission_(?<plugin>[a-z]+)(?:_(?<file>.*))?") {
@@ -33,19 +33,19 @@ public enum DownloadForm {
     Part part(Matcher name) {
       String id = Objects.requireNonNullElse(name.group("id"), "");
       String person = name.group("name").strip();
-      // A group's folder has the group's number, and looks the same.
+      // A group's folder looks the same but has the group's number.
       String number = id.isEmpty() ? "" : Student.UNSURE + id;
       Student student = student(id.isEmpty() ? person : person + "_" + id, person, number, "", "");
       return new Part(student, "", name.group("file"), name.group("plugin").equals("file"));
     }
   },
 
-  /** {@code doejane_LATE_12345_678901_PaxosPeer-2.java}: user, then attachment. */
+  /** {@code doejane_LATE_12345_678901_PaxosPeer-2.java}: the user's id, then the attachment's. */
   CANVAS(
       "Canvas download",
       "(?:LATE_)?(?<name>anon|.+?)(?:_LATE)?_(?<id>\\d+|(?<=anon_)\\w+?)"
           + "(?:_(?<attachment>\\d+)_(?<file>.+)|_(?:text|link)\\.html)") {
-    /** Other names can look like this by chance. */
+    /** Requires a majority, because other names can match by chance. */
     @Override
     boolean isFor(List<String> names) {
       return 2 * count(names) > names.size();
@@ -57,7 +57,7 @@ public enum DownloadForm {
       String submission = user + "_" + name.group("id");
       String attachment = name.group("attachment");
       String replyTo = attachment == null ? "" : submission + "_" + attachment;
-      // In anonymous grading the number is none of the gradebook's.
+      // In anonymous grading the number is not a gradebook id.
       Student student =
           user.equalsIgnoreCase("anon")
               ? student(submission, submission, "", "", replyTo)
@@ -67,8 +67,9 @@ public enum DownloadForm {
   },
 
   /**
-   * {@code Paxos_jdoe_attempt_2026-11-02-23-59-10_PaxosPeer.java}, and a text on each attempt. The
-   * student's name is all that stands before the attempt, until {@link BlackboardNames} parts it.
+   * {@code Paxos_jdoe_attempt_2026-11-02-23-59-10_PaxosPeer.java}, plus a text file per attempt.
+   * Everything before the attempt serves as the student's name until {@link BlackboardNames} splits
+   * it.
    */
   BLACKBOARD(
       "Blackboard download",
@@ -86,8 +87,8 @@ public enum DownloadForm {
   },
 
   /**
-   * {@code 397063-2557369 - Mary-Ann Smith - Nov 2, 2026 926 PM}, a folder for each attempt, or the
-   * beginning of a file's name. The first number is the student's, the second the assignment's.
+   * {@code 397063-2557369 - Mary-Ann Smith - Nov 2, 2026 926 PM}, a folder per attempt or a file
+   * name prefix. The first number is the student's, the second the assignment's.
    */
   BRIGHTSPACE(
       "Brightspace download",
@@ -96,7 +97,7 @@ public enum DownloadForm {
     Part part(Matcher name) {
       String person = name.group("name").strip();
       Student student = student(person + "_" + name.group("id"), person, "", "", "");
-      // It leaves the colon out, as files can't have one.
+      // Restore the colon, which Brightspace omits because file names can't contain one.
       String time =
           name.group("attempt")
               .replaceFirst("(?<!\\d)(\\d)(?=\\d\\d\\D*$)", "0$1")
@@ -114,7 +115,7 @@ public enum DownloadForm {
     }
   },
 
-  /** {@code Doe, Jane(jdoe)}, a folder or the beginning of a file's name. */
+  /** {@code Doe, Jane(jdoe)}, a folder or a file name prefix. */
   SAKAI("Sakai download", "(?<name>[^,]*,.*?)\\((?<login>[^()]+)\\)(?:_(?<file>.+))?") {
     @Override
     Part part(Matcher name) {
@@ -126,7 +127,9 @@ public enum DownloadForm {
     }
   },
 
-  /** Folders {@code submission_123456789} beside a file that tells whose they are. */
+  /**
+   * Folders such as {@code submission_123456789}, and a metadata file that names their students.
+   */
   GRADESCOPE("Gradescope download", "(?<name>submission_\\d+)") {
     @Override
     boolean isFor(List<String> names) {
@@ -139,7 +142,7 @@ public enum DownloadForm {
     }
   },
 
-  /** A zip with a folder, an archive or a source for each submission. */
+  /** A zip with a folder, an archive or a source file for each submission. */
   PLAIN("zip", "(?<name>[^.].*?)(?<end>\\.zip|\\.tar|\\.tar\\.gz|\\.tgz|\\.java(?:\\.txt)?)?") {
     @Override
     boolean isFor(List<String> names) {
@@ -154,7 +157,7 @@ public enum DownloadForm {
     }
   };
 
-  /** The beginning of an attempt whose time can't be compared with others. */
+  /** Prefixes an attempt whose time couldn't be parsed, so it can't be ordered. */
   static final String UNCLEAR = "?";
 
   private static final Pattern LATE = Pattern.compile("^LATE_|_LATE_\\d");
@@ -169,18 +172,18 @@ public enum DownloadForm {
   }
 
   /**
-   * The facts in the name of a file or folder on the first level of a download.
+   * The parsed name of a top-level file or folder in a download.
    *
-   * @param attempt the local time of this attempt, of which the last one counts; empty if the
-   *     platform doesn't tell it
-   * @param fileName the file's own name; null for a folder
-   * @param isFile false for what isn't a file that somebody handed in, such as online text
+   * @param attempt the attempt's local time (the last attempt counts); empty if the platform omits
+   *     it
+   * @param fileName the file's original name; null for a folder
+   * @param isFile false for anything but a submitted file, such as online text
    */
   public record Part(Student student, String attempt, @Nullable String fileName, boolean isFile) {}
 
   abstract Part part(Matcher name);
 
-  /** The student; the submission gets a name that every file system takes. */
+  /** Creates a student whose submission name is valid on every file system. */
   static Student student(String submission, String name, String id, String login, String replyTo) {
     String safe =
         Normalizer.normalize(submission, Normalizer.Form.NFC)
@@ -196,8 +199,8 @@ public enum DownloadForm {
   }
 
   /**
-   * The form of a download: that of most names, because somebody may have put files beside them.
-   * {@link #PLAIN} if it is none that is known.
+   * Detects the platform that matches the most names, because the staff may have added other files.
+   * Returns {@link #PLAIN} if none matches.
    */
   static DownloadForm of(List<String> names) {
     return Stream.of(values())
@@ -214,12 +217,12 @@ public enum DownloadForm {
     return names.stream().filter(name -> read(name).isPresent()).count();
   }
 
-  /** True for a submission whose download lists its members, who may change under the same name. */
+  /** True if the download lists this submission's members, who may change while its name stays. */
   public static boolean listsMembers(String submission) {
     return Stream.of(GRADESCOPE, SAKAI_GROUPS).anyMatch(form -> form.read(submission).isPresent());
   }
 
-  /** True if the platform marks a file as late. Canvas does, and doesn't tell the time. */
+  /** True if the platform marks a file as late. Canvas does, without giving the time. */
   boolean isMarkedLate(String name) {
     return this == CANVAS && LATE.matcher(name).find();
   }

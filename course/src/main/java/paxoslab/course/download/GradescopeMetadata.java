@@ -22,16 +22,16 @@ import paxoslab.course.DateColumn;
 import paxoslab.course.Student;
 
 /**
- * Reads {@code submission_metadata.yml}: names, groups and times. It takes the parser's events one
- * by one, because the file also holds the results of earlier gradings, which can be long.
+ * Reads names, groups and times from Gradescope's {@code submission_metadata.yml}. It streams the
+ * parser's events because the file also holds earlier autograder results, which can be long.
  */
 record GradescopeMetadata(Iterator<Event> events) {
   static final String FILE = "submission_metadata.yml";
 
   /**
-   * The students by submission.
+   * Parses the file into the students of each submission.
    *
-   * @throws IOException if the file is broken, with its line
+   * @throws IOException if the file is malformed; the message names the line
    */
   static Map<String, List<Student>> of(String text) throws IOException {
     LoaderOptions options = new LoaderOptions();
@@ -78,7 +78,7 @@ record GradescopeMetadata(Iterator<Event> events) {
     }
   }
 
-  /** The fields of each submitter; of one without any, if there is none. */
+  /** The fields of each submitter, or a single empty map if there are no submitters. */
   private List<Map<String, String>> people() {
     List<Map<String, String>> people = new ArrayList<>();
     if (events.next() instanceof SequenceStartEvent) {
@@ -93,7 +93,7 @@ record GradescopeMetadata(Iterator<Event> events) {
     return people.isEmpty() ? List.of(Map.of()) : people;
   }
 
-  /** The next key of a map, without the colon of Ruby's symbols; null at its end. */
+  /** The next key of a map, without a Ruby symbol's colon; null at the end of the map. */
   private @Nullable String key() {
     return events.next() instanceof ScalarEvent key ? key.getValue().replaceFirst("^:", "") : null;
   }
@@ -114,7 +114,7 @@ record GradescopeMetadata(Iterator<Event> events) {
         : event.is(Event.ID.MappingEnd) || event.is(Event.ID.SequenceEnd) ? -1 : 0;
   }
 
-  /** YAML takes a time without an offset as UTC. */
+  /** Parses a time. In YAML, a time without an offset is UTC. */
   private static @Nullable Instant time(String text) {
     return DateColumn.withOffset(text)
         .or(() -> DateColumn.withOffset(text + "Z"))

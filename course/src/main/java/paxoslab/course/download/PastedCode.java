@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
 
-/** Recognizes code, or the address of a repository, in the text that a student typed online. */
+/** Detects code or a repository URL in the text that a student typed online. */
 final class PastedCode {
   private static final Pattern CODE =
       Pattern.compile(
@@ -13,7 +13,7 @@ final class PastedCode {
               + "|\\b(?:package|import)\\s+(?:paxoslab|java)\\."
               + "|\\b(?:github|gitlab|bitbucket|codeberg)\\.[\\w.-]+/\\w");
 
-  /** Canvas's page for a link leads there at once. */
+  /** Matches the redirect page that Canvas writes for a submitted link. */
   private static final Pattern LINK =
       Pattern.compile("http-equiv=\"?refresh\"?[^>]*\\burl=", Pattern.CASE_INSENSITIVE);
 

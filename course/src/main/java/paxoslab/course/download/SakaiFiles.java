@@ -20,11 +20,11 @@ import paxoslab.course.Student;
 import paxoslab.intake.DecodedText;
 
 /**
- * Reads names, groups and times in a Sakai download. Each submission has its time, and for a group
- * its members, in small files. The optional table beside them has both again; its headings are in
- * the site's language, but the order of its first columns is fixed.
+ * Reads names, groups and times from a Sakai download. Each submission has small files with its
+ * time and, for a group, its members. An optional table repeats both. Its headings are in the
+ * site's language, but the order of its first columns is fixed.
  *
- * @param table without rows if the download has none
+ * @param table has no rows if the download has no table
  * @see <a
  *     href="https://github.com/sakaiproject/sakai/blob/master/assignment/impl/src/java/org/sakaiproject/assignment/impl/AssignmentServiceImpl.java">zipSubmissions
  *     and zipGroupSubmissions</a>
@@ -36,15 +36,15 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
   private static final String MEMBERS = "members.txt";
   private static final int MOST_BYTES = 100_000;
 
-  // The columns of a student are display id, id, last name and first name; those of a group are
-  // title, id and members.
+  // A student's columns are display id, id, last name and first name. A group's are title, id and
+  // members.
   private static final int ID = 1;
   private static final int NAMES = 2;
 
   /** The id at the end of a folder's name. */
   private static final Pattern IN_BRACKETS = Pattern.compile(".*\\((.*)\\)", Pattern.DOTALL);
 
-  /** Sakai writes letters beyond ASCII as in HTML. */
+  /** Sakai writes non-ASCII letters as HTML character references. */
   private static final Pattern CHARACTER = Pattern.compile("&#(\\d{1,5});");
 
   static SakaiFiles in(Download download, CourseZone zone) throws IOException {
@@ -56,10 +56,10 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
   }
 
   /**
-   * The students of a submission.
+   * The students who made a submission.
    *
-   * @param named the student or group as the folder names them
-   * @param files those of the submission, by their paths in it
+   * @param named the student or group from the folder's name
+   * @param files the submission's files, by relative path
    */
   List<Student> students(Student named, Map<String, Download.Content> files) throws IOException {
     boolean isGroup = named.login().isEmpty();
@@ -79,7 +79,7 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
     if (written.isEmpty() && stamp.isEmpty()) {
       return students;
     }
-    // The staff may have corrected the table, so a time there counts or keeps the grade open.
+    // The staff may have corrected the table, so its time wins. An unreadable one holds the grade.
     Instant time = DateColumn.in(written.isEmpty() ? stamp : written, zone).orElse(null);
     String place =
         written.isEmpty()
@@ -106,7 +106,8 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
   }
 
   /**
-   * The file has logins, as in {@code Doe, Jane(jdoe); Roe, Ray(rroe)}; the table has only names.
+   * A group's members. The file has logins ({@code Doe, Jane(jdoe); Roe, Ray(rroe)}), so it is
+   * preferred to the table, which has only names.
    */
   private static List<Student> members(Student group, String file, Optional<Row> row) {
     Matcher encoded = CHARACTER.matcher(file);

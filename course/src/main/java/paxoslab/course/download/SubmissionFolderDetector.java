@@ -9,15 +9,15 @@ import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
 
 /**
- * Tells a folder with a submission in each entry from a single submission, if there are sources on
- * its first level: somebody may have put one student's file beside the folders of the others.
+ * Decides whether a folder with top-level source files is one submission or a folder of
+ * submissions. The staff may have put one student's file beside the other students' folders.
  */
 record SubmissionFolderDetector(Download files) {
   private static final Pattern PEER_FILE =
       Pattern.compile("PaxosPeer.*\\.java(\\.txt)?", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
   private static final Pattern PEER = Pattern.compile("\\bclass\\s+PaxosPeer\\b");
 
-  /** The sources on the first level. */
+  /** The top-level source files. */
   List<String> sources() {
     return files.names().stream()
         .filter(name -> !files.isDirectory(name) && isSource(name))
@@ -29,8 +29,8 @@ record SubmissionFolderDetector(Download files) {
   }
 
   /**
-   * True if two entries at least hold a peer of their own. A file {@code PaxosPeer.java} doesn't
-   * count, because beside it may be an older version of the same student's.
+   * True if at least two entries contain their own peer. A top-level {@code PaxosPeer.java} doesn't
+   * count, because the same student's older version may be next to it.
    */
   boolean holdsSeveral() throws IOException {
     int peers = 0;
@@ -55,7 +55,7 @@ record SubmissionFolderDetector(Download files) {
     return false;
   }
 
-  /** Explains why the folder is taken for one submission. */
+  /** The error that explains why the folder is treated as one submission. */
   CourseException refusal(String path) {
     List<String> peers =
         sources().stream().filter(name -> PEER_FILE.matcher(name).matches()).toList();

@@ -26,17 +26,17 @@ public final class Submissions {
   static final List<String> SUFFIXES = List.of(".zip", ".tar", ".tar.gz", ".tgz");
   private static final int MOST_NAMED = 3;
 
-  /** Bytes of a name that leave room for {@code .html} in 255, the most on many systems. */
+  /** The longest name in bytes. It leaves room for {@code .html} within the usual limit of 255. */
   private static final int LONGEST_NAME = 250;
 
-  /** The folder, below the results, for the submissions of a platform's download. */
+  /** The subfolder of the results into which a platform's download is unpacked. */
   private static final String HANDED_IN = "handed-in";
 
   private Submissions() {}
 
   /**
-   * The submissions at some paths, by name. Names that some systems take for one file's count as
-   * the same, because results are files; no two submissions may have the same.
+   * The submissions at these paths, sorted by name. Names must be unique even on file systems that
+   * fold them, because results are stored under these names.
    */
   public static List<Submission> of(List<Path> paths) {
     Map<String, Submission> byName = new TreeMap<>();
@@ -56,15 +56,15 @@ public final class Submissions {
   }
 
   /**
-   * The content of a directory or a download.
+   * The content of a directory or download.
    *
-   * @param students what a platform's download tells about its students
-   * @param notes sentences on the download, and on what is no submission
+   * @param students the students as a platform's download describes them
+   * @param notes remarks about the download and the entries that are not submissions
    */
   public record Found(List<Path> paths, List<Student> students, List<String> notes) {}
 
   /**
-   * The submissions in a directory or in a platform's download: a directory or a zip.
+   * Finds the submissions in a directory or in a platform's download (a directory or a zip).
    *
    * @param results the folder into which a download's submissions are unpacked
    * @param zone the zone of the times in a download
@@ -140,10 +140,10 @@ public final class Submissions {
   }
 
   /**
-   * Checks that results and submissions don't mix: the next run would grade the files that this one
-   * wrote.
+   * Checks that results and submissions are in separate folders. Otherwise the next run would grade
+   * this run's output.
    *
-   * @param path a submission, or a directory that holds some
+   * @param path a submission, or a directory of submissions
    */
   public static void requireApart(Path path, Path results) throws IOException {
     Path submissions = real(path);
@@ -158,7 +158,7 @@ public final class Submissions {
     }
   }
 
-  /** The target of a path after following all links; its end need not exist yet. */
+  /** Resolves all links in a path whose last elements may not exist yet. */
   private static Path real(Path path) throws IOException {
     Path whole = path.toAbsolutePath().normalize();
     Path there = whole;

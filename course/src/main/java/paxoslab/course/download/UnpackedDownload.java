@@ -31,12 +31,12 @@ import paxoslab.report.PricedMistake;
 import paxoslab.trace.Folders;
 
 /**
- * A learning platform's download of submissions, taken apart into one for each student or group.
- * Names and contents come from students; contents are only passed on to {@code intake}, as zips of
- * their own.
+ * Splits a learning platform's download into one submission per student or group. Names and
+ * contents come from students, so the contents are only repacked as separate zips for {@code
+ * intake} to check.
  */
 final class UnpackedDownload {
-  /** Below the folder of submissions, while one is being written. */
+  /** A scratch subfolder in which submissions are written before they are moved into place. */
   private static final String UNPACKING = ".unpacking";
 
   private final Path path;
@@ -50,10 +50,10 @@ final class UnpackedDownload {
   private final Map<String, List<Student>> students = new LinkedHashMap<>();
   private final List<String> withoutFile = new ArrayList<>();
 
-  /** Everybody who is named in it, by submission. */
+  /** Every student named in the download, by submission. */
   private final Map<String, Student> all = new TreeMap<>();
 
-  /** Names in it that belong to no submission, or aren't files that somebody handed in. */
+  /** Entries that belong to no submission or aren't submitted files. */
   final List<String> aside = new ArrayList<>();
 
   final List<String> handedInAnew = new ArrayList<>();
@@ -65,7 +65,7 @@ final class UnpackedDownload {
 
   private int earlierAttempts;
 
-  /** Students whose last attempt has a mark for lateness, and no time. */
+  /** Students whose last attempt is marked late but has no time. */
   private final Set<String> markedLate = new TreeSet<>();
 
   private UnpackedDownload(Path path, DownloadForm form, String root, CourseZone zone) {
@@ -78,9 +78,9 @@ final class UnpackedDownload {
   /**
    * Recognizes a download, which is a directory or a zip.
    *
-   * @param zone the zone of the times in its names
-   * @return empty for a directory in which each entry is a submission as it is
-   * @throws IOException if it can't be read, or is no zip
+   * @param zone the zone of the times in its file names
+   * @return empty for a plain directory whose entries are already submissions
+   * @throws IOException if it is unreadable or not a zip
    */
   static Optional<UnpackedDownload> of(Path path, CourseZone zone) throws IOException {
     try (Download download = Download.open(path, false)) {
@@ -107,8 +107,9 @@ final class UnpackedDownload {
   }
 
   /**
-   * The only folder may be a download, or one student's project. A name in a project can look like
-   * a platform's by chance, but then the code is elsewhere.
+   * Detects the platform when the only entry is a folder, which may be a download or one student's
+   * project. A name in a project can match a platform's pattern by chance, but then the code is in
+   * other entries.
    */
   private static DownloadForm formOfOnlyFolder(Path path, Download download, String folder)
       throws IOException {
@@ -130,7 +131,7 @@ final class UnpackedDownload {
         .anyMatch(path -> Intake.isSource(path) || Intake.isArchive(path));
   }
 
-  /** True unless a folder is a single submission, with its sources on the first level. */
+  /** True unless the folder is a single submission with top-level source files. */
   private static boolean isCourse(Path path, Download download, String folder) throws IOException {
     if (new SubmissionFolderDetector(download.in(folder)).sources().isEmpty()) {
       return true;
@@ -192,7 +193,7 @@ final class UnpackedDownload {
     }
   }
 
-  /** The student, with the time of this attempt if the platform tells it. */
+  /** The student, with this attempt's time if the platform gives it. */
   private Student handedIn(Part part, String name) {
     if (part.attempt().isEmpty()) {
       return part.student();
@@ -225,8 +226,8 @@ final class UnpackedDownload {
   }
 
   /**
-   * Reads the name of an entry. One that isn't of the platform's form counts as a submission if it
-   * can be one: somebody has put there what a student sent by mail.
+   * Parses an entry's name. An entry that doesn't match the platform's pattern still counts if it
+   * could be a submission, because the staff may have added one that arrived by email.
    */
   private Optional<Part> read(String name, Download download) {
     Optional<Part> known = form.read(name);
@@ -238,7 +239,7 @@ final class UnpackedDownload {
     return counts ? DownloadForm.PLAIN.read(name) : Optional.empty();
   }
 
-  /** True for an online text with code in it, which the staff must look at. */
+  /** True for an online text that contains code, which the staff must review. */
   private boolean isPasted(String name, Download download) throws IOException {
     for (Download.Content text : download.files(name).values()) {
       if (PastedCode.isIn(text)) {
@@ -260,13 +261,13 @@ final class UnpackedDownload {
     return students.values().stream().flatMap(List::stream).toList();
   }
 
-  /** A sentence on the zone of the times in the names; empty if there are none. */
+  /** A note on the zone of the times in the file names; empty if they have no times. */
   String zoneNotice() {
     boolean hasTimes = form == DownloadForm.BLACKBOARD || form == DownloadForm.BRIGHTSPACE;
     return hasTimes ? zone.notice() : "";
   }
 
-  /** A sentence on submissions that are late by nobody knows how much; empty if there are none. */
+  /** A note on submissions that are marked late without a time; empty if there are none. */
   String lateMarks() {
     return markedLate.isEmpty()
         ? ""
@@ -274,7 +275,7 @@ final class UnpackedDownload {
             + String.join(", ", markedLate);
   }
 
-  /** Such as {@code Moodle download: 118 submissions, 3 without a file}. */
+  /** A summary, such as {@code Moodle download: 118 submissions, 3 without a file}. */
   String inWords() {
     String all = PricedMistake.counted(parts.size() + withoutFile.size(), "submission");
     String some = String.join(", ", withoutFile.stream().limit(3).toList());
@@ -289,15 +290,15 @@ final class UnpackedDownload {
   }
 
   /**
-   * Puts each submission into a folder, as a zip of its own, or as the archive that was handed in.
-   * The same download gives the same bytes. If there is a directory of that name, somebody has
-   * unpacked and fixed the submission there, and it stays until the student hands in again.
+   * Writes each submission into a folder, as a new zip or as the archive that was submitted. The
+   * same download always gives the same bytes. A directory with the submission's name is a version
+   * that the staff repaired, and it is used until the student resubmits.
    *
    * @return the paths of the submissions
    */
   List<Path> unpack(Path folder) throws IOException {
     Path unpacking = folder.resolve(UNPACKING);
-    // A run that was killed may have left something there.
+    // A killed run may have left files there.
     Folders.delete(unpacking);
     Files.createDirectories(unpacking);
     List<Path> unpacked = new ArrayList<>();
@@ -313,7 +314,7 @@ final class UnpackedDownload {
     }
     Files.delete(unpacking);
     for (String name : withoutFile) {
-      // The staff have put there what a student sent them.
+      // The staff have added a submission that the student sent them directly.
       if (Files.isDirectory(folder.resolve(name))) {
         unpacked.add(folder.resolve(name));
         students.putIfAbsent(name, List.of(all.getOrDefault(name, Student.of(name))));
@@ -322,7 +323,7 @@ final class UnpackedDownload {
     return unpacked;
   }
 
-  /** Puts a submission in its place, unless somebody has fixed this very version there. */
+  /** Moves a submission into place. Returns the staff's repaired copy if it is of this version. */
   private Path settle(String name, Path fresh, Path folder) throws IOException {
     Path place = folder.resolve(String.valueOf(fresh.getFileName()));
     Path mended = folder.resolve(name);
@@ -357,7 +358,7 @@ final class UnpackedDownload {
                   return;
                 }
                 String whole = (own + "/" + path).replaceAll("^/|/$", "");
-                // A text that was typed online has no name of its own.
+                // An online text has no file name.
                 String plain = whole.isEmpty() ? name : whole;
                 String free = plain;
                 for (int i = 2; files.containsKey(free); i++) {
@@ -391,7 +392,7 @@ final class UnpackedDownload {
     return target;
   }
 
-  /** Of a file that can't count its name is enough. */
+  /** A file's bytes, or a placeholder if the grader would ignore the file anyway. */
   private static byte[] content(String name, boolean isText, Download.Content content)
       throws IOException {
     return isText || Intake.opens(name)
