@@ -10,17 +10,20 @@ import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.trace.Folders;
 
-/** Grades a submission on the reference of its base, and on its own if that may earn more. */
+/**
+ * Grades a submission on the reference implementation of its base protocol, then on the student's
+ * own if that could earn more, and keeps the better result.
+ */
 public final class BetterBase {
   /** Grades the submission once. */
   public interface Attempt {
-    /** The traces and diagrams of the result go into the folder. */
+    /** Writes the result's traces and diagrams into the folder. */
     GradeResult grade(GradingSettings job, Path folder) throws IOException;
   }
 
   private BetterBase() {}
 
-  /** The result that counts, with its files in the folder. */
+  /** Returns the result that counts, and leaves its files in the folder. */
   public static GradeResult grade(GradingSettings job, Path folder, Attempt attempt)
       throws IOException {
     if (!job.orOwn()) {
@@ -35,7 +38,7 @@ public final class BetterBase {
         long left = job.limitSeconds() - TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
         Path ownFiles = Files.createDirectory(both.resolve("own"));
         GradeResult own = attempt.grade(job.onOwnPeers((int) Math.max(0, left)), ownFiles);
-        // Out of time, nobody knows which is better, so the staff decide.
+        // After a timeout the better result is unknown, so the staff must decide.
         if (own.earned() > result.earned() || own.status() == Status.OUT_OF_TIME) {
           result = own.with(result.basis(), own.parts());
           files = ownFiles;

@@ -6,21 +6,22 @@ import java.util.ServiceLoader;
 import paxoslab.trace.Trace;
 
 /**
- * Draws a run that broke a rule; {@link ServiceLoader} finds it, because it is in another module.
+ * Draws a run that violated a rule. The implementation is in another module, so {@link
+ * ServiceLoader} finds it.
  */
 public interface DiagramMaker {
-  /** The run as an SVG document, up to the event at which it broke the rule. */
+  /** The run as an SVG document, up to the violation. */
   String svg(Trace trace);
 
   /**
-   * How the run came to break the rule, in a few steps with the student's lines: a part of a web
-   * page, with its own style and without scripts. Empty if one or two steps are all.
+   * Explains the violation in a few steps with the student's lines, as an HTML fragment with its
+   * own style and no scripts. Empty if there would be only one or two steps.
    *
-   * @param sources the student's, by file name; nothing of the staff's
+   * @param sources the student's sources by file name, never the reference's
    */
   Optional<String> story(Trace trace, Map<String, String> sources);
 
-  /** The one on the class path, if there is one. */
+  /** The implementation on the class path, if there is one. */
   static Optional<DiagramMaker> find() {
     return ServiceLoader.load(DiagramMaker.class).findFirst();
   }

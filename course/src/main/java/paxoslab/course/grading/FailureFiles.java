@@ -35,12 +35,14 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
 
-/** Describes the results of lessons in words, and writes the run of each new mistake to files. */
+/**
+ * Converts test results to their saved form, and writes a trace and diagrams for each distinct bug.
+ */
 final class FailureFiles {
-  /** Only a flood of messages leaves a longer trace, and drawing it would hold up the grader. */
+  /** Only a message flood produces a longer trace, and drawing it would stall the grader. */
   private static final int MOST_DRAWN_EVENTS = 20_000;
 
-  /** The bytes of a compressed trace. Larger ones of two hundred students would fill a disk. */
+  /** The size limit of a compressed trace, in bytes, so that 200 students don't fill a disk. */
   private static final long LONGEST_TRACE = 2_000_000;
 
   private static final String NO_TRACE =
@@ -48,8 +50,8 @@ final class FailureFiles {
           .formatted(LONGEST_TRACE / 1_000_000);
 
   /**
-   * Rules whose breach only the process in which peers run can see. A hostile peer could keep it
-   * from reporting one: that process attests that they held; the lab did not see it.
+   * Rules whose violations only the peers' process can observe. A hostile peer could suppress the
+   * report, so the grader has only that process's attestation that they held.
    */
   private static final Set<String> ATTESTED =
       Set.of(
@@ -65,16 +67,16 @@ final class FailureFiles {
   private final Map<String, String> sources;
   private final Optional<DiagramMaker> diagrams = DiagramMaker.find();
 
-  /** The first part of each mistake, by the finding in its long run. */
+  /** The label of the first test part that hit each bug, keyed by the violation in the full run. */
   private final Map<List<String>, String> found = new HashMap<>();
 
-  /** The same by the finding that is told: long runs may differ where short ones are alike. */
+  /** The same, keyed by the reported violation. Full runs may differ yet shrink to the same one. */
   private final Map<List<String>, String> told = new HashMap<>();
 
   /**
-   * For one submission.
+   * Creates the writer for one submission.
    *
-   * @param sources its texts by file name
+   * @param sources the submission's source texts by file name
    */
   FailureFiles(Path folder, GradedPart graded, Map<String, String> sources) {
     this.folder = folder;
@@ -125,11 +127,12 @@ final class FailureFiles {
     }
   }
 
-  /** The earlier part that failed by the same mistake; null if this is the first. */
+  /** The earlier test part that failed because of the same bug; null if this is the first. */
   private @Nullable String firstAlike(Finding raw, Finding shown, String label) {
     List<String> mistake = BugKey.of(raw);
     if (!found.containsKey(mistake)) {
-      // Saved results lack a violation's facts, so a lab's invariant is grouped here.
+      // Saved results lack a violation's facts, so violations of a lab's invariant are grouped
+      // here.
       boolean ofLaw = shown.law() != null && shown.kind() != Finding.Kind.EXPECTATION;
       List<String> bug = ofLaw ? List.of(shown.facts().key()) : BugKey.of(shown);
       found.put(mistake, told.computeIfAbsent(bug, k -> label));
@@ -152,17 +155,20 @@ final class FailureFiles {
     if (diagrams.isEmpty() || trace.events().size() > MOST_DRAWN_EVENTS) {
       return new Told(blocks(result, file), file, null, null);
     }
-    // A diagram shows the first finding, which must be the mistake and not a remark before it.
+    // A diagram shows the trace's first finding, so drop any warnings before the violation.
     List<Finding> mistake = trace.failure().stream().toList();
     Trace shown = new Trace(trace.header(), trace.choices(), trace.events(), mistake);
-    // Nobody can read a diagram of thousands of messages.
+    // Draw only shrunk runs, because a diagram of thousands of messages is unreadable.
     String svg = result.shortest() == null ? null : diagrams.get().svg(shown);
     String story = diagrams.get().story(shown, sources).orElse(null);
     return new Told(
         blocks(result, file), file, textFile(name + ".svg", svg), textFile(name + ".html", story));
   }
 
-  /** Its commands are for readers who have the trace in the project's directory. */
+  /**
+   * The failure report at each hint level. Its commands assume that the reader has saved the trace
+   * in the project's directory.
+   */
   private Map<String, String> blocks(LessonResult result, @Nullable String trace) {
     RunAgain again = new RunAgain(folder, folder, "skeleton", null, !graded.isOnOtherPeers());
     Map<String, String> blocks = new LinkedHashMap<>();

@@ -24,17 +24,17 @@ import paxoslab.course.results.Replacement;
 import paxoslab.course.results.ResultFolder;
 
 /**
- * Grades many submissions, several at a time, each in a process of its own.
+ * Grades many submissions in parallel, each in its own worker process.
  *
- * <p>Finished results are on the disk; so after any interruption the next round continues there:
- * submissions with a complete result of the same {@link paxoslab.course.results.ResultInputs} are
- * not graded again.
+ * <p>Finished results are saved immediately, so the next round resumes after an interruption. A
+ * submission is skipped if it has a complete result for the same {@link
+ * paxoslab.course.results.ResultInputs}.
  */
 public final class GradingRound {
-  /** A worker that runs out of time ends by itself, after the lesson that it plays. */
+  /** Extra time before a worker is killed. A worker that times out exits after its current test. */
   private static final int GRACE_SECONDS = 60;
 
-  /** The JVM's exit codes after Ctrl-C, and after a request to end from outside. */
+  /** The JVM's exit codes after SIGINT (Ctrl-C) and SIGTERM. */
   private static final Set<Integer> INTERRUPTED = Set.of(130, 143);
 
   private final GradingSettings job;
@@ -54,10 +54,10 @@ public final class GradingRound {
   }
 
   /**
-   * The submissions that have no valid result yet. A crash may be the machine's fault, so the
-   * submission is tried again.
+   * The submissions that have no valid result yet. Crashed ones are retried, because the machine
+   * may have caused the crash.
    *
-   * @param again names of submissions to grade again in any case
+   * @param again names of submissions to regrade in any case
    */
   public List<Submission> open(List<Submission> submissions, Set<String> again) throws IOException {
     List<Submission> open = new ArrayList<>();
@@ -78,11 +78,11 @@ public final class GradingRound {
   }
 
   /**
-   * Grades submissions.
+   * Grades the submissions.
    *
-   * @param jobs the number graded at a time, 1 or more
-   * @return true if all are graded, false if the round was stopped
-   * @throws CourseException if workers can't play peers on this machine
+   * @param jobs how many to grade in parallel, at least 1
+   * @return true if all were graded, false if the round was stopped
+   * @throws CourseException if workers can't run peers on this machine
    */
   public boolean grade(List<Submission> submissions, int jobs)
       throws IOException, InterruptedException {
@@ -121,7 +121,7 @@ public final class GradingRound {
     return Optional.ofNullable(replaced);
   }
 
-  /** Ends all workers; the next round grades their submissions. */
+  /** Kills all workers. The next round grades their submissions. */
   public void stop() {
     synchronized (workers) {
       stopped = true;
@@ -175,7 +175,7 @@ public final class GradingRound {
     tell(() -> listener.ended(told, took));
   }
 
-  /** The worker; null if the round was stopped. */
+  /** Starts a worker; returns null if the round was stopped. */
   private @Nullable Worker start(Submission submission, Path file, int slot) throws IOException {
     synchronized (workers) {
       if (stopped) {

@@ -20,14 +20,15 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.solution.Solution;
 
 /**
- * The settings that all submissions of a course share.
+ * The grading settings that all submissions of a course share.
  *
- * @param lab the lab that grades, by its {@link Digests#ofLab}
- * @param lessons the lessons to play, in order
- * @param secret the secret seed; null if there are only visible parts
- * @param limitSeconds real time for one submission
- * @param peers in part B, the peers on which the submissions' servers run; null for their own
- * @param orOwn true if their own peers count instead where they earn more
+ * @param lab the grader's version, from {@link Digests#ofLab}
+ * @param lessons the tests to run, in order
+ * @param secret the secret seed, or null to use only the visible seeds
+ * @param limitSeconds the wall-clock limit for one submission
+ * @param peers the consensus implementation that the submitted servers run on; null for the
+ *     submission's own
+ * @param orOwn true if the submission's own peers count instead when they earn more
  */
 public record GradingSettings(
     String lab,
@@ -53,7 +54,7 @@ public record GradingSettings(
     }
   }
 
-  /** The same job on the submissions' own peers, within so many seconds. */
+  /** These settings for the submission's own peers, with a new time limit. */
   GradingSettings onOwnPeers(int seconds) {
     return new GradingSettings(lab, rubric, lessons, secret, seconds, null);
   }
@@ -62,7 +63,7 @@ public record GradingSettings(
     return rubric.parts(lessons, secret != null);
   }
 
-  /** The lab that is graded; null for Paxos and its store. */
+  /** The lab being graded; null for the parts of the Paxos lab. */
   @Nullable InstalledLab other() {
     return lessons.isEmpty() ? null : lessons.get(0).lab();
   }
@@ -89,7 +90,7 @@ public record GradingSettings(
     return basis(Digests.ofSubmission(submission.path()));
   }
 
-  /** The same for a submission of which only the digest is known. */
+  /** The inputs of a result, given the submission's digest. */
   public ResultInputs basis(String submission) {
     return new ResultInputs(
         lab,
@@ -100,12 +101,12 @@ public record GradingSettings(
         orOwn ? Base.BETTER.toString() : peers == null ? null : peers.name());
   }
 
-  /** A result for a submission none of whose lessons was played. */
+  /** A result for a submission on which no test was run. */
   public GradeResult unplayed(Submission submission, GradeResult.Status status, String reason) {
     return unplayed(submission, status, reason, null, List.of());
   }
 
-  /** The same for one whose sources were read, with their digest and notes on its files. */
+  /** The same when the sources were read, with their digest and notes on the files. */
   GradeResult unplayed(
       Submission submission,
       GradeResult.Status status,

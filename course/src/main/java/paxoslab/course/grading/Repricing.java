@@ -17,19 +17,18 @@ import paxoslab.course.rubric.CourseRubric.PartPlan;
 import paxoslab.runner.LessonMethod;
 
 /**
- * Calculates points again from saved verdicts, where another rubric changes nothing but points.
+ * Recomputes points from saved verdicts when a new rubric changes only points.
  *
- * @param job with the new rubric
- * @param before the rubric that the results in a folder were graded with
- * @param isForAll true if nothing is graded again, so that results of another version of the lab,
- *     of fewer lessons or of another secret need their new points too
+ * @param job the settings with the new rubric
+ * @param before the rubric that the folder's results were graded with
+ * @param isForAll true if nothing will be regraded, so results from another grader version, fewer
+ *     tests or another secret must be repriced too
  */
 public record Repricing(GradingSettings job, CourseRubric before, boolean isForAll) {
   /**
-   * Gives all results of a folder their new points; the old results are kept as any that others
-   * replace.
+   * Reprices all results in a folder. The old ones are kept like any replaced results.
    *
-   * @return the folder with the old results; empty if there was nothing to do
+   * @return the folder with the old results; empty if nothing changed
    */
   public Optional<ResultFolder> in(ResultFolder results) throws IOException {
     List<GradeResult> changed = new ArrayList<>();
@@ -53,7 +52,7 @@ public record Repricing(GradingSettings job, CourseRubric before, boolean isForA
     }
   }
 
-  /** The result with its new points; empty if it has them, or has to be graded again. */
+  /** The repriced result; empty if it is up to date or must be regraded. */
   private Optional<GradeResult> of(GradeResult old) {
     ResultInputs basis = old.basis();
     ResultInputs now = job.basis(basis.submission());
@@ -77,7 +76,7 @@ public record Repricing(GradingSettings job, CourseRubric before, boolean isForA
     return Optional.of(old.with(basis.withRubric(now.rubric()), parts));
   }
 
-  /** The number of results in a folder that were graded by another rubric than the job's. */
+  /** Counts the results in a folder that still have another rubric's points. */
   public long behind(ResultFolder results) throws IOException {
     ResultInputs now = job.basis("");
     return results.all().stream()
@@ -98,7 +97,7 @@ public record Repricing(GradingSettings job, CourseRubric before, boolean isForA
             });
   }
 
-  /** The lessons as the job's rubric has them, by the labels that a result's parts have. */
+  /** The tests under the new rubric, keyed by the labels of a result's parts. */
   private Map<String, LessonMethod> lessons(GradeResult result) {
     Map<String, LessonMethod> lessons = new HashMap<>();
     for (PartPlan plan : job.rubric().parts(job.lessons(), !result.basis().secret().isEmpty())) {
@@ -107,7 +106,7 @@ public record Repricing(GradingSettings job, CourseRubric before, boolean isForA
     return lessons;
   }
 
-  /** Empty if the result doesn't tell whether a hard rule broke under one of the seeds. */
+  /** A part's new points; empty if the result doesn't show whether a seed violated a hard rule. */
   private static Optional<Integer> earned(PartResult part, int points, boolean partial) {
     int passed = part.seeds().size() - part.failedSeeds().size();
     if (part.passed()) {

@@ -4,13 +4,13 @@ import java.time.Duration;
 import paxoslab.course.Submission;
 import paxoslab.course.results.GradeResult;
 
-/** Receives the progress of a round of grading, from one thread at a time. */
+/** Receives the progress of a grading round, from one thread at a time. */
 public interface RoundListener {
   default void begins(Submission submission) {}
 
-  /** A worker has played this many parts of all. */
+  /** A worker has finished {@code done} of its {@code of} test parts. */
   default void plays(Submission submission, int done, int of) {}
 
-  /** A submission is done; its result is written. */
+  /** A submission is graded and its result is saved. */
   default void ended(GradeResult result, Duration took) {}
 }

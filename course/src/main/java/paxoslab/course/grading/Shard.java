@@ -8,9 +8,9 @@ import paxoslab.course.CourseException;
 import paxoslab.course.Submission;
 
 /**
- * The share of one of several machines that grade a course together.
+ * One machine's share of the submissions when several machines grade a course.
  *
- * @param index the machine's number, 1 to {@code of}
+ * @param index the machine's number, from 1 to {@code of}
  */
 public record Shard(int index, int of) {
   /** A single machine that grades everything. */
@@ -30,12 +30,12 @@ public record Shard(int index, int of) {
         "'" + text + "' is not a shard; write I/N with I from 1 to N, such as 2/3");
   }
 
-  /** The size of this share, out of this many things. */
+  /** How many of {@code all} items this shard gets. */
   public int share(int all) {
     return all < index ? 0 : (all - index) / of + 1;
   }
 
-  /** The submissions of this share: every N-th, so that all shares have about the same size. */
+  /** This shard's submissions: every N-th, so that all shards have about the same size. */
   public List<Submission> of(List<Submission> sorted) {
     return IntStream.range(0, share(sorted.size()))
         .mapToObj(i -> sorted.get(index - 1 + i * of))

@@ -10,8 +10,8 @@ import paxoslab.child.Hmac;
 import paxoslab.child.SoloPlan;
 
 /**
- * Some peers of a grading, drawn by a secret: nobody can predict them without it, and the same
- * grading draws the same ones.
+ * Picks the peers that the grader replays in isolation. The choice is derived from a secret, so it
+ * is repeatable but can't be predicted without the secret.
  */
 final class SoloChoice implements SoloPlan {
   private final Map<Run, Integer> peers = new HashMap<>();
@@ -21,10 +21,10 @@ final class SoloChoice implements SoloPlan {
   private record Drawn(long rank, Run run, int peer) {}
 
   /**
-   * Draws the peers.
+   * Picks at most one peer per run.
    *
-   * @param most the largest number of peers
-   * @param runs all of them, with the number of peers; a peer without other peers is passed over
+   * @param most the maximum number of peers to pick
+   * @param runs every run with its number of peers; single-peer runs are skipped
    */
   SoloChoice(String secret, int most, Map<Run, Integer> runs) {
     Hmac hmac = new Hmac(secret.getBytes(StandardCharsets.UTF_8));

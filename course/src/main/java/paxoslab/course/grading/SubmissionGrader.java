@@ -39,21 +39,21 @@ import paxoslab.solution.Sources;
 import paxoslab.solution.bytecode.Refusal;
 
 /**
- * Grades one submission, and writes the traces of its mistakes. World, checks and verdicts are in
- * this process; a child compiles and then runs the peers, and another one those that are played
- * again alone.
+ * Grades one submission and writes the traces of its bugs. The simulator and all checks run in this
+ * process. One child process compiles and runs the peers, and a second replays some of them in
+ * isolation.
  *
- * @param compiler in whose process the peers will run
- * @param nanos a clock as {@link System#nanoTime}, for the time limit alone
+ * @param compiler the child process that compiles and then runs the peers
+ * @param nanos a clock like {@link System#nanoTime}, used only for the time limit
  */
 public record SubmissionGrader(
     GradingSettings job, ChildCompiler compiler, ChildLimits limits, LongSupplier nanos) {
   public interface Progress {
-    /** A part of a lesson is about to be played; so many of all were played before it. */
+    /** A test part is about to run; {@code index} of {@code of} parts have finished. */
     void begins(String label, int index, int of);
   }
 
-  /** Thrown between two lessons when a submission has run out of time. */
+  /** Thrown between two tests when a submission has run out of time. */
   private static final class TimeUp extends RuntimeException {
     TimeUp(String next) {
       super(next, null, false, false);
@@ -106,8 +106,8 @@ public record SubmissionGrader(
   }
 
   /**
-   * The first refusal in the first line, because a row has room for no more; then each in a line of
-   * its own.
+   * Lists the reasons for rejecting a submission, one per line. The first line is a summary,
+   * because a table row shows only that line.
    */
   private static String refused(List<Refusal> refusals) {
     if (refusals.size() == 1) {
@@ -124,7 +124,7 @@ public record SubmissionGrader(
     return job.peers() == null ? own : own.onPeersOf(job.peers());
   }
 
-  /** The reason without the path, which would show where the staff keep submissions. */
+  /** The error message without the path, which would reveal where the staff keep submissions. */
   private static String reason(SolutionException e, Submission submission) {
     String text = String.valueOf(e.getMessage()).replace(submission.path() + ": ", "");
     String name = submission.name() + ": ";
@@ -152,8 +152,8 @@ public record SubmissionGrader(
       this.files = files;
       this.progress = progress;
       this.hosts = hosts;
-      // Without a secret the sources themselves decide: a changed text changes the peers drawn and
-      // the tokens.
+      // Without a secret, the sources' digest seeds the choice of peers and tokens, so any edit
+      // changes them.
       String drawnBy = Objects.requireNonNullElse(job.secret(), solution.sha256());
       Hmac values = new Hmac(drawnBy.getBytes(StandardCharsets.UTF_8));
       this.graded = new GradedHosts(hosts, values, soloChoice(drawnBy), elsewhere);
@@ -182,7 +182,7 @@ public record SubmissionGrader(
               : List.of());
     }
 
-    /** Plays all parts; returns the reason if there was no time for that. */
+    /** Runs all test parts; returns null, or the reason if time ran out. */
     private @Nullable String run() throws IOException {
       try {
         for (SeedKind each : SeedKind.values()) {

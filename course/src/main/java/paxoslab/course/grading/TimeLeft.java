@@ -7,28 +7,28 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
- * Estimates how long a round still takes, from the submissions that were played so far. Those that
- * were refused took a second, and the first lessons of one that has just begun tell little.
+ * Estimates the time left in a grading round from the submissions tested so far. It ignores
+ * rejected submissions, which take a second, and those that have only just started.
  */
 public final class TimeLeft {
-  /** A submission says how long it takes once this share of it is played. */
+  /** A running submission counts towards the estimate once this fraction of it is done. */
   private static final double TELLING = 0.3;
 
   private TimeLeft() {}
 
   /**
-   * One submission that is being graded.
+   * A submission that is being graded.
    *
-   * @param done the share that is done, 0 to 1
+   * @param done the fraction finished, from 0 to 1
    */
   public record Running(Duration elapsed, double done) {}
 
   /**
-   * The time left; empty as long as there is no basis for an estimate.
+   * Estimates the time left; empty until there is enough data.
    *
-   * @param took the time that each submission took whose lessons were played
-   * @param waiting the number of submissions not begun
-   * @param jobs the number graded at a time
+   * @param took the durations of the finished submissions whose tests ran
+   * @param waiting the number of submissions not yet started
+   * @param jobs the number graded in parallel
    */
   public static Optional<Duration> of(
       Collection<Duration> took, Collection<Running> running, int waiting, int jobs) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-/** A process that grades one submission. */
+/** Supervises the process that grades one submission, reading its progress and error output. */
 final class Worker {
   private static final int LONGEST_LINE = 200;
   private static final int MOST_WORDS = 4_000;
@@ -20,10 +20,10 @@ final class Worker {
   private final Thread errors = new Thread(this::keepLastWords, "lab-grade-errors");
 
   /**
-   * Takes over a process.
+   * Takes over a started process.
    *
-   * @param secret goes to its input, because everybody can see a command line
-   * @param progress receives the number of parts played, and of all parts
+   * @param secret is sent to its input, because other users can see a command line
+   * @param progress receives the number of finished test parts and their total
    */
   Worker(Process process, String secret, BiConsumer<Integer, Integer> progress) {
     this.process = process;
@@ -37,7 +37,7 @@ final class Worker {
       in.write((secret + "\n").getBytes(StandardCharsets.UTF_8));
       in.flush();
     } catch (IOException e) {
-      // It has ended already; await finds the reason.
+      // The process has already exited, and await will find out why.
       process.destroy();
     }
   }
@@ -53,7 +53,7 @@ final class Worker {
         line = lines.readLine();
       }
     } catch (IOException | NumberFormatException e) {
-      // The process ended in the middle of a line, and reports no more.
+      // The process exited in the middle of a line, so there is no more progress to read.
     }
   }
 
@@ -75,13 +75,13 @@ final class Worker {
     }
   }
 
-  /** Waits for its end; false if it had to be killed because it ran out of time. */
+  /** Waits for the process to exit; returns false if it timed out and was killed. */
   boolean await(long seconds) throws InterruptedException {
     boolean ended = process.waitFor(seconds, TimeUnit.SECONDS);
     if (!ended) {
       kill();
     }
-    // Its last output may still be in the pipe; a process that it left behind may hold that open.
+    // Output may still be in the pipe, but an orphaned child could hold the pipe open forever.
     errors.join(MOST_MILLIS_TO_READ);
     return ended;
   }

@@ -1,5 +1,5 @@
 /**
- * Runs the tests on many submissions, each in a process of its own.
+ * Runs the tests on many submissions, each in its own process.
  *
  * <p>{@link paxoslab.course.grading.GradingRound} starts one worker for each submission, and {@link
  * paxoslab.course.grading.SubmissionGrader} does a worker's job. Results survive an interruption
