@@ -30,8 +30,8 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.trace.WholeFile;
 
 /**
- * The list of a course's people, the one place that decides who somebody is: each delivery and each
- * table is looked up in it. It lies in the folder of results.
+ * The course's list of people, stored in the results folder. Every download and roster is looked up
+ * here, so this is the only place that decides who a student is.
  */
 public final class CoursePeople {
 
@@ -41,11 +41,11 @@ public final class CoursePeople {
   private static final int VERSION = 1;
 
   /**
-   * The content of the file.
+   * The content of the JSON file.
    *
-   * @param listed the lines of the table that was given last
-   * @param mixedUp null in a list that an earlier lab wrote
-   * @param pending likewise
+   * @param listed the lines of the most recent roster
+   * @param mixedUp null in a file from an earlier version
+   * @param pending null in a file from an earlier version
    */
   private record Kept(
       String format,
@@ -63,15 +63,15 @@ public final class CoursePeople {
   private final MixedUpResults mixedUp = new MixedUpResults(known, works);
   final PendingDates pending = new PendingDates(known);
 
-  /** The lines of the table that was given last. */
+  /** The lines of the most recent roster. */
   private List<Integer> last = List.of();
 
   /**
-   * Opens the list of a folder, or makes it from what an earlier lab has written there.
+   * Loads a folder's list, or builds it from the files that an earlier version wrote there.
    *
-   * @param labs the folder of each lab by its name in the list, in the course's order
-   * @param sheets the platforms' tables that were given last
-   * @throws CourseException if an answer of the staff can't be read
+   * @param labs each lab's results folder by its name in the list, in course order
+   * @param sheets the most recent worksheets from the platforms
+   * @throws CourseException if one of the staff's answers is invalid
    */
   public static CoursePeople in(
       ResultFolder results, Map<String, ResultFolder> labs, List<Worksheet> sheets)
@@ -110,7 +110,7 @@ public final class CoursePeople {
     return people;
   }
 
-  /** Keeps the list, and writes down what the staff must answer. */
+  /** Saves the list and writes the questions that the staff must answer. */
   public void keep(ResultFolder results) throws IOException {
     List<Question> open = questions();
     open.stream().filter(one -> !known.answers.contains(one)).forEach(known.answers::add);
@@ -132,12 +132,12 @@ public final class CoursePeople {
     WholeFile.writeSafely(file, (new Gson().toJson(kept) + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Adds the table that was given for a run: its people are the course's, in its order. */
+  /** Adds this run's roster, which defines the course's students and their order. */
   public void list(RosterFile file) {
     last = known.rows(known.table(file));
   }
 
-  /** The same for rows of which several may be one person's. */
+  /** Adds a roster in which several rows may be the same person. */
   void list(List<Student> rows) {
     last =
         rows.stream()
@@ -145,17 +145,17 @@ public final class CoursePeople {
             .toList();
   }
 
-  /** Adds rows from some other table; returns their people. */
+  /** Adds rows from a table other than the roster; returns their person numbers. */
   public List<Integer> people(List<Student> rows) {
     return people(RosterFile.of(rows));
   }
 
-  /** Adds a table; returns its people, in its order. */
+  /** Adds a table; returns the person number of each row. */
   List<Integer> people(RosterFile file) {
     return known.rows(known.table(file)).stream().map(known.same()::of).toList();
   }
 
-  /** The people of the table that was given last. */
+  /** The people in the most recent roster. */
   Set<Integer> listed() {
     return known.people(last);
   }
@@ -170,8 +170,8 @@ public final class CoursePeople {
   }
 
   /**
-   * Remembers the dates in this run's table for students whose submission may come later. Call it
-   * once the results have their dates, so that an interrupted run uses up none.
+   * Saves the dates in this run's roster for students whose submission may come later. Call it
+   * after the results have their dates, so that an interrupted run consumes none.
    *
    * @param labs the students of each lab in this run, and the roster that was written for them
    */
@@ -191,12 +191,12 @@ public final class CoursePeople {
   }
 
   /**
-   * Looks up who handed in the submissions of a lab.
+   * Records who made a lab's submissions.
    *
    * @param results the lab's folder, in which the staff may have added or deleted results
-   * @param handedIn the students as the download names them, one at least for each submission
-   * @param given the table that was given with them; null if there is none
-   * @param chosen submissions that count, should their students have handed in several
+   * @param handedIn the students as the download names them, at least one per submission
+   * @param given the roster given with them, or null
+   * @param chosen the submissions to prefer if their students submitted several
    */
   public void handedIn(
       String lab,
@@ -212,12 +212,14 @@ public final class CoursePeople {
     chosen.forEach(folder -> works.choose(lab, folder));
   }
 
-  /** Notes the submissions of this run that hold a lab; call it in the order of the labs. */
+  /**
+   * Records which of this run's submissions contain a lab. Call it for the labs in course order.
+   */
   public void hold(String lab, List<Submission> submissions) {
     submissions.forEach(one -> works.lastLabs.put(one.name(), lab));
   }
 
-  /** The people who have ever had this name, address, login or number. */
+  /** The people who have ever had this name, email, login or id. */
   public Set<Integer> named(String text) {
     return known.named(text);
   }
@@ -227,8 +229,8 @@ public final class CoursePeople {
   }
 
   /**
-   * Submissions by the names of their results: a new one takes the place of an earlier one by the
-   * same people.
+   * Gives each submission the name of its result. A new submission takes over the result name of an
+   * earlier one by the same people.
    */
   public List<Submission> placed(String lab, List<Submission> submissions) {
     Map<Integer, Set<String>> earlier = works.results(lab);
@@ -247,25 +249,25 @@ public final class CoursePeople {
     return placed;
   }
 
-  /** The name that a submission's result has, or else an empty text. */
+  /** The name of a submission's result; empty if it has none. */
   public String place(String lab, String folder) {
     return works.place(lab, folder);
   }
 
   /**
-   * The person of a row in any table, or {@link #Student.NOBODY}. The number is the same in all
-   * tables and labs.
+   * The person number for a row of any table, or {@link Student#NOBODY}. The number is the same in
+   * all tables and labs.
    */
   public int person(Student row) {
     return known.person(row);
   }
 
-  /** What the newest tables say of a person. */
+  /** A person's details according to the newest tables. */
   Student student(int person) {
     return known.student(person);
   }
 
-  /** The two people of a question; once they are one, as they were called before. */
+  /** Describes the two people in a question. If they were merged, it uses their earlier names. */
   List<String> inWords(Question two) {
     boolean areOne = known.same().of(two.one()) == known.same().of(two.other());
     return Stream.of(two.one(), two.other())
@@ -278,7 +280,7 @@ public final class CoursePeople {
         .toList();
   }
 
-  /** The pairs of people who may be one, and of whom one at least has handed in something. */
+  /** The pairs who may be the same person, where at least one of the two has a submission. */
   List<Question> questions() {
     Set<Integer> busy = new HashSet<>();
     works.all().forEach(work -> busy.addAll(known.people(work.by())));
@@ -287,14 +289,16 @@ public final class CoursePeople {
         .toList();
   }
 
-  /** The open questions in words. */
+  /** The unanswered questions, formatted for the staff. */
   public List<String> open() {
     return questions().stream()
         .map(two -> String.join(": the same person as ", inWords(two)) + "?")
         .toList();
   }
 
-  /** The students who have several submissions for a lab in one download, with their names. */
+  /**
+   * Lists the students with several submissions for one lab in one download, and the submissions.
+   */
   public List<String> twice() {
     Set<String> lines = new TreeSet<>();
     for (String lab : works.all().stream().map(Work::lab).distinct().toList()) {
@@ -306,7 +310,7 @@ public final class CoursePeople {
     return List.copyOf(lines);
   }
 
-  /** The submissions to grade again because their students were taken for one person. */
+  /** Lists the submissions to regrade because their students were wrongly treated as one person. */
   public List<String> mixedUp() {
     List<String> lines = new ArrayList<>();
     for (MixedUpResults.Entry entry : mixedUp.entries) {
@@ -316,7 +320,7 @@ public final class CoursePeople {
     return lines;
   }
 
-  /** True if a name means one of these submissions, or its student. */
+  /** True if the name refers to a mixed-up submission or one of its students. */
   public boolean isMixedUp(String lab, String name) {
     return mixedUp.entries.stream()
         .filter(entry -> entry.lab().equals(lab))
@@ -326,12 +330,12 @@ public final class CoursePeople {
                     || !Collections.disjoint(mixedUp.waiting(entry), named(name)));
   }
 
-  /** The file with the questions. */
+  /** The file with the questions for the staff. */
   public Path file(ResultFolder results) {
     return results.root().resolve(PeopleFile.NAME);
   }
 
-  /** Why it isn't clear who somebody is, by person. */
+  /** For each person whose identity is unclear, the reason. */
   Map<Integer, String> doubts() {
     Map<Integer, Set<String>> others = new TreeMap<>();
     for (Question two : questions()) {
@@ -347,7 +351,10 @@ public final class CoursePeople {
     others.computeIfAbsent(one, o -> new LinkedHashSet<>()).add(student(other).inFull());
   }
 
-  /** The people of the last table, in its order, and then some others. */
+  /**
+   * The people in the most recent roster, in its order, followed by these others and by anyone
+   * whose result was mixed up.
+   */
   public List<Student> students(Collection<Integer> others) {
     Set<Integer> all = new LinkedHashSet<>(listed());
     all.addAll(others);

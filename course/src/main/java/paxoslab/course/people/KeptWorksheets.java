@@ -12,9 +12,12 @@ import java.util.Locale;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.trace.WholeFile;
 
-/** The platforms' own tables that a folder of results was given, which each run fills in again. */
+/**
+ * Stores the platform worksheets given for a results folder, so that every run can fill them in
+ * again.
+ */
 public record KeptWorksheets(ResultFolder results) {
-  /** The tables, the newest first. */
+  /** The worksheets, newest first. */
   public List<Worksheet> all() throws IOException {
     List<Worksheet> all = new ArrayList<>();
     for (Path file : files()) {
@@ -23,7 +26,7 @@ public record KeptWorksheets(ResultFolder results) {
     return all;
   }
 
-  /** Keeps a table in place of earlier exports of the same assignments. */
+  /** Stores a worksheet, replacing earlier exports of the same assignments. */
   public void keep(Worksheet sheet) throws IOException {
     List<Worksheet> earlier = all();
     int number = files().stream().mapToInt(KeptWorksheets::number).max().orElse(0) + 1;
@@ -55,7 +58,7 @@ public record KeptWorksheets(ResultFolder results) {
     return files;
   }
 
-  /** The file of an earlier lab has none. */
+  /** The file's sequence number; 0 for a file from an earlier version, which has none. */
   private static int number(Path file) {
     return Integer.parseInt("0" + String.valueOf(file.getFileName()).replaceAll("\\D", ""));
   }

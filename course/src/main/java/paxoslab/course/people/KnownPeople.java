@@ -18,14 +18,17 @@ import paxoslab.course.people.PersonLine.Kind;
 import paxoslab.course.people.SamePerson.Question;
 
 /**
- * Every line in which somebody was ever named. Lines are only added, so an old table that comes
- * again takes nothing away; who has which is calculated each time, so that what is learned later
- * counts for all labs.
+ * Stores every {@link PersonLine} ever seen, and looks people up in them. Lines are only added, so
+ * giving an old roster again loses nothing. Their grouping into people is recomputed after each
+ * change, so that later information applies to all labs.
  */
 final class KnownPeople {
   final List<PersonLine> lines = new ArrayList<>();
 
-  /** The lines of each table and download: two people's, unless a number says otherwise. */
+  /**
+   * The lines of each table and download. Two lines in one are different people unless they share a
+   * key.
+   */
   final Map<String, List<Integer>> tables = new LinkedHashMap<>();
 
   /** All questions that the staff were ever asked, with their answers. */
@@ -36,7 +39,7 @@ final class KnownPeople {
   private final Map<Integer, List<Integer>> linesOf = new HashMap<>();
   private final Map<Object, Set<Integer>> known = new HashMap<>();
 
-  /** Adds a line; returns its place. */
+  /** Adds a line unless it is known; returns its index. */
   int add(PersonLine line) {
     Integer place = places.putIfAbsent(line, lines.size());
     if (place == null) {
@@ -74,9 +77,9 @@ final class KnownPeople {
   }
 
   /**
-   * Adds what another list knows.
+   * Merges another list into this one.
    *
-   * @return the places of its lines, and the names of its tables
+   * @return the new indexes of its lines and the new names of its tables
    */
   Added add(KnownPeople other) {
     List<Integer> at = other.lines.stream().map(this::add).toList();
@@ -90,14 +93,14 @@ final class KnownPeople {
     return new Added(at, names);
   }
 
-  /** Where the lines and tables of another list are in this one. */
+  /** Maps another list's line indexes and table names to this list's. */
   record Added(List<Integer> lines, Map<String, String> tables) {}
 
   List<Integer> rows(String table) {
     return tables.getOrDefault(table, List.of());
   }
 
-  /** Tells which lines that are known now are one person's. */
+  /** The current grouping of lines into people. Also rebuilds the lookup maps if they are stale. */
   SamePerson same() {
     SamePerson now = same;
     if (now == null) {
@@ -126,7 +129,7 @@ final class KnownPeople {
     return people;
   }
 
-  /** The people who have a number, login or address of one of these lines. */
+  /** The people who share an id, login or email with one of these lines. */
   Set<Integer> sharingAKey(Collection<Integer> some) {
     same();
     Set<Integer> found = new TreeSet<>();
@@ -136,7 +139,7 @@ final class KnownPeople {
     return found;
   }
 
-  /** The person of a row in any table, or {@link Student.NOBODY}. */
+  /** The person number for a row of any table, or {@link Student#NOBODY}. */
   int person(Student row) {
     PersonLine line = PersonLine.row(new RosterEntry(row, List.of()), false);
     SamePerson now = same();
@@ -156,7 +159,7 @@ final class KnownPeople {
     return named.size() == 1 ? now.of(named.iterator().next()) : Student.NOBODY;
   }
 
-  /** The people who have ever had this name, address, login or number. */
+  /** The people who have ever had this name, email, login or id. */
   Set<Integer> named(String text) {
     same();
     List<Object> texts = new ArrayList<>(PersonName.keys(text));
@@ -169,7 +172,7 @@ final class KnownPeople {
     return found;
   }
 
-  /** What the newest tables say of a person. */
+  /** A person's details according to the newest tables. */
   Student student(int person) {
     same();
     Student is = Student.of("");
@@ -177,7 +180,7 @@ final class KnownPeople {
     boolean isListed = false;
     for (int at : linesOf.getOrDefault(person, List.of())) {
       PersonLine line = lines.get(at);
-      // An old table that comes again tells no new name.
+      // An old roster that is given again must not bring back an old name.
       boolean isNew = seen.add(List.of(line.name(), line.email())) && !line.name().isEmpty();
       boolean tells = is.name().isEmpty() || (isNew && (line.isRow() || !isListed));
       isListed |= line.isRow();

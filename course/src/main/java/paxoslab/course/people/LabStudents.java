@@ -18,36 +18,38 @@ import paxoslab.course.DateNotes;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
 
-/** What is known of the students of one lab: who they are, and the dates that they have there. */
+/**
+ * Combines the roster, the download and earlier runs to give one lab's students and their dates.
+ */
 public final class LabStudents {
   public final CoursePeople people;
   private final String lab;
 
-  /** The table that was given now, if its dates are about this lab. */
+  /** This run's roster, if its dates are for this lab. */
   final @Nullable RosterFile table;
 
-  /** The columns of the table that was given now. */
+  /** The columns in this run's roster. */
   private final Set<RosterColumn> told;
 
-  /** True if that table is Moodle's worksheet, which has all dates of its students. */
+  /** True if that roster is a Moodle worksheet, which has all of its students' dates. */
   private final boolean isMoodles;
 
-  // What each of them says of a person.
+  // Each person's entries in the roster and in the download.
   private final Map<Integer, List<Student>> rows = new HashMap<>();
   final Map<Integer, List<Student>> download = new HashMap<>();
 
   /** The names of this run's submissions. */
   private final Set<String> folders = new HashSet<>();
 
-  /** By person and result. */
+  /** The last run's roster, by person and then by result name. */
   private final Map<Integer, Map<String, Student>> before = new HashMap<>();
 
   /**
-   * Finds them.
+   * Looks up the students.
    *
    * @param lab the lab's name in the list of people
-   * @param given the table that was given now; null if there is none
-   * @param handedIn the students of this run, as the download names them
+   * @param given this run's roster, or null
+   * @param handedIn this run's students, as the download names them
    * @param earlier the lab's roster as the last run wrote it
    */
   public LabStudents(
@@ -83,17 +85,17 @@ public final class LabStudents {
     for (Student one : earlier.students()) {
       Set<Integer> its = owners.getOrDefault(one.submission(), Set.of());
       int named = people.person(one);
-      // Only the result tells namesakes apart who have no number.
+      // Namesakes without an id can only be distinguished by their results.
       int who = named == Student.NOBODY && its.size() == 1 ? its.iterator().next() : named;
       before.computeIfAbsent(who, w -> new HashMap<>()).put(one.submission(), one);
     }
   }
 
   /**
-   * A person with the dates of this lab.
+   * A person with their dates for this lab.
    *
    * @param result the name of the person's result
-   * @param isNow true if this run tells them, false for those that the person had before
+   * @param isNow true to use this run's dates, false to use the earlier ones
    */
   public Student dated(int person, String result, boolean isNow) {
     Student is = people.student(person);
@@ -111,7 +113,8 @@ public final class LabStudents {
     if (delivered.dateNotes().delivered().equals(old.dateNotes().delivered())
         && old.submitted() != null
         && !meant.contains(RosterColumn.SUBMITTED)) {
-      // The download has nothing new, and the staff may have corrected its time.
+      // The download's time is unchanged, so keep the saved one, which the staff may have
+      // corrected.
       delivered = delivered.withDates(null, null, DateNotes.NONE);
     }
     return is.dated(about(result, rows.get(person)).orElse(is), Set.of())
@@ -120,12 +123,12 @@ public final class LabStudents {
         .dated(old, meant);
   }
 
-  /** What an earlier table said about the submission that a person hands in now. */
+  /** The dates that an earlier roster gave for the submission that a person makes now. */
   private List<Student> pending(int person) {
     return people.pending.of(person, download.getOrDefault(person, List.of()));
   }
 
-  /** Of a person's entries for several submissions, the one that belongs to a result. */
+  /** Picks, from a person's entries for several submissions, the one that best matches a result. */
   private Optional<Student> about(String result, @Nullable List<Student> entries) {
     Comparator<Student> fit =
         Comparator.comparing((Student one) -> folders.contains(one.submission()))
@@ -134,7 +137,7 @@ public final class LabStudents {
     return Stream.ofNullable(entries).flatMap(List::stream).max(fit);
   }
 
-  /** True if a table or this run's download says when a person handed in this version. */
+  /** True if a roster or this run's download has the time of a person's current submission. */
   public boolean hasTime(int person) {
     return Stream.of(rows.get(person), download.get(person), pending(person))
         .filter(Objects::nonNull)
@@ -143,22 +146,22 @@ public final class LabStudents {
   }
 
   /**
-   * True if a person's submission is from Moodle, whose worksheet has the time of its last version.
+   * True if a person's submission is from Moodle, whose worksheet has the latest version's time.
    */
   public boolean isFromMoodle(int person) {
     return download.getOrDefault(person, List.of()).stream().anyMatch(Student::isFromMoodle);
   }
 
-  /** The students with the dates that this run tells. */
+  /** The students with this run's dates. */
   public Roster now() {
     return now(who -> true);
   }
 
   /**
-   * The students of the last table, in its order, and all others who have handed in, each with the
-   * submission that has the result.
+   * The students in the most recent roster, in its order, followed by all others who have a result.
+   * Each student's submission is set to the name of their result.
    *
-   * @param isNow true for people whose dates this run tells; the others keep theirs
+   * @param isNow true for the people who get this run's dates; the others keep theirs
    */
   public Roster now(IntPredicate isNow) {
     Map<Integer, Set<String>> results = people.works().results(lab);

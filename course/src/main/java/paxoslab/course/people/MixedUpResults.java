@@ -17,8 +17,9 @@ import paxoslab.course.people.SubmissionIndex.Work;
 import paxoslab.course.results.ResultFolder;
 
 /**
- * The submissions of people who were once taken for one person, so that one's result replaced or
- * blocked the other's. They must be graded again, because a result doesn't say whose it is.
+ * Tracks the submissions of people who were once treated as one person, so that one's result
+ * replaced or blocked the other's. These must be regraded, because a result doesn't record whose it
+ * is.
  */
 final class MixedUpResults {
   /** A submission, by its name in the download. */
@@ -35,8 +36,8 @@ final class MixedUpResults {
   }
 
   /**
-   * Finds submissions that were ignored as the late second version of somebody with a similar id.
-   * Only lists from before such ids were told apart can have them.
+   * Finds submissions that were ignored as a late resubmission by someone with a similar id. They
+   * occur only in lists from versions that didn't distinguish such ids.
    */
   void findIgnored() {
     for (Work work : works.all()) {
@@ -50,7 +51,7 @@ final class MixedUpResults {
     }
   }
 
-  /** Moves the results that different people have in common to the earlier results. */
+  /** Moves each result that unrelated people share to the folder of replaced results. */
   void separate(String lab, ResultFolder results) throws IOException {
     Map<String, List<Work>> places =
         works.all().stream()
@@ -68,7 +69,7 @@ final class MixedUpResults {
     }
   }
 
-  /** True if common members, or questions that are still open, connect all these submissions. */
+  /** True if shared members or unanswered questions connect all these submissions. */
   private boolean areOfOneTeam(List<Work> all) {
     if (all.size() == 1) {
       return true;
@@ -92,7 +93,7 @@ final class MixedUpResults {
     entries.removeIf(entry -> entry.lab.equals(lab) && waiting(entry).isEmpty());
   }
 
-  /** The people of a submission who have no result in its lab. */
+  /** The authors of a submission who have no result in its lab. */
   Set<Integer> waiting(Entry entry) {
     Set<Integer> people = new LinkedHashSet<>(works.by(entry.lab, entry.folder));
     people.removeAll(works.results(entry.lab).keySet());

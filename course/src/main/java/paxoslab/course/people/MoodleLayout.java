@@ -11,9 +11,9 @@ import paxoslab.course.RosterTable;
 import paxoslab.course.RosterTable.Row;
 
 /**
- * Recognizes Moodle's grading worksheet. Its columns are named in the site's language, but their
- * order is fixed: a number for each participant comes first, and the maximum, which is the same in
- * all rows, after the grade.
+ * Recognizes Moodle's grading worksheet. The column names are in the site's language, but their
+ * order is fixed: the participant's number comes first, and the grade is followed by the maximum,
+ * which is the same in all rows.
  */
 final class MoodleLayout {
   /** The English names of the columns, in their order. */
@@ -37,15 +37,15 @@ final class MoodleLayout {
           .map(RosterColumn::plain)
           .toList();
 
-  /** The columns whose right neighbour the lab finds by its place. */
+  /** The columns whose right neighbour is found by position. */
   private static final List<String> ANCHORS = List.of("identifier", "grade", "lastmodifiedgrade");
 
-  /** A number after a word for "participant"; u1234 is an id in a table of the staff's. */
+  /** A word for "participant" and a number. Excludes ids such as u1234 from the staff's tables. */
   private static final String IDENTIFIER = "(?![A-Za-z]{1,3}\\d)\\D*\\d+";
 
   private MoodleLayout() {}
 
-  /** The column for grades; empty if the table is no worksheet. */
+  /** The index of the grade column; empty if the table is not a Moodle worksheet. */
   static OptionalInt grade(RosterTable table) {
     boolean numbered =
         !table.rows().isEmpty()
@@ -54,7 +54,7 @@ final class MoodleLayout {
     return numbered
         ? IntStream.range(2, table.header().size() - 2)
             .filter(grade -> isGradeBesideMaximum(table, grade))
-            // Numbers of other kinds can only come before.
+            // Other numeric columns can only come earlier.
             .max()
         : OptionalInt.empty();
   }
@@ -73,7 +73,7 @@ final class MoodleLayout {
                             || Worksheet.NUMBER.matcher(cells.get(grade).strip()).matches()));
   }
 
-  /** The table without a user's rows below it, such as sums, and with columns in Moodle's order. */
+  /** Undoes a user's edits: restores Moodle's column order and drops trailing rows such as sums. */
   static RosterTable asExported(RosterTable table) {
     List<Integer> order = order(table.header().stream().map(RosterColumn::plain).toList());
     List<Row> rows = new ArrayList<>();
@@ -82,7 +82,7 @@ final class MoodleLayout {
       cells.set(0, cells.get(0).strip());
       rows.add(new Row(row.line(), cells));
     }
-    // Each participant's number has the same word before it.
+    // Every participant's number has the same prefix.
     while (rows.size() > 1 && !form(rows.get(rows.size() - 1)).equals(form(rows.get(0)))) {
       rows.remove(rows.size() - 1);
     }
@@ -93,7 +93,10 @@ final class MoodleLayout {
     return RosterColumn.plain(row.cells().get(0)).replaceAll("\\d+", "0");
   }
 
-  /** The places of the columns. An unknown one stays beside its left neighbour, or goes last. */
+  /**
+   * The column indexes in Moodle's order. An unknown column follows its left neighbour, or goes
+   * last if it would be in the way.
+   */
   private static List<Integer> order(List<String> names) {
     int[] ranks = new int[names.size()];
     for (int i = 0; names.containsAll(ANCHORS) && i < ranks.length; i++) {

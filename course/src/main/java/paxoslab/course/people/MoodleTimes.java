@@ -22,11 +22,11 @@ import paxoslab.course.RosterTable.Row;
 import paxoslab.course.Student;
 
 /**
- * The times in Moodle's grading worksheet. Its columns are named in the language of whoever
- * exported it, but their order is fixed: dates of the assignment, if some students have dates of
- * their own; the grade; the time of the submission; that of the last grade; comments.
+ * Reads submission times, due dates and extensions from Moodle's grading worksheet. The column
+ * names are in the exporting user's language, but their order is fixed: the assignment's dates (if
+ * any student has an override), the grade, the submission time, the grading time, and comments.
  *
- * @param grade the column for grades
+ * @param grade the index of the grade column
  * @see <a
  *     href="https://github.com/moodle/moodle/blob/main/public/mod/assign/gradingtable.php">Moodle's
  *     table</a>
@@ -39,16 +39,18 @@ record MoodleTimes(RosterTable table, int grade) {
 
   private static final Pattern NUMBER = Pattern.compile("\\p{Nd}+");
 
-  /** Between the parts of a submission's status, and in Moodle 4.5 and later also at its end. */
+  /**
+   * The dash between the parts of a submission's status. Moodle 4.5 and later also end with one.
+   */
   private static final Pattern BESIDE = Pattern.compile("\\h\\p{Pd}\\h");
 
-  /** The dates that students have: when submissions open, are due, and close. */
+  /** The number of date columns: when submissions open, are due and close. */
   private static final int DATES = 3;
 
-  /** From the grade to the time of the submission: over the maximum and "can be changed". */
+  /** The submission time's offset from the grade, past the maximum and "can be changed". */
   private static final int TO_SUBMITTED = 3;
 
-  /** A date of one student; {@code unread} names its cell if that can't be read. */
+  /** One student's date; {@code unread} describes its cell if that is unreadable. */
   private record Read(@Nullable Instant moment, String unread) {
     static final Read NONE = new Read(null, "");
 
@@ -58,10 +60,10 @@ record MoodleTimes(RosterTable table, int grade) {
   }
 
   /**
-   * The students with their dates. Those in the staff's own columns, {@code submitted} and {@code
-   * due}, count before Moodle's.
+   * Adds the dates to the students. The staff's own columns, {@code submitted} and {@code due},
+   * take precedence over Moodle's.
    *
-   * @param students one for each row
+   * @param students one per row
    */
   List<Student> dated(List<Student> students, CourseZone zone) {
     List<Read> ownTimes = read(RosterColumn.SUBMITTED.in(table.header()), zone);
@@ -82,7 +84,7 @@ record MoodleTimes(RosterTable table, int grade) {
       Read extension = status < 0 ? Read.NONE : extension(table.rows().get(i), status, zone);
       Instant date = overrides.get(i).moment;
       Read override = date != null && date.equals(usual) ? Read.NONE : overrides.get(i);
-      // If nobody has the course's date, an earlier one may be what the course has replaced.
+      // If no row has the course's date, this may be an outdated one, so let it only extend.
       boolean onlyExtends =
           override.moment != null && (usual == null || usual.isBefore(override.moment));
       boolean isExtension =
@@ -94,7 +96,7 @@ record MoodleTimes(RosterTable table, int grade) {
     return dated;
   }
 
-  /** The dates in a column; none for the column -1. */
+  /** The dates in a column; all absent if the index is -1. */
   private List<Read> read(int column, CourseZone zone) {
     if (column < 0) {
       return Collections.nCopies(table.rows().size(), Read.NONE);
@@ -113,13 +115,13 @@ record MoodleTimes(RosterTable table, int grade) {
     return new Read(null, DateNotes.cell(table, row, column));
   }
 
-  /** The column with the time of each submission; -1 if the assignment takes none. */
+  /** The column with the submission times; -1 if the assignment takes no submissions. */
   private int submitted() {
     int named = called("Last modified (submission)");
     if (named >= 0 || called("Last modified (grade)") >= 0) {
       return named;
     }
-    // The words before it have no digits. Its own cells need not be readable.
+    // The columns before it have no digits. Its own cells may be unreadable as dates.
     int first =
         next(
             grade + TO_SUBMITTED,
@@ -148,7 +150,7 @@ record MoodleTimes(RosterTable table, int grade) {
     return table.rows().stream().map(row -> row.cells().get(column).strip()).toList();
   }
 
-  /** False for a roster's column that a user has added. */
+  /** False for a roster column that a user has added. */
   private boolean isMoodles(int column) {
     return RosterColumn.named(table.header().get(column)).isEmpty();
   }
@@ -173,7 +175,10 @@ record MoodleTimes(RosterTable table, int grade) {
     return column < grade ? column : -1;
   }
 
-  /** The other parts of a status have durations at most, such as "2 days 3 hours late". */
+  /**
+   * True if a status mentions an extension. Its other parts contain at most durations, such as "2
+   * days 3 hours late".
+   */
   private static boolean hasExtension(String status) {
     List<String> numbers = numbers(status);
     return isDate(status)
@@ -186,7 +191,7 @@ record MoodleTimes(RosterTable table, int grade) {
     if (!hasExtension(status)) {
       return Read.NONE;
     }
-    // It is the last part, or the last two if the site writes a dash before the time of day.
+    // The date is the last part, or the last two if the site writes a dash before the time of day.
     List<String> parts = List.of(BESIDE.split(status));
     for (int from = parts.size() - 1; from >= Math.max(0, parts.size() - 2); from--) {
       Optional<Instant> date =
@@ -198,7 +203,9 @@ record MoodleTimes(RosterTable table, int grade) {
     return unread(row, column);
   }
 
-  /** Each student's due date. Moodle adds the three dates if somebody has an override. */
+  /**
+   * Each student's due date. Moodle adds the three date columns only if someone has an override.
+   */
   private List<Read> overrides(CourseZone zone) {
     int named = called("Due date");
     List<Integer> filled =
@@ -210,7 +217,7 @@ record MoodleTimes(RosterTable table, int grade) {
     if (named >= 0 || filled.isEmpty()) {
       return read(named, zone);
     }
-    // A date that isn't set is an empty cell. The status before them is never empty.
+    // An unset date is an empty cell. The status column before the dates is never empty.
     int opens = filled.get(0);
     while (cells(opens - 1).stream().allMatch(String::isEmpty)) {
       opens--;
@@ -219,7 +226,7 @@ record MoodleTimes(RosterTable table, int grade) {
     if (filled.get(0) < end && end <= grade) {
       return read(opens + 1, zone);
     }
-    // Somebody has deleted or moved columns, so any of them may have the due dates.
+    // Columns were deleted or moved, so any of them could hold the due dates.
     return table.rows().stream()
         .map(
             row ->
@@ -231,7 +238,7 @@ record MoodleTimes(RosterTable table, int grade) {
         .toList();
   }
 
-  /** True for a day and a time in any language; a group may be called "Tuesday 14:00". */
+  /** True for a full date and time in any language, but not for a group named "Tuesday 14:00". */
   private static boolean isDate(String text) {
     return CLOCK.matcher(text).find() && numbers(text).size() >= 4;
   }

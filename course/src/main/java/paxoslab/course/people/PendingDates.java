@@ -12,15 +12,15 @@ import paxoslab.course.DateNotes;
 import paxoslab.course.Student;
 
 /**
- * The dates in a roster whose submission hasn't been graded yet. They belong to no lab until it
- * arrives, because only its content shows which labs it is for.
+ * Holds the dates from roster rows whose submissions haven't been graded yet. They belong to no lab
+ * until the submission arrives, because only its content shows which labs it is for.
  */
 final class PendingDates {
   /**
-   * The dates of one row, as they are saved.
+   * The saved dates of one row.
    *
-   * @param line the row's place among all lines
-   * @param moodleNumber the student's number in Moodle's assignment; empty for other tables
+   * @param line the row's index in {@link KnownPeople#lines}
+   * @param moodleNumber the student's number in the Moodle assignment; empty for other tables
    */
   record Entry(
       int line,
@@ -43,7 +43,7 @@ final class PendingDates {
       return submitted == null && due == null && lateDays == null && notes.equals(DateNotes.NONE);
     }
 
-    /** Moodle's worksheet has the times of one assignment, and not of another one's download. */
+    /** False if the dates and the download come from different Moodle assignments. */
     boolean fits(Student delivered) {
       return moodleNumber.isEmpty()
           || !delivered.isFromMoodle()
@@ -66,7 +66,7 @@ final class PendingDates {
     return entries.stream().filter(entry -> known.same().of(entry.line) == person).toList();
   }
 
-  /** The dates that wait for one of a person's submissions. */
+  /** The pending dates that match one of a person's submissions. */
   List<Student> of(int person, List<Student> delivered) {
     return of(person).stream()
         .filter(entry -> delivered.stream().anyMatch(entry::fits))
@@ -74,7 +74,7 @@ final class PendingDates {
         .toList();
   }
 
-  /** Adds the rows of a table. A date stays if the table has no column for it. */
+  /** Adds a table's rows. An earlier date is kept if the table has no column for it. */
   void add(RosterFile table) {
     List<Integer> lines = known.rows(known.table(table));
     boolean isMoodles = table.source() == RosterFile.Source.MOODLE;
@@ -103,7 +103,7 @@ final class PendingDates {
     added.stream().filter(entry -> !entry.isEmpty()).forEach(entries::add);
   }
 
-  /** Forgets the dates of the submissions that a person has handed in now. */
+  /** Forgets the dates for the submissions that a person has just made. */
   void arrived(int person, List<Student> delivered) {
     Collection<String> names = delivered.stream().map(Student::submission).toList();
     List<Entry> its =
@@ -112,7 +112,7 @@ final class PendingDates {
     (named.isEmpty() ? its : named).forEach(entries::remove);
   }
 
-  /** Forgets a time that a result has, so that the person's next version doesn't inherit it. */
+  /** Forgets a time that a result now has, so that the person's next version doesn't inherit it. */
   void graded(Student student) {
     Instant time = student.submitted();
     if (time != null && !student.submission().isEmpty()) {

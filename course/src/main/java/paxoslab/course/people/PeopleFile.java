@@ -15,8 +15,8 @@ import paxoslab.course.people.SamePerson.Question;
 import paxoslab.trace.WholeFile;
 
 /**
- * The file in which the staff say who is who: a row for each question, with a cell for the answer.
- * Answers stay in it, and may be changed.
+ * Reads and writes {@code people.csv}, in which the staff answer whether two entries are the same
+ * person. Each question is a row. Answers stay in the file and can be changed.
  */
 final class PeopleFile {
   static final String NAME = "people.csv";
@@ -29,7 +29,7 @@ final class PeopleFile {
 
   private PeopleFile() {}
 
-  /** Takes the answers that are in the file now; without a file the questions stay as they are. */
+  /** Updates the questions with the file's answers; does nothing if there is no file. */
   static void read(Path folder, List<Question> questions) throws IOException {
     Path file = folder.resolve(NAME);
     if (!Files.isRegularFile(file)) {
@@ -64,9 +64,9 @@ final class PeopleFile {
   }
 
   /**
-   * Writes the file if there is anything to ask, or was.
+   * Writes the file if there are questions or it already exists.
    *
-   * @param open the questions without an answer that still matter
+   * @param open the unanswered questions that still matter
    */
   static void write(Path folder, CoursePeople people, List<Question> questions, List<Question> open)
       throws IOException {

@@ -13,18 +13,18 @@ import paxoslab.course.Student;
 import paxoslab.course.results.ResultFolder;
 
 /**
- * Makes the list of people of a folder that an earlier lab wrote, from its rosters and the names of
- * its results. Nothing in the folder changes.
+ * Builds the list of people for a results folder from an earlier version, using its rosters and
+ * result names. It doesn't modify the folder.
  *
- * @param inDownloads the names before the numbers in results, such as {@code Jane Doe} of {@code
+ * @param inDownloads the result names without their numbers, such as {@code Jane Doe} for {@code
  *     Jane Doe_12345}
  */
 record PeopleMigration(CoursePeople people, Set<String> inDownloads) {
   /**
-   * Makes it.
+   * Builds the list.
    *
-   * @param labs the folder of each lab, in the course's order
-   * @param sheets the platforms' tables that were given last
+   * @param labs each lab's results folder, in course order
+   * @param sheets the most recent worksheets from the platforms
    */
   static CoursePeople in(
       ResultFolder results, Map<String, ResultFolder> labs, List<Worksheet> sheets)
@@ -58,7 +58,7 @@ record PeopleMigration(CoursePeople people, Set<String> inDownloads) {
     return Student.of(result, name, "").withId(number);
   }
 
-  /** The rows without those that only repeat a download's name, often beside the student's own. */
+  /** Drops rows that only repeat a name from a download, often next to the student's real row. */
   private List<Student> listed(List<Student> rows) {
     return rows.stream()
         .filter(row -> !row.isUnknown() || !inDownloads.contains(row.name()))
@@ -66,8 +66,8 @@ record PeopleMigration(CoursePeople people, Set<String> inDownloads) {
   }
 
   /**
-   * Looks a submission up again by its own name and number, unless the roster knows better. Earlier
-   * labs gave one to all namesakes, and forgot the names that students had before.
+   * Matches each submission again by its name and number, unless the roster has better information.
+   * Earlier versions assigned a submission to all namesakes and forgot students' former names.
    */
   private void add(String lab, ResultFolder results, boolean inCourse) throws IOException {
     Roster roster = roster(results);
@@ -88,7 +88,7 @@ record PeopleMigration(CoursePeople people, Set<String> inDownloads) {
     RosterFile table =
         RosterFile.of(
             listed(roster.students()).stream()
-                // A course kept the rows of its other labs here, also a second one of a student.
+                // A course also saved its other labs' rows here, including a student's duplicates.
                 .filter(row -> !inCourse || !row.submission().isEmpty())
                 .map(row -> again.contains(row.submission()) ? row.as("", row.name()) : row)
                 .toList());

@@ -9,13 +9,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.course.people.PersonLine.Key;
 
-/** Everything that the lines of one person say, field by field, to compare it with another's. */
+/**
+ * Collects the field values from all of one person's lines, for comparison with another person's.
+ */
 final class PersonFacts {
-  /** How well the facts of two people fit together, the best first. */
+  /** How well two people's fields match, best first. */
   enum Fit {
     /** No field differs. */
     SAME,
-    /** A name, address or login may have changed, and as many other fields agree. */
+    /** Some fields differ, as after a change of name, email or login, but as many others agree. */
     CHANGED,
     CONTRADICTED
   }
@@ -29,13 +31,13 @@ final class PersonFacts {
     LASTING_ID,
     /** An id from the staff's own table. */
     STAFFS_ID,
-    /** The number of one assignment, from the name of a submission. */
+    /** Moodle's per-assignment number, taken from the name of a submission. */
     MOODLES_NUMBER,
     SIS_ID,
     LOGIN,
     EMAIL,
     NAME,
-    /** Of names that are surely a person's: downloads also have "team7" and "Participant". */
+    /** A word of a name that is certainly a person's, unlike "team7" or "Participant". */
     WORD_OF_NAME,
     NAME_IN_A_TABLE
   }
@@ -43,9 +45,9 @@ final class PersonFacts {
   private final Map<Field, Set<String>> values = new EnumMap<>(Field.class);
 
   /**
-   * Takes the facts of one line.
+   * Collects the fields of one line.
    *
-   * @param shared keys that several people have, and that prove nothing
+   * @param shared keys to ignore because several people have them
    */
   PersonFacts(PersonLine line, Set<Key> shared) {
     String lettered = line.letteredId();
@@ -71,7 +73,7 @@ final class PersonFacts {
       put(Field.STAFFS_ID, line.isStaffsId() ? line.digitsOfId() : lettered);
       put(Field.MOODLES_NUMBER, PersonLine.number(line.number()));
     }
-    // A table without names calls its students by their address, login or number.
+    // A table without names uses the email, login or id as the name.
     if (!List.of(line.email(), line.login(), line.id(), line.sisId()).contains(line.name())) {
       for (String name : PersonName.keys(line.name())) {
         put(Field.NAME, name);
@@ -97,7 +99,9 @@ final class PersonFacts {
     other.values.forEach((field, texts) -> texts.forEach(text -> put(field, text)));
   }
 
-  /** True if both have the same id. 1234 may be u1234 or g1234, but these two are different. */
+  /**
+   * True if both have the same id. 1234 matches u1234 and g1234, but those don't match each other.
+   */
   boolean sharesId(PersonFacts other) {
     return agree(Field.NUMBER, other)
         || agree(Field.LETTERED_ID, other)
@@ -112,7 +116,7 @@ final class PersonFacts {
     long keys =
         Stream.of(Field.SIS_ID, Field.LOGIN, Field.EMAIL).filter(f -> agree(f, other)).count();
     boolean isRenamed = differ(Field.NAME, other) && bothHave(Field.WORD_OF_NAME, other);
-    // Tables number their rows as they like, so such a number alone proves no change of name.
+    // Tables may number their rows arbitrarily, so such an id alone doesn't prove a name change.
     boolean idCounts =
         sharesId(other)
             && (keys > 0
@@ -124,7 +128,7 @@ final class PersonFacts {
                 differ(Field.LOGIN, other),
                 staffsIdsDiffer(other),
                 isRenamed,
-                // A name of which no word remains counts twice.
+                // A name with no word in common counts twice.
                 isRenamed && differ(Field.WORD_OF_NAME, other))
             .filter(differs -> differs)
             .count();
@@ -133,14 +137,14 @@ final class PersonFacts {
         : differences <= keys + (idCounts ? 1 : 0) ? Fit.CHANGED : Fit.CONTRADICTED;
   }
 
-  /** True if both have an id, login or address, which a name alone can't outweigh. */
+  /** True if both have the same kind of id, login or email, which outweighs a matching name. */
   boolean haveKeysOfOneKind(PersonFacts other) {
     return staffsIdsDiffer(other)
         || Stream.of(Field.LASTING_ID, Field.SIS_ID, Field.LOGIN, Field.EMAIL)
             .anyMatch(field -> bothHave(field, other));
   }
 
-  /** The staff may have copied Moodle's numbers, which are different in each assignment. */
+  /** Ignores ids that the staff copied from Moodle, because those differ between assignments. */
   private boolean staffsIdsDiffer(PersonFacts other) {
     return differ(Field.STAFFS_ID, other)
         && Stream.of(this, other)

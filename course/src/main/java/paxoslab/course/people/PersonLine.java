@@ -8,16 +8,16 @@ import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
 
 /**
- * What a table or a download once said of a person. Texts that aren't known are empty.
+ * One mention of a person: a row in a table or a name in a download. Unknown strings are empty.
  *
- * @param isRow true for a row of a table, false for a name in a download
- * @param id the number in the platform's table
- * @param number a number in the submission's name that belongs to the person
- * @param isLasting true if the platform keeps these numbers for the whole term; Moodle gives others
- *     in each assignment
- * @param folder the submission that the line names; its text may tell who handed it in
- * @param groups texts in a row, one of which may be the name of the person's group
- * @param isStaffsId true if the staff have written the id into their own table
+ * @param isRow true for a table row, false for a name in a download
+ * @param id the id in the platform's table
+ * @param number the person's number in the submission's name
+ * @param isLasting true if the platform keeps these numbers for the whole term; Moodle assigns new
+ *     ones in each assignment
+ * @param folder the name of the line's submission, which may reveal who made it
+ * @param groups cells of the row, one of which may be the name of the person's group
+ * @param isStaffsId true if the id comes from a table that the staff wrote
  */
 record PersonLine(
     boolean isRow,
@@ -37,7 +37,7 @@ record PersonLine(
   /** An id such as u1234, whose letters are part of it, unlike those of "Participant 17". */
   private static final Pattern LETTERED = Pattern.compile("[^\\s/\\d]*\\p{L}[^\\s/\\d]*\\d.*");
 
-  /** The kinds of texts that tell one person from all others. */
+  /** The kinds of identifiers that are unique to a person. */
   enum Kind {
     ID,
     SIS_ID,
@@ -45,13 +45,13 @@ record PersonLine(
     EMAIL
   }
 
-  /** A number, login or address. */
+  /** An id, login or email. */
   record Key(Kind kind, String text) {}
 
   /**
-   * A row of a table.
+   * Creates a line from a table row.
    *
-   * @param isLasting true if its numbers are the same in all labs
+   * @param isLasting true if the table's ids are the same in all labs
    */
   static PersonLine row(RosterEntry row, boolean isLasting) {
     Student is = row.student();
@@ -72,7 +72,7 @@ record PersonLine(
         false);
   }
 
-  /** The same row in a table that the staff have written. */
+  /** This line, marked as coming from a table that the staff wrote. */
   PersonLine ofTheStaff() {
     return new PersonLine(
         isRow,
@@ -89,11 +89,11 @@ record PersonLine(
         id.matches("\\d+"));
   }
 
-  /** A student as a download names them. */
+  /** Creates a line from a student named in a download. */
   static PersonLine handedIn(Student is) {
     boolean isMoodles = is.isFromMoodle();
     Matcher numbered = NUMBERED.matcher(is.submission());
-    // Brightspace has the number in no table, but in the files' names of all labs.
+    // Brightspace's id appears in no table, but it is in the file names of every lab.
     boolean isInNames = is.isUnknown() && !is.isNameless() && numbered.matches();
     return new PersonLine(
         false,
@@ -110,7 +110,7 @@ record PersonLine(
         false);
   }
 
-  /** The same without a number that is a group's, or with another name. */
+  /** This line with a different name and number, used to remove a group's. */
   PersonLine as(String itsName, String itsNumber) {
     return new PersonLine(
         isRow,
@@ -128,12 +128,12 @@ record PersonLine(
   }
 
   /**
-   * What is known of the person, completed by this line.
+   * Merges this line into what is known about the person.
    *
-   * @param isNewer true if its name and address count
+   * @param isNewer true if this line's name and email replace the known ones
    */
   Student completing(Student is, boolean isNewer) {
-    // Moodle's number in a submission's name may be a group's.
+    // Leave out Moodle's number from the submission's name, because it may be a group's.
     return new Student(
         or(folder, is.submission()),
         isNewer ? name : is.name(),
@@ -152,7 +152,7 @@ record PersonLine(
     return text.isEmpty() ? other : text;
   }
 
-  /** What tells the person from all others. */
+  /** The line's normalized ids, login and email. */
   List<Key> keys() {
     return Stream.of(
             new Key(Kind.ID, letteredId()),
@@ -175,17 +175,17 @@ record PersonLine(
     return number(id.replaceFirst("^\\D+(?=\\d)", ""));
   }
 
-  /** True for a text of which a person has one for the whole term, unless something changes. */
+  /** True for a key that normally stays the same for the whole term. */
   boolean isLasting(Key key) {
     return key.kind != Kind.ID || isLasting;
   }
 
-  /** Spreadsheets drop zeros at the beginning of a number, and change signs. */
+  /** Normalizes an id, because spreadsheets drop leading zeros and change punctuation. */
   static String number(String text) {
     return RosterColumn.plain(text).replaceFirst("^0+(?=\\d)", "");
   }
 
-  /** True if two lines of one table may be one person's: no name, id or student number differs. */
+  /** True if two lines of one table may be the same person: no name, id or SIS id differs. */
   boolean mayRepeat(PersonLine other) {
     return (name.isEmpty() || other.name.isEmpty() || PersonName.alike(name, other.name))
         && mayEqual(id, other.id)

@@ -12,19 +12,19 @@ import java.util.stream.Stream;
 import paxoslab.course.RosterColumn;
 
 /**
- * Compares people's names as lists, platforms and the people themselves write them. Letter case
- * never counts, not even as the start of a word, because registrars write names in capitals.
+ * Compares names as rosters, platforms and students write them. Letter case is ignored, even as a
+ * word boundary, because registrars write names in capitals.
  */
 public final class PersonName {
   private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{N}]+");
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
 
-  /** What students attach to their name in a file's name, as in JaneDoePaxos. */
+  /** Words that students attach to their name in a file name, as in JaneDoePaxos. */
   private static final String SUBJECT = "(?:paxos|peer|raft|lab|submission|solution|\\d)+";
 
   private static final Pattern ATTACHED = Pattern.compile("^" + SUBJECT + "|" + SUBJECT + "$");
 
-  /** Longer names have too many orders, so only their start moves. */
+  /** Names with more words are only rotated, because they have too many permutations. */
   private static final int MOST_PERMUTED = 4;
 
   private static final int MOST_JOINED = 6;
@@ -36,7 +36,7 @@ public final class PersonName {
     return !Collections.disjoint(keys(one), keys(other));
   }
 
-  /** Texts of which names share one if they are {@link #alike}. */
+  /** A name's normalized forms. Two names are {@link #alike} if they share one. */
   static Set<String> keys(String name) {
     Set<String> keys = joined(name);
     spellings(name).forEach(words -> keys.add(String.join(" ", new TreeSet<>(words))));
@@ -45,8 +45,8 @@ public final class PersonName {
   }
 
   /**
-   * The number of letters in a file's name that are a person's name, in any order: seven in {@code
-   * Jane Doe - PaxosPeer}. 0 unless the whole name is there, with two words at least.
+   * Counts the letters of a person's name in a file name, in any word order: seven for {@code Jane
+   * Doe - PaxosPeer}. Returns 0 unless the whole name, of at least two words, is there.
    */
   static int lettersIn(String file, String name) {
     Set<String> there = pieces(file);
@@ -75,7 +75,7 @@ public final class PersonName {
     return pieces;
   }
 
-  /** A name's words without blanks, in any order; nothing for a single word. */
+  /** A name's words joined without spaces, in every order; empty for a single word. */
   static Set<String> joined(String name) {
     Set<String> all = new HashSet<>();
     spellings(name).stream().filter(w -> w.size() > 1).forEach(w -> all.addAll(joined(w)));
@@ -99,7 +99,9 @@ public final class PersonName {
     return all;
   }
 
-  /** The words of a text without accents; {@code Jörg} may also have become {@code Joerg}. */
+  /**
+   * A text's words without accents, in each likely spelling: {@code Jörg} may become {@code Joerg}.
+   */
   private static List<List<String>> spellings(String text) {
     String whole = RosterColumn.caseless(Normalizer.normalize(text, Normalizer.Form.NFKC));
     String german = whole.replace("ä", "ae").replace("ö", "oe").replace("ü", "ue");

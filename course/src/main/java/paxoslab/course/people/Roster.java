@@ -24,13 +24,13 @@ import paxoslab.course.RosterTable;
 import paxoslab.course.Student;
 
 /**
- * The students of one lab, each with the submission that has the result, and with the lab's dates.
- * Several students may share a submission.
+ * The students of one lab, each with the name of their result and their dates for that lab. Several
+ * students may share a submission.
  */
 public final class Roster {
   public static final Roster EMPTY = new Roster(List.of(), false);
 
-  /** Columns that a roster may have, and whose content the lab keeps in others. */
+  /** Columns that are accepted in a roster but not written to the saved one. */
   private static final Set<RosterColumn> READ_ONLY =
       EnumSet.of(RosterColumn.FIRST_NAME, RosterColumn.LAST_NAME, RosterColumn.GROUP);
 
@@ -39,10 +39,10 @@ public final class Roster {
   private final boolean isWhole;
 
   /**
-   * Makes a roster.
+   * Creates a roster.
    *
-   * @param isWhole true if any other submission is nobody's, as its students have handed in another
-   *     one since
+   * @param isWhole true if a submission not listed here belongs to nobody, because its students
+   *     have since made another
    */
   public Roster(List<Student> students, boolean isWhole) {
     this.students = students;
@@ -60,19 +60,19 @@ public final class Roster {
     return bySubmission.getOrDefault(submission, unknown);
   }
 
-  /** This roster and others, such as those of several machines. */
+  /** Concatenates two rosters, such as those from different machines. */
   public Roster and(Roster other) {
     return new Roster(Stream.concat(students.stream(), other.students.stream()).toList(), false);
   }
 
-  /** The students by the numbers that a worksheet has for them, whatever others they had since. */
+  /** Returns this roster with each student's id replaced by the one in a worksheet. */
   public Roster numbered(Worksheet sheet, CoursePeople people) {
     Map<Integer, String> numbers = new HashMap<>();
     sheet.people().forEach(listed -> numbers.put(people.person(listed), listed.id()));
     Set<String> taken = new HashSet<>(numbers.values());
     List<Student> numbered = new ArrayList<>();
     for (Student is : students) {
-      // Who has no row there must not get that of another student with a similar id.
+      // A student without a row must not get the row of another student with a similar id.
       String own = taken.contains(is.number()) ? "" : is.id();
       numbered.add(is.withId(numbers.getOrDefault(is.person(), own)));
     }
@@ -124,7 +124,7 @@ public final class Roster {
     return RosterTable.read(file, RosterColumn::isName);
   }
 
-  /** Refuses a long number that a spreadsheet has rounded. */
+  /** Rejects a long number that a spreadsheet has rounded to scientific notation. */
   static String number(String text, String place) {
     if (text.matches("\\d([.,]\\d+)?E\\+\\d+")) {
       throw new CourseException(

@@ -31,15 +31,15 @@ import paxoslab.course.Student;
 import paxoslab.intake.DecodedText;
 
 /**
- * The file that a user named as the roster: a table, a platform's export, or Gradescope's metadata
- * of one submission. Several students may share a submission.
+ * Parses the file that the user named as the roster: a CSV table, a platform's export, or
+ * Gradescope's metadata for one submission. Several students may share a submission.
  *
- * @param unused the names of columns that it doesn't know
- * @param told the columns that it has: what is empty there was meant so
+ * @param unused the names of unrecognized columns
+ * @param told the recognized columns, in which an empty cell is deliberate
  */
 public record RosterFile(
     List<RosterEntry> rows, List<String> unused, Set<RosterColumn> told, Source source) {
-  /** Who made a table, which tells for how long its numbers hold. */
+  /** The origin of a table, which determines how long its ids stay valid. */
   enum Source {
     /** The staff, who may have copied numbers from anywhere. */
     STAFF,
@@ -49,7 +49,7 @@ public record RosterFile(
     LASTING
   }
 
-  /** A table of which only the people count. */
+  /** A roster with only students, and no information about columns or groups. */
   static RosterFile of(List<Student> students) {
     List<RosterEntry> rows = students.stream().map(one -> new RosterEntry(one, List.of())).toList();
     return new RosterFile(rows, List.of(), Set.of(), Source.STAFF);
@@ -58,11 +58,10 @@ public record RosterFile(
   /**
    * Reads a roster.
    *
-   * @param file a CSV file with a row of column names; or {@code .json}, a {@code
-   *     submission_metadata.json} of Gradescope's
-   * @param submissions the names of all submissions, one of which such metadata describes
+   * @param file a CSV file with a header row, or Gradescope's {@code submission_metadata.json}
+   * @param submissions the names of all submissions; Gradescope's metadata requires exactly one
    * @param zone the zone of times that are written without one
-   * @throws CourseException if it is wrong; the message names the line
+   * @throws CourseException if the file is invalid; the message names the line
    */
   public static RosterFile read(Path file, Collection<String> submissions, CourseZone zone)
       throws IOException {
@@ -83,13 +82,13 @@ public record RosterFile(
     return roster;
   }
 
-  /** The students in a platform's own table. */
+  /** The roster in a platform's worksheet. */
   static RosterFile of(Worksheet sheet, CourseZone zone) {
     Source source = sheet.isMoodles() ? Source.MOODLE : Source.LASTING;
     return new RosterFile(sheet.students(zone), List.of(), Set.of(), source);
   }
 
-  /** How a roster's text was read, if its names may be wrong because of that; else empty. */
+  /** A note on the file's guessed encoding if that may have garbled names; otherwise empty. */
   public static String encodingNote(Path file) throws IOException {
     return DecodedText.of(Files.readAllBytes(file)).doubt();
   }
@@ -127,7 +126,9 @@ public record RosterFile(
     return row.email().isEmpty() && row.name().matches("(?i)(total|sum):?");
   }
 
-  /** Two rows of one student would give two scores, perhaps by different dates. */
+  /**
+   * Rejects duplicate rows, which would give a student two scores, perhaps with different dates.
+   */
   private static void requireOneRowEach(RosterTable table, List<RosterEntry> rows) {
     List<Integer> who = new CoursePeople().people(rows.stream().map(RosterEntry::student).toList());
     Map<List<Object>, Integer> seen = new HashMap<>();
@@ -154,7 +155,7 @@ public record RosterFile(
   private static Student student(
       Row row, Map<RosterColumn, Integer> columns, String place, CourseZone zone) {
     Function<RosterColumn, String> cells = column -> cell(row, columns, column);
-    // Brightspace writes "#" before what a spreadsheet must not take for a number.
+    // Brightspace prefixes "#" to values that a spreadsheet must not treat as numbers.
     Function<RosterColumn, String> keys =
         column -> Roster.number(cells.apply(column).replaceFirst("^#", ""), place);
     String submission = Roster.number(cells.apply(RosterColumn.SUBMISSION), place);
@@ -164,7 +165,7 @@ public record RosterFile(
     String id = keys.apply(RosterColumn.ID);
     String email = cells.apply(RosterColumn.EMAIL);
     if (email.isEmpty() && id.contains("@")) {
-      // GitHub Classroom's "identifier" is whatever its teacher had typed.
+      // GitHub Classroom's "identifier" is whatever the teacher typed, which may be an email.
       email = id;
       id = "";
     }
@@ -221,7 +222,7 @@ public record RosterFile(
       JsonObject all = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
       String submission = submissions.iterator().next();
       Instant submitted = instant(text(all, "created_at"), file + ": created_at", CourseZone.HERE);
-      // A student's own dates have their extension. A group gets one score, so its latest counts.
+      // A student's own date includes their extension. A group gets one score, so use its latest.
       Instant due =
           users(all).stream()
               .map(user -> dueDate(user).isEmpty() ? dueDate(all) : dueDate(user))

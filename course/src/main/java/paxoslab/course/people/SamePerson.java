@@ -21,25 +21,26 @@ import paxoslab.course.people.PersonLine.Key;
 import paxoslab.course.people.PersonLine.Kind;
 
 /**
- * Decides which lines are one person's. The same number, login or address decides it unless other
- * fields contradict it ({@link PersonFacts}), and so does an answer of the staff. A name does if it
- * is one person's alone, and no number, login or address is different. All else is a question.
+ * Groups {@link PersonLine}s into people with a union-find. Lines are joined if the staff say so,
+ * or if they share an id, login or email that other fields don't contradict ({@link PersonFacts}).
+ * A shared name joins them if nobody else has it and no id, login or email differs. Every other
+ * possible match becomes a question for the staff.
  */
 final class SamePerson {
   /**
-   * An answer of the staff, and the question before there is one.
+   * A question for the staff on whether two lines are the same person, with its answer.
    *
    * @param one a line of one person
    * @param other a line of the other
-   * @param isSame null while nobody has answered
+   * @param isSame null until the staff answer
    */
   record Question(int one, int other, @Nullable Boolean isSame) {}
 
-  /** All that the lines of one person say together. */
+  /** The combined data from all of one person's lines. */
   private static final class Person {
     final Set<Integer> tables = new HashSet<>();
 
-    /** The tables in which the person has a row, and as ~index the downloads that name them. */
+    /** The tables in which the person has a row and, as ~index, the downloads that name them. */
     final Set<Integer> lists = new HashSet<>();
 
     final PersonFacts facts;
@@ -62,17 +63,17 @@ final class SamePerson {
   private final List<PersonLine> lines;
   private final int[] parent;
 
-  /** By the person's first line. */
+  /** Keyed by the index of the person's first line. */
   private final Map<Integer, Person> people = new TreeMap<>();
 
   private final List<Question> answers;
   private final Set<List<Integer>> questions = new LinkedHashSet<>();
 
   /**
-   * Decides it.
+   * Computes the grouping.
    *
-   * @param tables the lines of each table or download: two people's, unless they share a number or
-   *     an address
+   * @param tables the lines of each table or download. Two lines in one are different people unless
+   *     they share a key
    */
   SamePerson(List<PersonLine> lines, Collection<List<Integer>> tables, List<Question> answers) {
     this.lines = lines;
@@ -105,7 +106,7 @@ final class SamePerson {
         join(answer.one, answer.other);
       }
     }
-    // Two tables are likelier to swap two people's numbers than their addresses.
+    // Match without ids first: two tables are likelier to swap people's ids than their emails.
     Map<Object, List<Integer>> withoutIds = new LinkedHashMap<>(alike);
     withoutIds.keySet().removeIf(SamePerson::isId);
     joinByKeys(withoutIds, Fit.CHANGED);
@@ -115,7 +116,7 @@ final class SamePerson {
     joinByNames();
   }
 
-  /** Notes who is in a table, and joins its rows that repeat a person. */
+  /** Records who is in a table, and joins its duplicate rows. */
   private void addTable(int table, List<Integer> rows, Set<Key> shared) {
     Map<List<Object>, Integer> first = new HashMap<>();
     for (int row : rows) {
@@ -128,11 +129,13 @@ final class SamePerson {
     }
   }
 
-  /** Joins people who share a key, and whose other fields fit at least so well. */
+  /**
+   * Joins people who share a key and whose other fields match at least as well as {@code least}.
+   */
   private void joinByKeys(Map<Object, List<Integer>> alike, Fit least) {
     int before;
     do {
-      // A join may explain another difference: a new address, and later a new name.
+      // Repeat, because a join may explain another difference: a new email, and later a new name.
       before = people.size();
       forPairs(
           alike,
@@ -167,7 +170,7 @@ final class SamePerson {
     return key instanceof Key id && id.kind() == Kind.ID;
   }
 
-  /** The person of a line, by the person's first line. */
+  /** The person that a line belongs to, as the index of that person's first line. */
   int of(int line) {
     int at = line;
     while (parent[at] != at) {
@@ -177,7 +180,7 @@ final class SamePerson {
     return at;
   }
 
-  /** The pairs of people who may be one. */
+  /** The pairs that may be the same person. */
   List<Question> questions() {
     return questions.stream()
         .map(two -> new Question(of(two.get(0)), of(two.get(1)), null))
@@ -186,7 +189,7 @@ final class SamePerson {
         .toList();
   }
 
-  /** Addresses and numbers that two people of one table have, such as that of a group. */
+  /** The keys that two different people in one table share, such as a group's email. */
   private Set<Key> shared(Collection<List<Integer>> tables) {
     Set<Key> shared = new HashSet<>();
     for (List<Integer> rows : tables) {
@@ -194,7 +197,8 @@ final class SamePerson {
       for (int row : rows) {
         PersonLine line = lines.get(row);
         for (Key key : line.keys()) {
-          // A download may still have a name that its table no longer has.
+          // Compare rows and download names separately, because a download may have an outdated
+          // name.
           PersonLine other = seen.putIfAbsent(List.of(line.isRow(), key), line);
           if (other != null && !other.mayRepeat(line)) {
             shared.add(key);
@@ -235,7 +239,10 @@ final class SamePerson {
     return Objects.requireNonNull(people.get(of(person)));
   }
 
-  /** A submission that names nobody may be a second one of somebody in the same download. */
+  /**
+   * True if these are certainly two people. Being in the same download is not enough if one has no
+   * name, because that may be the other's second submission.
+   */
   private boolean areApart(int one, int other) {
     return (shareATable(one, other) && !get(one).names.isEmpty() && !get(other).names.isEmpty())
         || get(one).lists.stream().anyMatch(list -> list >= 0 && get(other).lists.contains(list))
@@ -257,12 +264,12 @@ final class SamePerson {
     return !Collections.disjoint(get(of(one)).tables, get(of(other)).tables);
   }
 
-  /** True if both have an address, say, and not the same. */
+  /** True if both have the same kind of key, such as an email. A match would have joined them. */
   private boolean differ(int one, int other) {
     return get(one).facts.haveKeysOfOneKind(get(other).facts);
   }
 
-  /** Finds whose the submissions are that tell a person by the text of their own name alone. */
+  /** Finds the owners of submissions whose only clue is the submission's own name. */
   private void joinByFolders() {
     List<Integer> nameless =
         people.entrySet().stream()
@@ -293,10 +300,10 @@ final class SamePerson {
   }
 
   /**
-   * Gives a person the submissions that seem to be theirs, the surest first. The staff must say
-   * whether a second one in a download is theirs too.
+   * Assigns a person the submissions that seem to be theirs, surest first. The staff must confirm a
+   * second one from the same download.
    *
-   * @param claims the rank of each
+   * @param claims each submission's {@link SubmissionNameMatcher.Found#rank}
    */
   private void settle(int person, Map<Integer, Integer> claims) {
     for (int rank : new TreeSet<>(claims.values())) {
@@ -317,12 +324,12 @@ final class SamePerson {
     questions.add(List.of(Math.min(one, other), Math.max(one, other)));
   }
 
-  /** Joins people who have one name, if nobody else has it; asks about the others. */
+  /** Joins people who share a name that nobody else has, and asks about the other namesakes. */
   private void joinByNames() {
     Map<Integer, Set<Integer>> namesakes;
     int before;
     do {
-      // Who was joined may be apart from others now.
+      // Repeat, because a join may rule out other matches.
       before = people.size();
       namesakes = namesakes();
       for (Set<Integer> group : namesakes.values()) {
@@ -341,7 +348,7 @@ final class SamePerson {
         .allMatch(one -> group.stream().noneMatch(o -> !o.equals(one) && differ(one, o)));
   }
 
-  /** For each person those who may be the same by their names, with the person. */
+  /** Maps each person to everyone who may be the same person by name, including themselves. */
   private Map<Integer, Set<Integer>> namesakes() {
     Map<String, Set<Integer>> names = new HashMap<>();
     for (int one : people.keySet()) {

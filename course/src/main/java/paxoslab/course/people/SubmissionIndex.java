@@ -22,17 +22,19 @@ import paxoslab.course.Student;
 import paxoslab.course.download.DownloadForm;
 import paxoslab.course.people.RosterFile.Source;
 
-/** Who handed in what, in all labs of a course. */
+/** Records who made each submission and which result belongs to it, in all labs of a course. */
 public final class SubmissionIndex {
   /**
-   * Something that was handed in.
+   * One submission for one lab.
    *
    * @param folder its name in the download
-   * @param place the name of its result: that of the person's first submission
-   * @param run counts the downloads of the lab; of several in one it isn't clear which one counts
-   * @param by lines of those who did it
-   * @param sheet the name of Moodle's worksheet that came with it; null if none did
-   * @param isChosen true if the staff prefer it to another one in the same download
+   * @param place the name of its result, which is that of the person's first submission; empty if
+   *     it has none
+   * @param run the sequence number of the lab's download. If a person has several submissions in
+   *     one download, it is unclear which counts
+   * @param by the indexes of its authors' lines
+   * @param sheet the name of the Moodle worksheet that came with it, or null
+   * @param isChosen true if the staff prefer it to another submission in the same download
    */
   public record Work(
       String lab,
@@ -60,7 +62,7 @@ public final class SubmissionIndex {
   /** By lab and folder. */
   private final Map<List<String>, Work> works = new LinkedHashMap<>();
 
-  /** The last lab that each submission of this run holds. */
+  /** The last lab, in course order, that each of this run's submissions contains. */
   final Map<String, String> lastLabs = new HashMap<>();
 
   SubmissionIndex(KnownPeople known) {
@@ -77,10 +79,10 @@ public final class SubmissionIndex {
     works.put(key, work);
   }
 
-  /** Adds those of another list, whose lines are in this one now. */
+  /** Merges another index whose lines have already been added to this one's list of people. */
   void add(SubmissionIndex other, KnownPeople.Added added) {
     for (Work work : other.all()) {
-      // Each machine has the whole download, and grades a part of it.
+      // Each machine sees the whole download but grades only a part, so keep a known result name.
       String place = work.place.isEmpty() ? place(work.lab, work.folder) : work.place;
       List<Integer> by = work.by.stream().map(added.lines()::get).toList();
       put(work.at(place).by(by, added.tables().get(work.sheet)));
@@ -88,10 +90,10 @@ public final class SubmissionIndex {
   }
 
   /**
-   * Looks up who handed in the submissions of a lab.
+   * Records who made a lab's submissions.
    *
-   * @param handedIn the students as the download names them, one at least for each submission
-   * @param given the table that was given with them; null if there is none
+   * @param handedIn the students as the download names them, at least one per submission
+   * @param given the roster given with them, or null
    */
   void handedIn(String lab, List<Student> handedIn, @Nullable RosterFile given) {
     String table = given != null && isOf(lab, handedIn, given) ? known.table(given) : "";
@@ -113,7 +115,7 @@ public final class SubmissionIndex {
         (folder, students) -> {
           Work none = new Work(lab, folder, "", run, List.of(), null, false);
           Work old = works.getOrDefault(List.of(lab, folder), none);
-          // Who has left keeps a grade, but has no part in a lab of which there was only a draft.
+          // A member who left keeps a grade, but gets no share in a lab that was only a draft.
           List<Integer> graded = old.place.isEmpty() ? List.of() : old.by;
           List<Integer> by = stated.by(folder, students.get(0).name(), graded);
           if (by.isEmpty() && listsMembers(old, students)) {
@@ -128,7 +130,8 @@ public final class SubmissionIndex {
           put(old.in(run, old.isChosen).by(by, isSheet ? table : old.sheet));
         });
     known.table(List.copyOf(download));
-    // Who has another number in the download's own table is somebody else.
+    // Treat the download and its own worksheet as one table: a different number there means a
+    // different person.
     Set<String> numbers = numbers(known.rows(table));
     download.removeIf(line -> known.lines.get(line).number().isEmpty());
     if (!Collections.disjoint(numbers, numbers(download))) {
@@ -137,7 +140,7 @@ public final class SubmissionIndex {
     }
   }
 
-  /** True if the download says who is in a team now, and no table of the staff has said it. */
+  /** True if the download lists the team's current members and no roster has listed them. */
   private boolean listsMembers(Work old, List<Student> students) {
     return DownloadForm.listsMembers(old.folder)
         && !students.get(0).isNameless()
@@ -145,7 +148,7 @@ public final class SubmissionIndex {
         && (old.by.isEmpty() || lastLabs.getOrDefault(old.folder, old.lab).equals(old.lab));
   }
 
-  /** The lines of a team's members, and of earlier ones who have left the course. */
+  /** The lines of a team's members, plus former members who have left the course. */
   private List<Integer> members(
       List<Integer> before, List<Student> students, List<Student> handedIn) {
     List<Integer> by = new ArrayList<>();
@@ -161,13 +164,13 @@ public final class SubmissionIndex {
     return by;
   }
 
-  /** A team that hands in its project for a later lab may have other members by now. */
+  /** True if this lab keeps its members because the team has changed for a later lab. */
   private boolean keepsItsTeam(Work old) {
     return old.by.stream().anyMatch(line -> known.lines.get(line).isRow())
         && !known.people(old.by).equals(by(lastLabs.getOrDefault(old.folder, old.lab), old.folder));
   }
 
-  /** The number of a download: the last one's if it comes again. */
+  /** The sequence number for a download. Giving the last download again reuses its number. */
   private int run(String lab, Set<String> folders) {
     int last = works(lab).stream().mapToInt(Work::run).max().orElse(0);
     Set<String> its = new HashSet<>();
@@ -175,7 +178,10 @@ public final class SubmissionIndex {
     return its.containsAll(folders) ? last : last + 1;
   }
 
-  /** Follows a lab's folder, in which somebody may have added or deleted results. */
+  /**
+   * Updates the index from a lab's results folder, where the staff may have added or deleted
+   * results.
+   */
   void found(String lab, List<String> results) {
     Set<String> there = new HashSet<>(results);
     Set<String> others = new LinkedHashSet<>(results);
@@ -200,16 +206,16 @@ public final class SubmissionIndex {
     all.forEach(work -> put(work.in(work.run, all.size() > 1 && work.equals(its))));
   }
 
-  /** Who handed in what, as the rows of a table say. */
+  /** Looks up the authors of submissions in a roster's rows. */
   private final class TableRows {
-    /** Who is who before this download adds lines. */
+    /** The grouping into people before this download adds its lines. */
     final SamePerson same = known.same();
 
     final Set<Integer> here = new HashSet<>();
     final Map<String, List<Integer>> submissions = new HashMap<>();
     final Map<String, List<Integer>> groups = new HashMap<>();
 
-    /** "Team 1.1" and "Team 11" are two. */
+    /** Keyed by the exact name, because "Team 1.1" and "Team 11" normalize to the same string. */
     final Map<String, List<Integer>> exactGroups = new HashMap<>();
 
     final Set<String> folders;
@@ -231,19 +237,19 @@ public final class SubmissionIndex {
       }
     }
 
-    /** Signs and capitals in a name count where they tell two submissions apart. */
+    /** True if the row names another submission that differs only in punctuation or case. */
     private boolean isOfAnother(PersonLine row, String folder) {
       return !row.folder().equals(folder) && folders.contains(row.folder());
     }
 
     /**
-     * The lines of those who handed in a submission; none if the table doesn't say it.
+     * The lines of a submission's authors; empty if the roster doesn't name them.
      *
-     * @param name the student's or group's in the download
-     * @param before the lines that were known
+     * @param name the student's or group's name in the download
+     * @param before the previously known authors
      */
     List<Integer> by(String folder, String name, List<Integer> before) {
-      // Gradescope's table of grades has the number alone.
+      // Gradescope's table of grades has only the number.
       String number = PersonLine.number(folder.replaceFirst("^submission_", ""));
       List<Integer> its = submissions.getOrDefault(number, List.of());
       its = submissions.getOrDefault(PersonLine.number(folder), its);
@@ -253,7 +259,7 @@ public final class SubmissionIndex {
       if (!its.isEmpty() || team.isEmpty()) {
         return its;
       }
-      // Who has left the course stays a member.
+      // A student who has left the course stays a member.
       List<Integer> all = new ArrayList<>(team);
       before.stream()
           .filter(line -> known.lines.get(line).isRow() && !here.contains(same.of(line)))
@@ -262,7 +268,7 @@ public final class SubmissionIndex {
     }
   }
 
-  /** The team that handed in a submission of this very name in another lab. */
+  /** The team that made a submission with the same name in another lab. */
   private List<Integer> team(String folder) {
     List<Integer> team = List.of();
     for (Work work : works.values()) {
@@ -278,7 +284,7 @@ public final class SubmissionIndex {
   }
 
   /**
-   * A line without the name of a group, which Moodle writes before the student's, or its number.
+   * A student's line without the group's number or name, which Moodle puts before the student's.
    */
   private static PersonLine alone(Student student, Set<String> groups) {
     PersonLine line = PersonLine.handedIn(student);
@@ -293,8 +299,8 @@ public final class SubmissionIndex {
   }
 
   /**
-   * False for Moodle's worksheet of another assignment than the download's. It tells names and
-   * addresses, but not who worked with whom, or when.
+   * False if the table is Moodle's worksheet for a different assignment than the download. Its
+   * names and emails still apply, but its groups and times don't.
    */
   boolean isOf(String lab, List<Student> handedIn, RosterFile table) {
     if (table.source() != Source.MOODLE) {
@@ -310,14 +316,14 @@ public final class SubmissionIndex {
         || works(lab).stream().anyMatch(one -> one.sheet != null && folders.contains(one.folder))) {
       return false;
     }
-    // Neither is known yet. A group's folder has no number of the table, but a name in it.
+    // Both are new. A group's folder matches the table by name, because its number isn't there.
     Set<String> groups = groups(table.rows().stream().map(r -> PersonLine.row(r, false)).toList());
     return handedIn.stream().anyMatch(Student::isFromMoodle)
         ? handedIn.stream().anyMatch(one -> groups.contains(one.name()))
         : table.rows().stream().anyMatch(row -> row.student().submitted() != null);
   }
 
-  /** What was handed in for the assignment in which Moodle gives students these numbers. */
+  /** The submissions for the Moodle assignment in which students have these numbers. */
   public List<Work> in(Set<String> numbers) {
     Set<String> sheets = new HashSet<>(known.tables.keySet());
     sheets.removeIf(table -> Collections.disjoint(numbers, numbers(known.rows(table))));
@@ -327,7 +333,7 @@ public final class SubmissionIndex {
         .toList();
   }
 
-  /** The numbers that some lines have for one assignment alone. */
+  /** The ids in these lines that are valid for only one assignment. */
   private Set<String> numbers(Collection<Integer> lines) {
     return lines.stream()
         .map(known.lines::get)
@@ -341,14 +347,14 @@ public final class SubmissionIndex {
   }
 
   /**
-   * The names of each person's results in a lab: one, unless the person handed in several times at
-   * once.
+   * The names of each person's results in a lab: one, unless the person has several submissions in
+   * one download.
    */
   public Map<Integer, Set<String>> results(String lab) {
     return results(lab, Integer.MAX_VALUE);
   }
 
-  /** The same of all downloads before the last one. */
+  /** Like {@link #results(String)}, ignoring the last download. */
   public Map<Integer, Set<String>> before(String lab) {
     return results(lab, works(lab).stream().mapToInt(Work::run).max().orElse(0));
   }
@@ -367,7 +373,10 @@ public final class SubmissionIndex {
     return rivals;
   }
 
-  /** By person, the submission of each result that counts: the last download's, or the chosen. */
+  /**
+   * Maps each person's counting results to their submissions: the last download's, or the chosen
+   * one.
+   */
   private Map<Integer, Map<String, String>> counted(String lab, int before) {
     Map<Integer, Map<String, String>> counted = new HashMap<>();
     Map<Integer, Work> first = new HashMap<>();
@@ -383,18 +392,18 @@ public final class SubmissionIndex {
     return counted;
   }
 
-  /** The people who handed in a submission, by its name in the download. */
+  /** The authors of a submission, given its name in the download. */
   public Set<Integer> by(String lab, String folder) {
     Work work = works.get(List.of(lab, folder));
     return work == null ? Set.of() : known.people(work.by);
   }
 
-  /** Keeps the name of a submission's result; an empty one if it isn't graded. */
+  /** Records the name of a submission's result; an empty name means that it isn't graded. */
   public void place(String lab, String folder, String result) {
     works.computeIfPresent(List.of(lab, folder), (key, work) -> work.at(result));
   }
 
-  /** The name that a submission's result has, or else an empty text. */
+  /** The name of a submission's result; empty if it has none. */
   public String place(String lab, String folder) {
     Work work = works.get(List.of(lab, folder));
     return work == null ? "" : work.place;

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import paxoslab.course.RosterColumn;
 
 /**
- * Finds people by the names of submissions, such as {@code paxos-jdoe} or {@code Jane Doe -
- * PaxosPeer}: from the texts that tell most to those that tell least.
+ * Finds people from submission names such as {@code paxos-jdoe} or {@code Jane Doe - PaxosPeer},
+ * trying the most reliable kinds of match first.
  */
 final class SubmissionNameMatcher {
-  /** A text that people share with a submission's name, by how much it tells. */
+  /** A string to look for in a submission's name. A lower rank is more reliable. */
   private record Text(int rank, String text) {}
 
   private static final int FOLDER = 0;
@@ -27,20 +27,20 @@ final class SubmissionNameMatcher {
   private static final int LETTERS = 6;
   private static final int INSIDE = 7;
 
-  /** A shorter name is inside too many words by chance. */
+  /** A shorter name occurs inside too many words by chance. */
   private static final int SHORTEST_INSIDE = 6;
 
   private final Map<Text, Set<Integer>> people = new HashMap<>();
   private final Map<Integer, Set<String>> names = new HashMap<>();
 
   /**
-   * People whom a submission's name may mean.
+   * The people whom a submission's name may refer to.
    *
-   * @param rank the less, the surer
-   * @param isTeam true if a table says that all of them handed it in
+   * @param rank lower is more reliable
+   * @param isTeam true if a roster lists all of them as its authors
    */
   record Found(Set<Integer> people, int rank, boolean isTeam) {
-    /** True if the staff must confirm it. */
+    /** True if the staff must confirm the match. */
     boolean isGuess() {
       return rank == INSIDE;
     }
@@ -76,7 +76,7 @@ final class SubmissionNameMatcher {
     return people.getOrDefault(new Text(rank, text), Set.of());
   }
 
-  /** The people whom the names of somebody's submissions mean; the surest text decides. */
+  /** Finds the most reliable match for any of one person's submission names. */
   Found find(Collection<String> folders) {
     Found best = new Found(Set.of(), Integer.MAX_VALUE, false);
     for (String folder : folders) {
@@ -90,7 +90,7 @@ final class SubmissionNameMatcher {
     String whole = RosterColumn.caseless(folder);
     Set<Integer> named = get(FOLDER, PersonLine.number(folder));
     if (named.isEmpty()) {
-      // Gradescope's table of grades has the number alone.
+      // Gradescope's table of grades has only the number.
       named = get(FOLDER, PersonLine.number(folder.replaceFirst("^submission_", "")));
     }
     if (!named.isEmpty()) {
@@ -108,7 +108,7 @@ final class SubmissionNameMatcher {
         return new Found(mailed, MAIL, false);
       }
     }
-    // The longest one is meant: "paxos-r-roe" is of "r-roe", and not of "roe".
+    // Prefer the longest suffix: "paxos-r-roe" belongs to "r-roe", not "roe".
     for (int from = 0; from >= 0; from = next(whole, from)) {
       String key = whole.substring(from);
       for (Text text : List.of(new Text(KEY, key), new Text(PLAIN_KEY, PersonLine.number(key)))) {
@@ -123,7 +123,7 @@ final class SubmissionNameMatcher {
     return called.isEmpty() ? byLetters(folder) : new Found(called, NAME, false);
   }
 
-  /** The address ann@uni.example is not in joann@uni.example. */
+  /** Matches only a whole address, so ann@uni.example is not found in joann@uni.example. */
   private static boolean hasAddress(String folder, String address) {
     return folder.contains(address)
         && Pattern.compile("(?<![\\p{L}\\p{N}.])" + Pattern.quote(address)).matcher(folder).find();
@@ -134,7 +134,7 @@ final class SubmissionNameMatcher {
     return dash < 0 || dash == text.length() - 1 ? -1 : dash + 1;
   }
 
-  /** Files that were mailed, or shared in a folder, begin or end with their owner's name. */
+  /** Finds the longest full name in a file name, as is usual for emailed or shared files. */
   private Found byLetters(String folder) {
     Set<String> pieces = PersonName.pieces(folder);
     Set<Integer> candidates = new TreeSet<>();
@@ -153,7 +153,10 @@ final class SubmissionNameMatcher {
         : new Found(found.lastEntry().getValue(), LETTERS, false);
   }
 
-  /** The file janedoehw3 may be Jane Doe's, but joannlee need not be Ann Lee's. */
+  /**
+   * Guesses from a word's start or end: janedoehw3 may be Jane Doe's, but joannlee need not be Ann
+   * Lee's.
+   */
   private Found insideAWord(Set<String> pieces) {
     Set<Integer> who = new TreeSet<>();
     for (String piece : pieces) {

@@ -25,26 +25,26 @@ import paxoslab.course.RosterTable.Row;
 import paxoslab.course.Student;
 
 /**
- * A platform's own table of grades, which is a roster and can be filled in.
+ * A grade table exported from Moodle or Canvas. It serves as a roster, and the grader fills it in
+ * for upload.
  *
- * @param grade the column for grades; for Canvas only once the assignment is known
- * @param hasShares true if a grade is a share of the platform's maximum, whatever points the lab
- *     itself has
+ * @param grade the index of the grade column; for Canvas, valid only once the assignment is chosen
+ * @param hasShares true if grades are scaled to the platform's maximum, whatever the lab's points
  */
 public record Worksheet(Platform platform, RosterTable table, int grade, boolean hasShares) {
   private static final Pattern LAST_NUMBER = Pattern.compile("^\\D*(\\d+)$");
 
-  /** Such as {@code Paxos (4711)}. */
+  /** A Canvas assignment's column name, such as {@code Paxos (4711)}. */
   private static final Pattern ASSIGNMENT = Pattern.compile("(.+) \\(\\d+\\)");
 
-  /** Canvas's columns about a student, in the order that it wants back. */
+  /** Canvas's student columns, in the order that its import requires. */
   private static final List<String> CANVAS_COLUMNS =
       List.of(
           ("Student,LastName,FirstName,ID,SIS User ID,SIS Login ID,Integration ID,Root Account,"
                   + "Section")
               .split(","));
 
-  /** The student as whom a teacher looks at a course. */
+  /** The dummy student that Canvas creates for a teacher's preview of the course. */
   private static final String CANVAS_TEST = "Student, Test";
 
   private static final Pattern TOTAL =
@@ -52,7 +52,7 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
 
   static final Pattern NUMBER = Pattern.compile("\\d+(?:[.,]\\d+)?");
 
-  /** The platforms that give their table of grades out and take it back. */
+  /** The platforms that export and import a grade table. */
   public enum Platform {
     /** The assignment's grading worksheet. */
     MOODLE("Moodle"),
@@ -96,10 +96,10 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
   }
 
   /**
-   * The worksheet with the column of one assignment.
+   * Selects the grade column for an assignment.
    *
-   * @param assignment its name in the rubric, which need not be whole
-   * @throws CourseException if it isn't clear which column is meant
+   * @param assignment its name in the rubric, which may be part of the column's name
+   * @throws CourseException if no single column matches
    */
   public Worksheet of(String assignment) {
     if (isMoodles()) {
@@ -120,36 +120,42 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
                     : String.join(", ", columns)));
   }
 
-  /** Canvas's table with one of its columns for grades. */
+  /** Selects one of Canvas's grade columns. */
   public Worksheet at(String column) {
     return new Worksheet(platform, table, table.header().indexOf(column), hasShares);
   }
 
-  /** The name of the column for grades. */
+  /** The name of the grade column. */
   public String column() {
     return table.header().get(grade);
   }
 
-  /** The table for some labs of a course, whose points only their weights tell. */
+  /**
+   * This worksheet with grades scaled to its maximum, for course labs whose points depend on
+   * weights.
+   */
   public Worksheet withShares() {
     return new Worksheet(platform, table, grade, true);
   }
 
-  /** Canvas's column of exactly this name, with or without its number. */
+  /** The Canvas column with exactly this name, with or without its number. */
   public Optional<String> called(String assignment) {
     String wanted = RosterColumn.plain(assignment);
     return only(name -> RosterColumn.plain(name).equals(wanted))
         .or(() -> only(name -> RosterColumn.plain(title(name)).equals(wanted)));
   }
 
-  /** Canvas's column that has this in its name, or else the only one if it has no grades yet. */
+  /**
+   * The Canvas column whose name contains this one, or else the only column if it has no grades
+   * yet.
+   */
   public Optional<String> likely(String assignment) {
     return only(name -> RosterColumn.plain(name).contains(RosterColumn.plain(assignment)))
         // Another assignment's grades must not be replaced.
         .or(() -> only(name -> true).filter(this::isOpen));
   }
 
-  /** Canvas's column that passes a test, if no other does. */
+  /** The Canvas column that matches the predicate, if exactly one does. */
   public Optional<String> only(Predicate<String> test) {
     List<String> found = assignments().stream().filter(test).toList();
     return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
@@ -173,7 +179,10 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
         .allMatch(row -> table.cell(row, column).isEmpty());
   }
 
-  /** The columns to give back, in their order: of Canvas's many, others would be set back. */
+  /**
+   * The columns to upload, in order. Other Canvas columns are left out because the import would
+   * reset them.
+   */
   public List<Integer> columns() {
     IntStream columns =
         isMoodles()
@@ -184,21 +193,21 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
     return columns.boxed().toList();
   }
 
-  /** The column for comments, which follows that with the time of the last grade; -1 if none. */
+  /** The comment column, which follows the grading time; -1 if there is none. */
   public int comments() {
     int graded = isMoodles() ? new MoodleTimes(table, grade).graded() : -1;
     return graded < 0 || graded + 1 == table.header().size() ? -1 : graded + 1;
   }
 
   /**
-   * The students to whom the filled table gives a new 0. Moodle's import leaves it out: today's
-   * always does, earlier ones did where there was a comment and no grade.
+   * The students who get a new 0 in the filled table. Moodle's import skips such a grade: always in
+   * current versions, and in earlier ones if there was a comment and no grade.
    */
   public List<String> newZeros(Worksheet filled) {
     return changed(filled, (before, now) -> isMoodles() && now.equals("0"));
   }
 
-  /** The students who have a grade here, which the filled table replaces by another one. */
+  /** The students whose existing grade the filled table changes. */
   public List<String> replaced(Worksheet filled) {
     return changed(filled, (before, now) -> !before.isEmpty());
   }
@@ -217,7 +226,7 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
     return names;
   }
 
-  /** The grades by the students' numbers, without zeros at the end. */
+  /** The grades by student id, without trailing zeros. */
   private Map<String, String> grades() {
     Map<String, String> grades = new HashMap<>();
     for (Row row : table.rows()) {
@@ -227,18 +236,18 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
     return grades;
   }
 
-  /** True if Moodle's worksheet has a time at which somebody handed in. */
+  /** True if the worksheet has a submission time for anyone. */
   public boolean hasSubmissions() {
     return people().stream()
         .anyMatch(one -> one.submitted() != null || !one.dateNotes().unreadTime().isEmpty());
   }
 
-  /** The numbers by which it names its students. */
+  /** The normalized ids of its students. */
   public Set<String> numbers() {
     return people().stream().map(Student::id).map(PersonLine::number).collect(Collectors.toSet());
   }
 
-  /** The most points that the platform takes; 0 if the table doesn't tell. */
+  /** The platform's maximum grade; 0 if the table doesn't give it. */
   public BigDecimal maximum() {
     String cell =
         isMoodles()
@@ -253,20 +262,20 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
     return NUMBER.matcher(number).matches() ? new BigDecimal(number) : BigDecimal.ZERO;
   }
 
-  /** The number by which a row names its student; empty for a row of another kind. */
+  /** The id of a row's student; empty if the row is not a student's. */
   public String id(Row row) {
     String cell = isMoodles() ? row.cells().get(0) : table.cell(row, "ID");
     Matcher number = LAST_NUMBER.matcher(cell.strip().replaceFirst("[.,]0+$", ""));
     return number.find() ? number.group(1) : "";
   }
 
-  /** The students in it, by the numbers that it has for them. */
+  /** The worksheet's students, with the ids that it gives them. */
   public List<Student> people() {
     return students(CourseZone.HERE).stream().map(RosterEntry::student).toList();
   }
 
   /**
-   * The students in it, with the times that it has.
+   * The worksheet's students, with their dates.
    *
    * @param zone the zone of times that are written without one
    */
@@ -301,7 +310,7 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
 
   private Student moodleStudent(Row row) {
     List<String> before = row.cells().subList(1, grade);
-    // Where names are hidden from the markers, the status comes first.
+    // With anonymous marking there are no names, and the status comes first.
     boolean hasNames = before.size() > 1 && !table.header().get(1).equalsIgnoreCase("Status");
     String name = hasNames ? before.get(0).strip() : "";
     String email = before.stream().filter(cell -> cell.contains("@")).findFirst().orElse("");
@@ -329,7 +338,7 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
     return RosterFile.lateDays(added(row, RosterColumn.LATE_DAYS), place(row));
   }
 
-  /** The cell in a roster's column that the staff may have added to the platform's table. */
+  /** The cell in a roster column that the staff may have added to the platform's table. */
   private String added(Row row, RosterColumn column) {
     int index = column.in(table.header());
     return index < 0 ? "" : row.cells().get(index).strip();

@@ -1,5 +1,5 @@
 /**
- * Decides who handed in what, from rosters, worksheets and the names of submissions.
+ * Identifies the authors of submissions from rosters, worksheets and the names of submissions.
  *
  * <p>Imports {@code course}, {@code course.download}, {@code course.results}, {@code intake},
  * {@code trace}.
