@@ -16,18 +16,17 @@ import paxoslab.rules.Rules;
 import paxoslab.solution.SolutionCompiler;
 
 /**
- * The points of one submission, and the reasons: the file {@code result.json}, from which all other
- * forms are made. It holds no times of day and no durations, so the same grading gives the same
- * bytes.
+ * One submission's points and failures, saved as {@code result.json}. All export formats are
+ * derived from it. It has no timestamps or durations, so the same grading gives the same bytes.
  *
- * @param graded the part of the lab; null in results of labs that had one part only
- * @param reason why it was not graded, or not in full; else null. May have several lines
- * @param solutionSha256 a digest of its sources; null if they couldn't be used
- * @param leftOut notes on files in it that don't count, or not as they are
- * @param sandbox the protection against its peers, or why there was none; null if none was played
- * @param playedAlone the number of its peers that were replayed without the others
- * @param parts one for each lesson and part, in order
- * @param leaderboard measures of a peer that passed the lessons in which they are taken
+ * @param graded the lab or part; null in results from versions that had only one part
+ * @param reason why it was not fully graded, possibly in several lines; otherwise null
+ * @param solutionSha256 a digest of its sources; null if they were unusable
+ * @param leftOut notes on files that were ignored or adapted
+ * @param sandbox the sandbox that the peers ran in, or why there was none; null if no peer ran
+ * @param playedAlone the number of peers that were replayed in isolation
+ * @param parts one per test and {@link SeedKind}, in order
+ * @param leaderboard performance measures, if the peer passed the tests that they come from
  */
 public record GradeResult(
     String submission,
@@ -49,7 +48,7 @@ public record GradeResult(
     return parts.stream().mapToInt(PartResult::earned).sum();
   }
 
-  /** The same verdicts with other points, which another basis gives them. */
+  /** This result with different inputs and repriced parts. */
   public GradeResult with(ResultInputs its, List<PartResult> priced) {
     return with(its, status, reason, priced, leaderboard);
   }
@@ -74,7 +73,7 @@ public record GradeResult(
         measures);
   }
 
-  /** The result for a reader who may see only some parts: nothing in it reveals the others. */
+  /** The result for a reader who may see only some parts. Nothing in it reveals the others. */
   public GradeResult only(Predicate<PartResult> seen) {
     List<PartResult> some =
         parts.stream().filter(seen).map(part -> withoutOthers(part, seen)).toList();
@@ -83,7 +82,7 @@ public record GradeResult(
     }
     long played = some.stream().filter(PartResult::played).count();
     boolean whole = status == Status.OUT_OF_TIME && played == some.size();
-    // The full reason names the next part, and the number of parts.
+    // The full reason would reveal the next part and the number of parts.
     String told =
         switch (status) {
           case OUT_OF_TIME ->
@@ -97,8 +96,8 @@ public record GradeResult(
   }
 
   /**
-   * The part as a reader sees it who may not see all: if it failed by the same mistake as a hidden
-   * part, it names the first visible part that did, or none if it is the first itself.
+   * Removes a part's reference to a hidden part. If both failed because of the same bug, the part
+   * refers to the first visible part with that bug instead, or to none if it is the first.
    */
   public PartResult withoutOthers(PartResult part, Predicate<PartResult> seen) {
     Failing failure = part.failure();
@@ -122,8 +121,8 @@ public record GradeResult(
   }
 
   /**
-   * The cost of the mistakes, in the words of {@code ./lab test}: {@code 3 mistakes cost 190 of 760
-   * points in 27 lessons.} If there are none, the number of lessons that passed.
+   * Summarizes the cost of the bugs in the same words as {@code ./lab test}. If there are none,
+   * gives the number of tests that passed.
    */
   public String headline() {
     List<GradedMistake> mistakes = mistakes();
@@ -151,46 +150,48 @@ public record GradeResult(
     return Optional.ofNullable(sandbox).filter(Jail::isWarning);
   }
 
-  /** The reason in one line: for a compile error with its first place; "" if there is none. */
+  /**
+   * The reason in one line, with the first location for a compile error; empty if there is none.
+   */
   public String reasonInShort() {
     List<String> lines = reason == null ? List.of() : reason.lines().map(String::strip).toList();
     boolean withPlace = lines.size() > 1 && lines.get(0).equals(SolutionCompiler.NOT_COMPILED);
     return lines.stream().limit(withPlace ? 2 : 1).collect(Collectors.joining(": "));
   }
 
-  /** The outcome of a grading. */
+  /** The outcome of grading a submission. */
   public enum Status {
-    /** All lessons were played. */
+    /** All tests were run. */
     @SerializedName("graded")
     GRADED,
-    /** It can't be read as it was handed in; the reason says what to do about it. */
+    /** The submission can't be read as it is, and the reason says what to do. */
     @SerializedName("needs-a-look")
     NEEDS_A_LOOK,
-    /** It can't be used, so it earns nothing: it doesn't compile, or fails the scan. */
+    /** The submission earns nothing because it doesn't compile or fails the bytecode scan. */
     @SerializedName("refused")
     REFUSED,
-    /** The submission ran out of time; lessons that were not played earn nothing. */
+    /** The submission ran out of time. Tests that were not run earn nothing. */
     @SerializedName("out-of-time")
     OUT_OF_TIME,
-    /** The worker ended without a result. */
+    /** The worker exited without a result. */
     @SerializedName("crashed")
     CRASHED;
 
-    /** True if the staff must look at it, because it may not be the student's fault. */
+    /** True if the staff must review the submission, because the student may not be to blame. */
     public boolean needsStaff() {
       return this == NEEDS_A_LOOK || this == OUT_OF_TIME || this == CRASHED;
     }
   }
 
   /**
-   * The result of one part of a lesson.
+   * The result of one part of a test: its runs with the visible seeds or with the secret ones.
    *
-   * @param passed true if it passed under every seed
-   * @param seeds the seeds played; none if it wasn't played
-   * @param failure the reason why it failed; null if it passed or wasn't played
-   * @param advice broken rules that cost nothing
-   * @param attested true if its points rest on something that only the process of the peers can see
-   * @param topicTitle null in results of earlier versions
+   * @param passed true if it passed with every seed
+   * @param seeds the seeds that were run; empty if the part didn't run
+   * @param failure why it failed; null if it passed or didn't run
+   * @param advice the ids of violated rules that only give warnings
+   * @param attested true if its points depend on something that only the peers' process can observe
+   * @param topicTitle null in results from earlier versions
    */
   public record PartResult(
       String lesson,
@@ -206,7 +207,7 @@ public record GradeResult(
       List<String> advice,
       boolean attested,
       @Nullable String topicTitle) {
-    /** What pages call its topic. */
+    /** The topic's heading on grade pages. */
     public String heading() {
       return topicTitle == null ? topic : topicTitle;
     }
@@ -223,7 +224,7 @@ public record GradeResult(
       return failure != null && label.equals(failure.sameAs());
     }
 
-    /** The same verdict with other points, or with another account of its failure. */
+    /** The same verdict with different points or a different description of the failure. */
     public PartResult with(int most, int got, @Nullable Failing why) {
       return new PartResult(
           lesson,
@@ -246,15 +247,14 @@ public record GradeResult(
    * The reason why a part failed.
    *
    * @param severity {@code hard} or {@code bound}
-   * @param where the student's line; null if none is known
+   * @param where the student's line; null if unknown
    * @param seed the seed of the run that the report shows
-   * @param sameAs the label of an earlier part that failed by the same mistake; null if none did
-   * @param told the mistake in full; null if there is no more to report, or another part reports it
-   * @param attested true if only the process of the peers could see it
-   * @param cause the id of another rule whose breach is the cause; null if none is known, and in
-   *     results of earlier labs
-   * @param law the rule's sentence if it is a law of the lab's own; null for a rule of the
-   *     catalogue
+   * @param sameAs the label of an earlier part that failed because of the same bug, or null
+   * @param told the full report; null if there is nothing more, or another part has it
+   * @param attested true if only the peers' process could observe the violation
+   * @param cause the id of another rule whose violation caused this one; null if unknown, and in
+   *     results from earlier versions
+   * @param law the invariant's sentence if the lab declares it; null for a built-in rule
    */
   public record Failing(
       String rule,
@@ -278,12 +278,12 @@ public record GradeResult(
   }
 
   /**
-   * A failure in full.
+   * The full report of a failure. File names are relative to the result's folder.
    *
-   * @param blocks the report's block, by level of hints
-   * @param trace the file with the run, beside the result; null if there is none
-   * @param diagram the file with the run as SVG, beside the result; null if there is none
-   * @param story the file with the run in a few steps, as a part of a page; null if there is none
+   * @param blocks the report's text, by hint level
+   * @param trace the file with the run's trace, or null
+   * @param diagram the file with the run as SVG, or null
+   * @param story the file with a step-by-step explanation as an HTML fragment, or null
    */
   public record Told(
       Map<String, String> blocks,
@@ -291,6 +291,6 @@ public record GradeResult(
       @Nullable String diagram,
       @Nullable String story) {}
 
-  /** One number for comparing correct peers; its name has the unit, and lower is better. */
+  /** A number for comparing correct peers. Its name includes the unit, and lower is better. */
   public record Measure(String name, double value) {}
 }

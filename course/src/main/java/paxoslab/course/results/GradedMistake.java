@@ -14,10 +14,10 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /**
- * A mistake of a graded submission. Each failed part counts once, under the first mistake that it
- * ran into.
+ * One bug in a graded submission. Each failed test part counts once, under the first bug that it
+ * hit.
  *
- * @param parts the parts that failed by it, at least one, in order; the first one tells it
+ * @param parts the parts that failed because of it, in order; the first one has the report
  */
 public record GradedMistake(List<PartResult> parts) implements PricedMistake {
   public static List<GradedMistake> in(List<PartResult> parts) {
@@ -43,7 +43,7 @@ public record GradedMistake(List<PartResult> parts) implements PricedMistake {
     return parts.get(0);
   }
 
-  /** The failure of the first part, which tells the mistake. */
+  /** The first part's failure, which has the bug's report. */
   public Failing failure() {
     return Objects.requireNonNull(first().failure());
   }

@@ -3,13 +3,13 @@ package paxoslab.course.results;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of the lab that was graded. Results of two parts never go into one folder.
+ * Identifies the lab or part that was graded. A results folder never mixes two of them.
  *
- * @param part {@code A}: Paxos; {@code B}: the store on it; {@code D}: peers that come back; or the
- *     name of another lab
- * @param paxos in part B and labs on Paxos, the peers on which the servers ran: {@value #OWN},
- *     {@code reference}, or the path of another solution; null in others
- * @param on what another lab builds on, such as {@code Paxos}; else null
+ * @param part {@code A} (Paxos), {@code B} (the store), {@code D} (crash recovery), or the name of
+ *     another lab
+ * @param paxos for a lab that builds on a consensus protocol, the implementation used: {@value
+ *     #OWN}, {@code reference} or a solution's path; otherwise null
+ * @param on the protocol that another lab builds on, such as {@code Paxos}; otherwise null
  */
 public record GradedPart(String part, @Nullable String paxos, @Nullable String on) {
   public static final String OWN = "own";

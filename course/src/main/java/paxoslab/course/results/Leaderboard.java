@@ -20,8 +20,8 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Measures a peer on a good network: in lessons that count calls, with one proposer and with
- * rivals, under the same seeds for everybody.
+ * Measures a peer's calls and latency per decision on a reliable network, with one proposer and
+ * with competing ones. Every submission gets the same seeds.
  */
 public final class Leaderboard {
   public static final String CALLS = "Calls per decision";

@@ -12,8 +12,8 @@ import paxoslab.course.results.GradeResult.Status;
 import paxoslab.trace.Folders;
 
 /**
- * Puts new results into a folder, each once it is complete, and keeps the ones that they replace.
- * Until then the earlier result stays in its place, however a run ends.
+ * Moves each new result into a results folder once it is complete, and keeps the result that it
+ * replaces. Until then the earlier result stays in place, even if the run is killed.
  */
 public final class Replacement implements AutoCloseable {
   private final ResultFolder results;
@@ -34,7 +34,7 @@ public final class Replacement implements AutoCloseable {
     return Files.createDirectories(folder);
   }
 
-  /** The same with the files of another result. */
+  /** Starts a new result as a copy of another result's files. */
   public Path begin(String submission, Path other) throws IOException {
     Path made = begin(submission);
     try (DirectoryStream<Path> files = Files.newDirectoryStream(other, Files::isRegularFile)) {
@@ -49,7 +49,7 @@ public final class Replacement implements AutoCloseable {
     Path made = work.resolve(submission);
     Path place = results.of(submission);
     if (isTheSame(submission)) {
-      // Notes on its runs may lie beside them.
+      // Keep the folder, because it may hold notes on the traces.
       try (DirectoryStream<Path> files = Files.newDirectoryStream(made)) {
         for (Path file : files) {
           Files.move(file, place.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
@@ -75,12 +75,12 @@ public final class Replacement implements AutoCloseable {
             Files.readAllBytes(ResultFolder.fileIn(work.resolve(submission))));
   }
 
-  /** The folder with the replaced results; it is a folder of results like any other. */
+  /** The folder with the replaced results, which is an ordinary results folder. */
   public Optional<ResultFolder> kept() {
     return kept ? Optional.of(earlier) : Optional.empty();
   }
 
-  /** Deletes results that were begun but not put in their place. */
+  /** Deletes the results that were started but not moved into place. */
   @Override
   public void close() throws IOException {
     Folders.delete(work);

@@ -29,13 +29,13 @@ import paxoslab.trace.Folders;
 import paxoslab.trace.WholeFile;
 
 /**
- * A course's results: one folder for each submission, below {@code submissions}. A submission is
- * done when its {@code result.json} is there, which is written last and at once.
+ * A results folder, with one folder per submission under {@code submissions}. A submission is
+ * graded once it has a {@code result.json}, which is written last and atomically.
  *
- * @param root the directory itself, which need not exist yet
+ * @param root the directory, which need not exist yet
  */
 public record ResultFolder(Path root) {
-  /** The file with the points that the staff gave or took by hand. */
+  /** The file with the staff's manual point changes. */
   public static final String CHANGES = "changes.csv";
 
   private static final String FORMAT = "paxoslab-grade";
@@ -48,7 +48,7 @@ public record ResultFolder(Path root) {
     return Files.exists(root.resolve(LOCK)) || Files.isDirectory(root.resolve("submissions"));
   }
 
-  /** True if it has a file that only a grading writes, and not just a folder of the right name. */
+  /** True if the folder has a file that only the grader writes, not just a matching subfolder. */
   public boolean hasOwnFiles() {
     return Files.isRegularFile(root.resolve(LOCK)) || Files.isRegularFile(root.resolve(CHANGES));
   }
@@ -59,8 +59,8 @@ public record ResultFolder(Path root) {
   }
 
   /**
-   * Keeps other runs away, as they would disturb each other. The system releases the lock when the
-   * process ends, however it ends.
+   * Locks the folder against concurrent runs. The operating system releases the lock when the
+   * process ends for any reason.
    */
   public Closeable lock() throws IOException {
     if (Files.exists(root) && !Files.isDirectory(root)) {
@@ -79,14 +79,14 @@ public record ResultFolder(Path root) {
         return channel;
       }
     } catch (OverlappingFileLockException e) {
-      // This very process has it.
+      // This process already holds the lock.
     }
     channel.close();
     throw new CourseException(
         root + ": another run writes results there; wait for it, or give another --out");
   }
 
-  /** The results of versions that count only if they raise a grade. */
+  /** The results of trials, the versions that count only if they raise a grade. */
   public ResultFolder trials() {
     return new ResultFolder(root.resolve("other-versions"));
   }
@@ -122,10 +122,10 @@ public record ResultFolder(Path root) {
   }
 
   /**
-   * The result of a submission, if there is a complete one.
+   * Reads a submission's result, if there is a complete one.
    *
-   * @throws CourseException if a newer lab wrote it: this lab would treat it as missing, and
-   *     replace it
+   * @throws CourseException if a newer version wrote it, because this version would otherwise treat
+   *     it as missing and replace it
    */
   public Optional<GradeResult> read(String submission) throws IOException {
     return read(file(submission), submission);
@@ -148,8 +148,7 @@ public record ResultFolder(Path root) {
             "%s has version %d of its format, and this Paxos Lab reads version %d; update it"
                 .formatted(file, version, VERSION));
       }
-      // Somebody may have copied the folder: then there are two results, and neither hides the
-      // other.
+      // Take the name from the folder, so that a copied folder counts as a separate result.
       json.addProperty("submission", submission);
       return Optional.of(ResultsFile.GSON.fromJson(json, GradeResult.class))
           .filter(result -> version == VERSION && result.basis() != null)
@@ -175,8 +174,8 @@ public record ResultFolder(Path root) {
   }
 
   /**
-   * Makes sure that the folder has no result of another part of the lab: this grading would replace
-   * such results one by one, or mistake them for its own.
+   * Checks that the folder has no result of another lab or part, which this run would replace or
+   * treat as its own.
    */
   public void requireOnly(GradedPart graded) throws IOException {
     for (GradeResult result : all()) {
@@ -191,11 +190,11 @@ public record ResultFolder(Path root) {
   }
 
   /**
-   * Makes sure that no result here has a lesson that a grading leaves out: results of a few lessons
-   * must not replace those of all.
+   * Checks that no result here has a test that this run leaves out, so that a partial grading can't
+   * replace a full one.
    *
-   * @param played the lessons that are graded, by id
-   * @param known all lessons that this lab has; others can't be graded again
+   * @param played the ids of the tests being graded
+   * @param known the ids of all existing tests; others are ignored because they can't be regraded
    */
   public void requireNoFewer(Collection<String> played, Collection<String> known)
       throws IOException {
@@ -221,8 +220,8 @@ public record ResultFolder(Path root) {
   }
 
   /**
-   * Makes sure that no result here has secret parts, for a grading without a secret seed: somebody
-   * may have forgotten to set it.
+   * Checks that no result here used secret seeds. Called for a run without a secret, because the
+   * user may have forgotten to set it.
    */
   public void requireNoSecret() throws IOException {
     for (GradeResult result : all()) {
@@ -236,7 +235,7 @@ public record ResultFolder(Path root) {
     }
   }
 
-  /** The submissions that have a folder here, but no result that can be read. */
+  /** The submissions that have a folder here but no readable result. */
   public List<String> damaged() throws IOException {
     List<String> damaged = new ArrayList<>();
     for (String name : names()) {
@@ -247,7 +246,7 @@ public record ResultFolder(Path root) {
     return damaged;
   }
 
-  /** A folder beside this one that isn't there yet. */
+  /** Suggests a sibling folder that doesn't exist yet. */
   private Path unused(String what) {
     String name = root.toAbsolutePath().normalize().getFileName() + "-" + what;
     Path free = root.resolveSibling(name);
@@ -257,7 +256,7 @@ public record ResultFolder(Path root) {
     return free;
   }
 
-  /** True if the other folder holds results that were here before: see {@link #earlier}. */
+  /** True if the other folder holds results that were replaced here; see {@link #earlier}. */
   public boolean hasReplaced(ResultFolder other) throws IOException {
     Path all = root.resolve(EARLIER);
     return Files.isDirectory(all)
@@ -266,8 +265,8 @@ public record ResultFolder(Path root) {
   }
 
   /**
-   * The folder for results that new ones replace: the last folder below {@code earlier} that has
-   * none of these submissions, so that an interrupted grading that continues fills one folder.
+   * The folder for replaced results. It reuses the last folder under {@code earlier} if that has
+   * none of these submissions, so that a resumed run fills a single folder.
    */
   public ResultFolder earlier(Collection<String> submissions) {
     Path all = root.resolve(EARLIER);

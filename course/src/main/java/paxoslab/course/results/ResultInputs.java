@@ -6,15 +6,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The inputs on which a result depends. A result with another basis doesn't count.
+ * The inputs that a result depends on. A saved result is valid only while they stay the same.
  *
- * @param lab the lab's version and a digest of its classes
- * @param rubric a digest of the rubric's lessons and points
- * @param secret tells secrets apart; empty if there is none
- * @param lessons the ids of the lessons played, with spaces between
+ * @param lab the grader's version and a digest of its classes
+ * @param rubric a digest of the rubric's tests and points
+ * @param secret the secret's fingerprint; empty if there is no secret
+ * @param lessons the ids of the tests that were run, separated by spaces
  * @param submission a digest of the submission
- * @param base a {@link paxoslab.course.rubric.Base}, or the solution on whose base the servers ran;
- *     null for the submission's own, and in results of earlier labs
+ * @param base a {@link paxoslab.course.rubric.Base}, or the solution whose consensus protocol the
+ *     servers ran on; null for the submission's own, and in results from earlier versions
  */
 public record ResultInputs(
     String lab,
@@ -44,8 +44,8 @@ public record ResultInputs(
     } else if (!lab.equals(other.lab)) {
       differences.add("another version of Paxos Lab");
     }
-    // A rubric's digest is of the lessons played, as the lab has them, so it tells nothing where
-    // these differ.
+    // The rubric's digest also covers the tests and their defaults, so it is comparable only if the
+    // version and tests are the same.
     if (lab.equals(other.lab) && lessons.equals(other.lessons) && !rubric.equals(other.rubric)) {
       differences.add(OTHER_RUBRIC);
     }
