@@ -4,9 +4,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whose consensus protocol a lab that builds on one is graded on. */
+/** Selects the implementation of the underlying consensus protocol that a lab is graded on. */
 public enum Base {
-  /** The one in the same submission. */
+  /** The implementation in the same submission. */
   OWN,
   REFERENCE,
   /** Whichever of the two earns more. */
@@ -17,7 +17,7 @@ public enum Base {
   }
 
   /**
-   * The rule, for students.
+   * Describes this choice for students.
    *
    * @param protocol such as {@code Paxos}
    */

@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The labs and lessons that a course's file names.
+ * The labs and tests that a course file names.
  *
- * @param weights the labs in their order, each with the points that it counts in the course's
- *     total; either all labs have such a weight, or none
- * @param lessons the ids of lessons
+ * @param weights the labs in order, each with its points in the course total; either all labs have
+ *     a weight or none has
+ * @param lessons the ids of the tests
  */
 public record CourseLabs(Map<String, Optional<Integer>> weights, Set<String> lessons) {
   /**
-   * Reads the names, which need not be those of labs and lessons that exist.
+   * Reads the names without checking that the labs and tests exist.
    *
-   * @throws CourseException if it is no rubric; there is one line for each mistake
+   * @throws CourseException if the file is not a valid rubric, with one line per error
    */
   public static CourseLabs in(Path file) throws IOException {
     return RubricReader.labs(file.toString(), CourseRubric.text(file));

@@ -23,21 +23,21 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.scenario.Bounds;
 
 /**
- * The rules of a course: a file with the differences from the suite's own rubric.
+ * A course's grading rules, read from a file that overrides the test suite's default rubric.
  *
- * @param assignment its name in gradebooks
- * @param zone the time zone in which platforms write the course's times, and pages show them
+ * @param assignment the assignment's name in gradebooks
+ * @param zone the time zone for reading platforms' times and showing times on pages
  * @param hints how much students learn about a failure
- * @param visibility when students see a lesson's visible part
- * @param attestedShare the share of all points, in percent, that may rest on something that only
- *     the process of the peers can see
- * @param soloPeers the number of peers of a submission that are replayed alone
- * @param bounds for lessons that have no bounds of their own
- * @param laws the lessons that each law costs; null if as in the suite
- * @param leftOut the lessons that the course does without: ids, or what ids begin with
- * @param stages hand-ins with dates of their own, which together have all lessons; may be empty
- * @param lessons the terms of single lessons, by id
- * @param base for a lab that builds on a consensus protocol; null if the file doesn't say it
+ * @param visibility when students see the results for a test's visible seeds
+ * @param attestedShare the percentage of all points that may depend on something that only the
+ *     peers' process can observe
+ * @param soloPeers the number of a submission's peers that are replayed in isolation
+ * @param bounds the bounds for tests that don't set their own
+ * @param laws the tests that each invariant can fail; null for the suite's default
+ * @param leftOut the ids or id prefixes of the tests that the course omits
+ * @param stages milestones with their own due dates, which together cover all tests; may be empty
+ * @param lessons the settings of individual tests, by id
+ * @param base for a lab that builds on a consensus protocol; null if the file doesn't set it
  */
 public record CourseRubric(
     String assignment,
@@ -55,7 +55,7 @@ public record CourseRubric(
     List<Stage> stages,
     Map<String, LessonTerms> lessons,
     @Nullable Base base) {
-  /** The suite as it is; with a secret, the secret part has half of the points. */
+  /** The suite's default rubric. With a secret, the secret seeds are worth half of the points. */
   public static final CourseRubric SUITE =
       new RubricReader("the suite", List.of(), List.of(), List.of()).read("{}", "");
 
@@ -83,16 +83,16 @@ public record CourseRubric(
   }
 
   /**
-   * A part of the assignment that is handed in by itself.
+   * A milestone of the assignment, which is submitted separately.
    *
-   * @param lessons ids, or what ids begin with
-   * @param due null for the assignment's date
+   * @param lessons test ids or id prefixes
+   * @param due null for the assignment's due date
    */
   public record Stage(String name, Set<String> lessons, @Nullable Instant due) {}
 
   public record PartPlan(SeedKind part, LessonMethod lesson) {}
 
-  /** The rules for one stage, which must be one of the course's. */
+  /** The rubric for one of the course's stages. */
   public CourseRubric at(String name) {
     for (Stage stage : stages) {
       if (stage.name().equalsIgnoreCase(name.strip())) {
@@ -106,21 +106,20 @@ public record CourseRubric(
   }
 
   /**
-   * The terms of the secret parts.
+   * The settings for the secret parts of tests.
    *
-   * @param share the share of each lesson's points, in percent; remainders from rounding go here
-   *     too
+   * @param share their percentage of each test's points; they also get rounding remainders
    */
   public record SecretTerms(int share, Visibility visibility) {}
 
   /**
-   * The terms of one lesson; null means the usual value.
+   * The settings of one test; null means the default.
    *
-   * @param points of both parts together
-   * @param secretPoints of the secret part
-   * @param seeds of the visible part
-   * @param secretSeeds of the secret part
-   * @param partial true if passing under some seeds earns a share
+   * @param points the points of both parts together
+   * @param secretPoints the points of the secret part
+   * @param seeds the number of seeds in the visible part
+   * @param secretSeeds the number of seeds in the secret part
+   * @param partial true if passing with only some seeds earns partial credit
    */
   record LessonTerms(
       @Nullable Integer points,
@@ -139,17 +138,17 @@ public record CourseRubric(
   /**
    * Reads a rubric.
    *
-   * @param suite the lessons to grade
-   * @param known all lessons that the file may name: one file can do for both parts
-   * @param root the project, whose protocols the file may hand out
-   * @throws CourseException if it is wrong; there is one line for each mistake, with its place
+   * @param suite the tests to grade
+   * @param known all tests that the file may name, because one file can cover several labs
+   * @param root the project, whose reference protocols the file may hand out
+   * @throws CourseException if the file is invalid, with one line and location per error
    */
   public static CourseRubric read(
       Path file, List<LessonMethod> suite, List<LessonMethod> known, Path root) throws IOException {
     return read(file, "", suite, known, root);
   }
 
-  /** The same for one of the course's labs, which may have rules of its own. */
+  /** Reads the rubric for one of the course's labs, which may override the course's settings. */
   public static CourseRubric read(
       Path file, String lab, List<LessonMethod> suite, List<LessonMethod> known, Path root)
       throws IOException {
@@ -182,19 +181,22 @@ public record CourseRubric(
         || prefixes.stream().anyMatch(origin(lesson)::startsWith);
   }
 
-  /** A file that doesn't list a split test may be older, and means both by the original's id. */
+  /**
+   * The id that the file uses for a test. A file that doesn't list a split-off test may predate the
+   * split, so the original's id covers both.
+   */
   private String origin(LessonMethod lesson) {
     boolean alone = lesson.splitFrom().isEmpty() || lessons.containsKey(lesson.id());
     return alone ? lesson.id() : lesson.splitFrom();
   }
 
-  /** A lesson as students play it: there are no secret parts. */
+  /** A test as students run it, without a secret part. */
   public LessonMethod played(LessonMethod lesson) {
     return part(lesson, false, false);
   }
 
   /**
-   * All parts to play: the visible ones, then the secret ones.
+   * All test parts to run: the visible ones, then the secret ones.
    *
    * @param withSecret whether there is a secret; if not, the visible part is worth all points
    */
@@ -233,10 +235,10 @@ public record CourseRubric(
   }
 
   /**
-   * The last moment at which one of some students may still submit: until then, feedback to one
-   * student can help another.
+   * The last moment at which any of these students can still submit. Until then, feedback to one
+   * student could help another.
    *
-   * @return null if somebody has no due date
+   * @return null if a student has no due date
    */
   public @Nullable Instant closes(Collection<Student> students) {
     Instant last = due == null ? null : late.closes(due, late.freeDays());
@@ -259,12 +261,14 @@ public record CourseRubric(
     return said == null ? usual : said;
   }
 
-  /** A digest of the lessons and their points: dates and visibility change no result. */
+  /**
+   * A digest of the tests and their points. It omits dates and visibility, which change no result.
+   */
   public String digest(List<LessonMethod> chosen) {
     return digest(chosen, LessonMethod::points);
   }
 
-  /** The same without the points, which change no verdict. */
+  /** The digest without the points, which change no verdict. */
   public String playDigest(List<LessonMethod> chosen) {
     return digest(chosen, lesson -> 0);
   }

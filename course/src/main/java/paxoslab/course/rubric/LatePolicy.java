@@ -11,15 +11,14 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.Student;
 
 /**
- * The cost of a late submission.
+ * The penalty for a late submission.
  *
- * @param freeDays days that cost nothing, unless the student has a number of their own
- * @param percentPerDay the share of the earned points that each late day costs, unless it is free;
- *     0 to 100
- * @param mostDays a submission that is later than this earns nothing; free days count too
+ * @param freeDays late days that cost nothing, unless the student has their own number
+ * @param percentPerDay the percentage of the earned points that each further day costs, 0 to 100
+ * @param mostDays a submission that is more days late, including free days, earns nothing
  * @param graceMinutes minutes after the due date that don't count as late
- * @param unclear for each field of the rubric that leaves the policy or the due date open: its
- *     place, and the remedy
+ * @param unclear a message with location and remedy for each rubric field that leaves the policy or
+ *     the due date ambiguous
  */
 public record LatePolicy(
     int freeDays, int percentPerDay, int mostDays, int graceMinutes, List<String> unclear) {
@@ -37,7 +36,7 @@ public record LatePolicy(
     return percentPerDay > 0 || mostDays < NONE.mostDays;
   }
 
-  /** The policy in words, for students; empty if lateness costs nothing. */
+  /** Describes the policy for students; empty if lateness costs nothing. */
   public String inWords() {
     List<String> terms = new ArrayList<>();
     if (freeDays > 0) {
@@ -52,7 +51,7 @@ public record LatePolicy(
     return terms.isEmpty() ? "" : "Late work: " + String.join("; ", terms) + ".";
   }
 
-  /** Days late, with each begun day counting; 0 if either time is unknown. */
+  /** The days late, rounded up; 0 if either time is unknown. */
   public int daysLate(@Nullable Instant submitted, @Nullable Instant due) {
     if (submitted == null || due == null) {
       return 0;
@@ -66,8 +65,8 @@ public record LatePolicy(
   }
 
   /**
-   * The last moment at which a submission can earn points. If lateness costs nothing and has no
-   * limit, the free days set it.
+   * The last moment at which a submission can earn points. With no penalty and no limit, that is
+   * the end of the free days.
    */
   Instant closes(Instant due, int free) {
     int earning =

@@ -34,14 +34,14 @@ import paxoslab.rules.Rules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.scenario.Bounds;
 
-/** Reads one rubric, and collects all its mistakes; used once. */
+/** Parses one rubric file and collects all of its errors. An instance is used only once. */
 public final class RubricReader {
   private static final Set<String> TOP =
       fields(
           "assignment zone due labs on base late hints visibility secret attested solo bounds laws"
               + " leaveOut lessons stages topics");
 
-  /** The course's rules for one of its labs; all but name and weight may also stand above. */
+  /** The fields of one lab's entry. All but lab and weight may also appear at the top level. */
   private static final Set<String> LAB =
       fields(
           "lab weight on base assignment due late hints visibility secret attested solo bounds laws"
@@ -60,10 +60,10 @@ public final class RubricReader {
   private final Set<String> known;
   private final List<LessonMethod> knownTests;
 
-  /** All due dates that the file has, for the offsets in which they are written. */
+  /** All due dates in the file, kept for their UTC offsets. */
   private final List<OffsetDateTime> dueDates = new ArrayList<>();
 
-  /** Each has a field, which hands out its reference. */
+  /** Each protocol has a top-level field that hands out its reference implementation. */
   private final List<ConsensusProtocol> protocols;
 
   public RubricReader(
@@ -94,9 +94,9 @@ public final class RubricReader {
   }
 
   /**
-   * Reads the text of a rubric; there is a line in the exception for each problem.
+   * Parses a rubric's text. The exception has one line per error.
    *
-   * @param lab one of the course's labs, which may have rules of its own; or ""
+   * @param lab one of the course's labs, which may override the course's settings; or ""
    */
   public CourseRubric read(String text, String lab) {
     return read(
@@ -129,7 +129,7 @@ public final class RubricReader {
     return top.named("labs", "lab", "a lab");
   }
 
-  /** Reads which labs and lessons a rubric names, before anybody knows whether these exist. */
+  /** Reads which labs and tests a rubric names, without checking that they exist. */
   static CourseLabs labs(String file, String text) {
     return read(
         file,
@@ -201,8 +201,8 @@ public final class RubricReader {
   }
 
   /**
-   * Fields that may stand for a forgotten value. They are no errors, because the file is valid for
-   * all that doesn't depend on lateness.
+   * Lists date fields in which a value may have been forgotten. They are not errors, because the
+   * file is valid for everything that doesn't depend on lateness.
    */
   private List<String> unclearDates(Fields top, Fields late, List<Fields> stages) {
     List<String> unclear = new ArrayList<>();
@@ -233,7 +233,9 @@ public final class RubricReader {
     return late.has("percentPerDay") || late.has("mostDays");
   }
 
-  /** The name that the course gives; else that of the lab, or of Paxos if the course has it. */
+  /**
+   * The assignment's name from the file, or else the lab's title, or else a default for the course.
+   */
   private String assignment(Fields top) {
     String named = top.text("assignment");
     if (named != null) {
@@ -249,7 +251,7 @@ public final class RubricReader {
         .orElse(hasPaxos ? "Paxos" : "Paxos Lab");
   }
 
-  /** Ids, or what ids begin with. */
+  /** Reads a list of test ids or id prefixes. */
   private Set<String> words(Fields fields, String name) {
     Set<String> words = new HashSet<>(List.of(or(fields.text(name), "").split("[\\s,]+")));
     words.remove("");
@@ -283,7 +285,7 @@ public final class RubricReader {
     return due.toInstant();
   }
 
-  /** Notes the due date of another lab, whose mistakes are reported when that lab is read. */
+  /** Records a lab's due date. Errors in it are reported only when that lab is read. */
   private void noteDue(Fields lab) {
     Optional<OffsetDateTime> due =
         lab.value("due", "", text -> Optional.of(DateColumn.withOffset(text)));
@@ -328,7 +330,7 @@ public final class RubricReader {
     }
   }
 
-  /** Of a list of their own, or below topics as in the suite's rubric. */
+  /** The test entries, both at the top level and under topics as in the suite's rubric. */
   private static List<Fields> lessonFields(Fields top) {
     List<Fields> all = top.items("lessons", "a test");
     for (Fields topic : top.items("topics", "a topic")) {
@@ -359,7 +361,7 @@ public final class RubricReader {
         && secretPoints != null
         && method != null
         && secretPoints > method.points()) {
-      // The file may be older than the tests that were split from this one.
+      // The file may predate the tests that were split from this one.
       points =
           method.points()
               + suite.values().stream()

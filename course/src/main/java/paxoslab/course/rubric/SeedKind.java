@@ -2,12 +2,12 @@ package paxoslab.course.rubric;
 
 import com.google.gson.annotations.SerializedName;
 
-/** Each lesson is graded in one or two parts. */
+/** The parts in which a test is graded: with visible seeds and, optionally, with secret ones. */
 public enum SeedKind {
-  /** Under the seeds that every student can play. */
+  /** The seeds that every student can run. */
   @SerializedName("visible")
   VISIBLE,
-  /** Under seeds derived from the course's secret. */
+  /** The seeds derived from the course's secret. */
   @SerializedName("secret")
   SECRET;
 

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** When a student may see a part; the names and meanings are Gradescope's. */
+/** When students may see a test part's result. The names and meanings are Gradescope's. */
 public enum Visibility {
   VISIBLE,
   /** Once nobody can submit any more. */
