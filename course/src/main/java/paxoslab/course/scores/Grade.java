@@ -20,13 +20,13 @@ import paxoslab.course.rubric.LatePolicy;
 import paxoslab.report.PricedMistake;
 
 /**
- * A result together with the course's rules on lateness.
+ * One student's grade: a result after late penalties and manual point changes.
  *
- * @param due the student's due date; null if there is none
- * @param daysLate how late it was, in days, each begun day counting
- * @param inTime the points that remain after lateness; at most two decimals
- * @param changes points that the staff gave or took by hand
- * @param unreadDates the cells or fields that can't be read and may change the score
+ * @param due the student's due date, or null
+ * @param daysLate the days late, rounded up
+ * @param inTime the points after the late penalty, with at most two decimals
+ * @param changes the staff's manual point changes
+ * @param unreadDates the unreadable cells or fields that could change the score
  */
 public record Grade(
     GradeResult result,
@@ -63,7 +63,7 @@ public record Grade(
         : List.of();
   }
 
-  /** The grade from some parts alone, for a reader who may not know the others. */
+  /** The grade from only the parts that a reader may see. */
   public Grade only(Predicate<PartResult> seen, CourseRubric rubric) {
     return of(result.only(seen), student, rubric, changes);
   }
@@ -73,7 +73,7 @@ public record Grade(
         result, student, due, 0, BigDecimal.valueOf(result.earned()), changes, unreadDates);
   }
 
-  /** One grade for each submission; students who share one appear together, by their names. */
+  /** One grade per submission, with the names of a group's members joined. */
   public static List<Grade> bySubmission(List<Grade> grades) {
     Map<String, List<Grade>> shared =
         grades.stream()
@@ -100,7 +100,7 @@ public record Grade(
     return result.submission();
   }
 
-  /** The points in the end, which are never less than none. */
+  /** The final score, which is never negative. */
   public BigDecimal score() {
     return changes.stream()
         .map(PointChange::points)
@@ -114,8 +114,8 @@ public record Grade(
   }
 
   /**
-   * False while the staff must look at it first, say who the student is, or correct a date: no
-   * gradebook should get points that may not be the student's.
+   * False while the grade is on hold because the staff must review the submission, identify the
+   * student or correct a date. A gradebook should never get points that may be wrong.
    */
   public boolean isFinal() {
     return student.doubt().isEmpty() && unreadDates.isEmpty() && isDecided();
@@ -134,11 +134,11 @@ public record Grade(
   }
 
   /**
-   * The median score, such as {@code 520 of 760 points}; in percent if the submissions could earn
-   * different totals, because their points can't be compared then.
+   * The median score, such as {@code 520 of 760 points}. It is a percentage if the submissions have
+   * different maximums, because their points aren't comparable then.
    *
-   * @param all the grades, of which those that are still open don't count
-   * @return empty if all are open
+   * @param all the grades; those on hold are ignored
+   * @return empty if all are on hold
    */
   public static Optional<String> median(List<Grade> all) {
     List<Grade> grades = all.stream().filter(Grade::isFinal).toList();
@@ -160,7 +160,7 @@ public record Grade(
     return (all[(all.length - 1) / 2] + all[all.length / 2]) / 2;
   }
 
-  /** With one decimal, if that isn't 0. */
+  /** Formats a number with one decimal, omitting ".0". */
   private static String number(double value) {
     long tenths = Math.round(value * 10);
     return tenths % 10 == 0 ? String.valueOf(tenths / 10) : tenths / 10 + "." + tenths % 10;
@@ -170,7 +170,7 @@ public record Grade(
     return (result.status() == GradeResult.Status.NEEDS_A_LOOK ? "needs a look: " : "") + remark();
   }
 
-  /** The comment for a list that says already that its grades need a look. */
+  /** The comment without "needs a look", for a list whose heading already says so. */
   public String remark() {
     String reason = result.reasonInShort();
     String lateness = daysLate == 0 ? "" : "; " + PricedMistake.counted(daysLate, "day") + " late";

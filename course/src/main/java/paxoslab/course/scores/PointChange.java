@@ -26,27 +26,27 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.trace.WholeFile;
 
 /**
- * Points that the staff gave or took by hand. They are kept in a file of their own beside the
- * results, so that they survive a regrading.
+ * Points that the staff added or deducted manually. They are stored in a separate file beside the
+ * results, so that they survive regrading.
  *
  * @param points the difference, with at most two decimals
- * @param reason the reason, for the student
- * @param by who changed it; may be empty
+ * @param reason the reason, shown to the student
+ * @param by who made the change; may be empty
  */
 public record PointChange(BigDecimal points, String reason, String by) {
 
   private static final List<String> COLUMNS = List.of("student", "points", "reason", "by");
 
-  /** Such as {@code +15} or {@code −2.5}. */
+  /** The difference with its sign, such as {@code +15} or {@code −2.5}. */
   public String signed() {
     String plain = points.abs().stripTrailingZeros().toPlainString();
     return (points.signum() < 0 ? "\u2212" : "+") + plain;
   }
 
   /**
-   * Reads {@code changes.csv} in a folder of results; begins the file if there is none.
+   * Reads {@code changes.csv} in a results folder, creating it if it is missing.
    *
-   * @param roster the lab's students, each with the name of the result
+   * @param roster the lab's students, each with the name of their result
    * @param lab the lab's name in the list of people
    * @return the changes of each student in the roster who has any
    */
@@ -72,7 +72,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
     return changes;
   }
 
-  /** The rows of several such files, as their authors wrote them. */
+  /** Concatenates the rows of several {@code changes.csv} files, without escaping their cells. */
   public static byte[] together(List<Path> files) throws IOException {
     StringBuilder text = new StringBuilder();
     try (CSVPrinter rows = new CSVPrinter(text, CSVFormat.DEFAULT)) {
@@ -87,19 +87,19 @@ public record PointChange(BigDecimal points, String reason, String by) {
     return ("\uFEFF" + text).getBytes(StandardCharsets.UTF_8);
   }
 
-  /** The table, whose columns may be written in capital letters. */
+  /** Reads the table, ignoring the case of column names. */
   private static RosterTable table(Path file) throws IOException {
     RosterTable read = RosterTable.read(file, name -> COLUMNS.contains(plain(name)));
     return new RosterTable(
         read.file(), read.header().stream().map(PointChange::plain).toList(), read.rows());
   }
 
-  /** The first column may be called "submission", too. */
+  /** Normalizes a column name. The first column may also be called "submission". */
   private static String plain(String column) {
     return column.strip().toLowerCase(Locale.ROOT).replace("submission", COLUMNS.get(0));
   }
 
-  /** The students whom a row means: all who handed in a submission, or one person. */
+  /** The students that a row refers to: all authors of a submission, or one person. */
   private static List<Student> students(
       String named, Roster roster, CoursePeople people, String lab, String place) {
     List<Student> graded =
@@ -131,7 +131,8 @@ public record PointChange(BigDecimal points, String reason, String by) {
                   .formatted(named));
     }
     boolean isOneWork = found.stream().map(Student::submission).distinct().count() == 1;
-    // Students who may be one have no grade until that is clear, and must hold up nobody else.
+    // Students with an unclear identity have no grade yet, so they must not cause an error that
+    // blocks everyone else.
     boolean isOpen = found.stream().noneMatch(one -> one.doubt().isEmpty());
     if (team.isEmpty()
         && !isOpen

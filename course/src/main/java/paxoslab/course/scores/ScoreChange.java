@@ -3,29 +3,29 @@ package paxoslab.course.scores;
 import java.math.BigDecimal;
 
 /**
- * A student's score that a command has changed.
+ * A change that a command made to a student's score.
  *
- * @param before the score that was written last
- * @param after the score now; empty if it is open, or there is none
- * @param why the reasons in words
+ * @param before the previously exported score
+ * @param after the new score; empty if it is on hold or gone
+ * @param why the reasons, as shown to the staff
  */
 public record ScoreChange(String student, String before, String after, Cause cause, String why) {
   /** The main reason, which decides how the staff can undo the change. */
   public enum Cause {
-    /** Another submission counts. */
+    /** A different submission counts. */
     VERSION,
-    /** The same submission was graded in another way. */
+    /** The same submission was graded with different settings. */
     REGRADED,
-    /** The time of submission, the due date or the price of lateness. */
+    /** The submission time, the due date or the late policy changed. */
     DATES,
     BY_HAND,
-    /** The staff must decide something first. */
+    /** The grade is on hold until the staff decide something. */
     OPEN,
     /** The result is gone, or no longer the student's. */
     REMOVED
   }
 
-  /** True if the score is lower, or there is none any more. */
+  /** True if the score is lower or gone. */
   public boolean isLoss() {
     if (after.isEmpty()) {
       return true;
@@ -33,7 +33,7 @@ public record ScoreChange(String student, String before, String after, Cause cau
     try {
       return new BigDecimal(after).compareTo(new BigDecimal(before.replace(',', '.'))) < 0;
     } catch (NumberFormatException e) {
-      // The staff have typed something into the table of an earlier lab; they should see it go.
+      // The staff typed text into an earlier version's table, so show them that it is replaced.
       return true;
     }
   }

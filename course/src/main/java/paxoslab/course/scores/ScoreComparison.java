@@ -17,20 +17,21 @@ import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.ResultFolder;
 
 /**
- * A score that has changed, by other points of lessons, other dates or a change by hand.
+ * A score that differs between two gradings, because of test points, dates or a manual change.
  *
- * @param before the score; null if there was none
- * @param after the score now; null if there is none
- * @param why the parts whose points changed, each with both; or else the other reasons
+ * @param before the old score, or null if there was none
+ * @param after the new score, or null if there is none
+ * @param why the test parts whose points changed, with old and new points; or else the other
+ *     reasons
  */
 public record ScoreComparison(
     String submission, @Nullable String before, @Nullable String after, List<String> why) {
   private static final String OPEN = "open";
 
   /**
-   * The scores in a folder of results.
+   * The scores in a results folder.
    *
-   * @param written as they were last written; none if the folder has results alone
+   * @param written the scores as last exported; empty if the folder has only results
    */
   public record Before(List<GradeResult> results, List<WrittenScore> written) {
     /**
@@ -57,7 +58,7 @@ public record ScoreComparison(
     }
   }
 
-  /** The scores that differ, by submission; members of a group share one if theirs is the same. */
+  /** The scores that differ, by submission. Group members with the same change share one entry. */
   public static List<ScoreComparison> between(Before before, List<Grade> now) {
     Map<String, GradeResult> old =
         before.results.stream().collect(Collectors.toMap(GradeResult::submission, r -> r));

@@ -27,11 +27,11 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.trace.WholeFile;
 
 /**
- * The file with every score that was ever written, when, by whom and why; rows are only added.
+ * Appends every exported score to {@code history.csv}, with its time, user and reason.
  *
  * @param results the folder with the file
- * @param last the scores that were written last
- * @param replaced the results that new ones have just replaced; null if there are none
+ * @param last the previously exported scores
+ * @param replaced the folder with the results that this run replaced, or null
  */
 public record ScoreHistory(
     ResultFolder results, List<WrittenScore> last, @Nullable ResultFolder replaced) {
@@ -41,8 +41,8 @@ public record ScoreHistory(
       List.of("time", "by", "submission", "student", "before", "score", "why");
 
   /**
-   * Opens the history of a folder. Call it before the grades are written again: a folder of an
-   * earlier lab has no other record of its scores.
+   * Opens a folder's history. Call it before exporting the grades again, because in a folder from
+   * an earlier version the old export is the only record of the scores.
    */
   public static ScoreHistory of(ResultFolder results, @Nullable ResultFolder replaced)
       throws IOException {
@@ -81,9 +81,9 @@ public record ScoreHistory(
   }
 
   /**
-   * Adds a row for each score that has changed, and one for each first score.
+   * Appends a row for each new or changed score.
    *
-   * @return the changes to scores that were written before
+   * @return the changes to previously exported scores
    */
   public List<ScoreChange> add(List<Grade> grades, OffsetDateTime now, String by)
       throws IOException {
@@ -120,7 +120,7 @@ public record ScoreHistory(
       if (followed.contains(old)) {
         continue;
       }
-      // Somebody may take results out of the folder for a while.
+      // Remember the score, because the staff may have moved the result out only temporarily.
       written.add(old.gone());
       if (!old.isGone() && !old.score().isEmpty()) {
         String name = old.person().get(0);
@@ -150,8 +150,8 @@ public record ScoreHistory(
   }
 
   /**
-   * The last score of a student. Names and numbers get corrected, and a group's members are known
-   * only once there is a roster, so a score that is nobody else's is taken for this student's.
+   * A student's previous score. Names and ids get corrected, and a group's members are unknown
+   * until there is a roster, so a score that matches nobody else is assumed to be this student's.
    */
   private Optional<WrittenScore> before(Grade grade, List<Grade> all) {
     List<Student> members =
@@ -162,7 +162,7 @@ public record ScoreHistory(
         Comparator.comparing((WrittenScore one) -> !one.isOfAnother(grade.student()))
             .thenComparing(one -> !one.isGone());
     Optional<WrittenScore> own = scores.stream().filter(s -> s.isOf(grade.student())).max(fit);
-    // The student may have joined or left a group, or a submission of another name may count now.
+    // The student may have joined or left a group, or a differently named submission may count now.
     Optional<WrittenScore> moved =
         last.stream()
             .filter(old -> !old.isGone() && Objects.equals(old.who(), grade.student().person()))
@@ -185,7 +185,7 @@ public record ScoreHistory(
     return score.submission().equals(grade.name()) && score.isOf(grade.student());
   }
 
-  /** Begins the history of merged results with those of the parts, if there is none yet. */
+  /** Combines the histories of the merged folders, unless the target already has one. */
   public static void merge(ResultFolder results, List<ResultFolder> parts) throws IOException {
     Path file = results.root().resolve(FILE);
     if (Files.exists(file)) {

@@ -14,18 +14,17 @@ import paxoslab.report.PricedMistake;
 import paxoslab.report.ResultsFile;
 
 /**
- * A score as it was last written, with all that can change it, so that the next run can say why
- * another one follows.
+ * A score as last exported, with everything that affects it, so that the next run can explain a
+ * change.
  *
- * @param person the student's name, address, and three numbers: {@code id}, {@code sisId} and
- *     {@code login}
- * @param score empty while the grade is open
- * @param earned the points before lateness and changes by hand
- * @param byHand the changes by hand: points, a space, and the reason
- * @param who the number of the person in {@link paxoslab.course.people.CoursePeople}; null in a
- *     file of an earlier lab
- * @param basis null if only the score is known, from a table of an earlier lab
- * @param isGone true once a command has reported that its result is missing
+ * @param person the student's name, email, {@code id}, {@code sisId} and {@code login}
+ * @param score empty while the grade is on hold
+ * @param earned the points before late penalties and manual changes
+ * @param byHand the manual changes, each as its points, a space and the reason
+ * @param who the person's number in {@link paxoslab.course.people.CoursePeople}; null in a file
+ *     from an earlier version
+ * @param basis null if only the score is known, from an earlier version's table
+ * @param isGone true once a command has reported that the result is missing
  */
 record WrittenScore(
     String submission,
@@ -51,7 +50,7 @@ record WrittenScore(
         false);
   }
 
-  /** A score of which a table tells no more. */
+  /** A score from a table that has no further details. */
   static WrittenScore of(String submission, String name, String score) {
     return new WrittenScore(
         submission, List.of(name, "", "", "", ""), score, 0, 0, List.of(), null, null, false);
@@ -61,7 +60,7 @@ record WrittenScore(
     return new WrittenScore(submission, person, score, earned, daysLate, byHand, who, basis, true);
   }
 
-  /** The main reason why this score follows another one. */
+  /** The main reason why this score differs from the previous one. */
   Cause cause(WrittenScore before) {
     ResultInputs old = before.basis;
     if (score.isEmpty()) {
@@ -97,12 +96,12 @@ record WrittenScore(
     return Objects.equals(who, student.person()) || PersonName.alike(person.get(0), student.name());
   }
 
-  /** True if it is known to be another member's. */
+  /** True if the score is known to belong to someone else. */
   boolean isOfAnother(Student student) {
     return who != null && who != student.person();
   }
 
-  /** Why there is a result of another basis. */
+  /** Explains why the submission was regraded, given the previous result's inputs. */
   String whyAgain(ResultInputs before) {
     if (basis == null || !basis.submission().equals(before.submission())) {
       return "a new version was submitted";
@@ -112,7 +111,7 @@ record WrittenScore(
         + (differences.isEmpty() ? "" : "; before: " + String.join(", ", differences));
   }
 
-  /** The reasons why this score follows another one. */
+  /** Lists the reasons why this score differs from the previous one. */
   String why(WrittenScore before) {
     ResultInputs old = before.basis;
     if (basis == null || old == null) {
@@ -122,7 +121,7 @@ record WrittenScore(
     if (score.isEmpty()) {
       reasons.add("open until the staff have reviewed it");
     }
-    // Another result that has earned the same, and is no later, is no reason.
+    // Don't mention a new result that has the same points and the same days late.
     if (earned != before.earned || cause(before) == Cause.VERSION) {
       reasons.add(whyAgain(old));
     }
@@ -132,7 +131,7 @@ record WrittenScore(
     List<String> added = new ArrayList<>(byHand);
     before.byHand.forEach(added::remove);
     if (!added.isEmpty()) {
-      // The points are in the columns before.
+      // Drop the points, which the preceding columns already show.
       added.replaceAll(change -> change.replaceFirst("^\\S+ ", ""));
       reasons.add("changed by hand: " + String.join("; ", added));
     } else if (byHand.size() < before.byHand.size()) {
