@@ -19,29 +19,29 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
 
 /**
- * Tells whether a submission holds a solution of a lab: many students hand in the whole project,
- * with the stubs of the labs that they haven't begun.
+ * Detects whether a submission contains an attempt at a lab. Many students submit the whole
+ * project, including the stubs of labs that they haven't started.
  *
  * @param name the part's letter, or the lab's name
- * @param lab null for a part of Paxos
+ * @param lab null for a part of the Paxos lab
  */
 public record AttemptDetector(String name, @Nullable InstalledLab lab) {
   private static final List<String> STORE = List.of("KvServer.java", "KvStoreClient.java");
   private static final Pattern DISK = Pattern.compile(" disk \\( \\) | : : disk ");
 
-  /** The part of a submission that belongs to a lab. */
+  /** What a submission contains for one lab. */
   public enum Content {
     /** Classes that are more than stubs. */
     SOLUTION,
-    /** The classes as students get them. */
+    /** The unchanged stubs. */
     STUBS,
-    /** None of its classes. */
+    /** None of the lab's classes. */
     NOTHING,
-    /** It can't be read as it was handed in. */
+    /** The submission can't be read as it is. */
     UNCLEAR
   }
 
-  /** The sources that count, by file name; empty if there are none, or they are refused. */
+  /** The accepted sources by file name; empty if there are none or they were rejected. */
   private static Map<String, String> sources(Intake intake) {
     Map<String, String> texts = new TreeMap<>();
     if (intake instanceof Intake.Accepted accepted) {
@@ -65,18 +65,18 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
       return Digest.ofTexts(sources(intake(submission))).equals(digest);
     }
     try {
-      // Where the better base counts, the student's own may have improved.
+      // If the better base counts, the student's own base may have improved since.
       boolean mayImprove =
           Base.BETTER.toString().equals(result.basis().base()) && result.earned() < result.points();
       Path path = submission.path();
       return digest != null && !mayImprove && lab.sources(path.toString(), path).wereIn(digest);
     } catch (SolutionException e) {
-      // The submission lacks the lab below, so only its own classes can have counted.
+      // The submission lacks the base lab, so only this lab's classes can have been graded.
       return Digest.ofTexts(sources(intake(submission))).equals(digest);
     }
   }
 
-  /** Why a submission's part of this lab can't be read; empty if it can, or there is none. */
+  /** Why this lab's part of a submission is unreadable; empty if it is readable or absent. */
   public String whyUnclear(Submission submission) {
     return intake(submission) instanceof Intake.Refused refused && !refused.isMissing()
         ? refused.reason()

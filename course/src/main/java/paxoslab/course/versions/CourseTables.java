@@ -21,35 +21,35 @@ import paxoslab.course.people.Worksheet;
 import paxoslab.course.rubric.CourseRubric;
 
 /**
- * Decides which points each assignment of a platform gets. Moodle has a worksheet for each, with
- * numbers of its own; Canvas has a column for each.
+ * Decides which labs' points go to which assignment on a learning platform. Moodle has a worksheet
+ * per assignment, with its own student numbers, and Canvas has a column per assignment.
  *
  * @param course the course's name in gradebooks
- * @param labs the rules of each lab, in the course's order
- * @param most the most points in the total
+ * @param labs each lab's rubric, in course order
+ * @param most the maximum course total
  */
 public record CourseTables(
     CoursePeople people, String course, Map<String, CourseRubric> labs, BigDecimal most) {
-  /** Words in an assignment's name that don't tell which lab it is. */
+  /** Words in an assignment's name that don't identify a lab. */
   private static final String FILLERS =
       "\\b(lab|part|assignment|project|homework|paxos)\\d*\\b|\\d";
 
   /**
-   * An assignment to fill in.
+   * A platform assignment to fill in.
    *
-   * @param labs the labs whose points it gets; none for the total
+   * @param labs the labs whose points it gets; empty for the course total
    */
   public record Use(Worksheet sheet, List<String> labs) {
     public boolean isTotal() {
       return labs.isEmpty();
     }
 
-    /** Such as {@code counter}, {@code B+D} or {@code total}. */
+    /** A label such as {@code counter}, {@code B+D} or {@code total}. */
     public String purpose() {
       return isTotal() ? "total" : String.join("+", labs);
     }
 
-    /** The filled table, from the course's folder and without its ending. */
+    /** The filled worksheet's path, relative to the course's folder and without an extension. */
     public String file() {
       String platform = sheet.platform().name().toLowerCase(Locale.ROOT);
       return labs.size() == 1
@@ -59,9 +59,10 @@ public record CourseTables(
   }
 
   /**
-   * The assignments in some tables; of several for one purpose, the newest. The total comes last.
+   * Finds the assignments in these worksheets, keeping the newest for each purpose. The total comes
+   * last.
    *
-   * @param sheets the tables, the newest first
+   * @param sheets the worksheets, newest first
    */
   public List<Use> uses(List<Worksheet> sheets) {
     List<Use> uses = new ArrayList<>();
@@ -77,8 +78,8 @@ public record CourseTables(
   }
 
   /**
-   * A worksheet is for the labs that were handed in with it. Students often hand in the whole
-   * project, in which a few have changed an earlier lab or begun the next one.
+   * Assigns a worksheet to the labs that most of its submissions contain. Students often submit the
+   * whole project, and a few will have changed an earlier lab or started the next one.
    */
   private List<Use> inMoodle(Worksheet sheet) {
     Map<String, Integer> all = counts(people.works().all());
@@ -100,7 +101,7 @@ public record CourseTables(
         : List.of(new Use(sheet.withShares(), own.isEmpty() ? many : own));
   }
 
-  /** Leaves out the labs that only came along, long after their due date, with a later one. */
+  /** Drops the labs that were merely included with a later one, long after their own due date. */
   private List<String> withoutEarlier(List<String> some, Worksheet sheet) {
     List<CourseRubric> rules = some.stream().map(labs::get).toList();
     List<Instant> times =
@@ -124,7 +125,7 @@ public record CourseTables(
         .toList();
   }
 
-  /** How many of some submissions have a result, by lab. */
+  /** Counts the submissions that have a result, by lab. */
   private Map<String, Integer> counts(List<Work> works) {
     Map<String, Integer> counts = new HashMap<>();
     works.stream()
@@ -133,7 +134,7 @@ public record CourseTables(
     return counts;
   }
 
-  /** Only a column's name tells whose it is; the grades of a quiz must not be replaced. */
+  /** Matches Canvas columns by name, taking care not to overwrite others, such as a quiz's. */
   private List<Use> inCanvas(Worksheet sheet) {
     List<Use> uses = new ArrayList<>();
     labs.forEach(
@@ -153,7 +154,9 @@ public record CourseTables(
     return uses;
   }
 
-  /** True for {@code Lab 1: Counter (12)} and {@code counter}, or {@code Paxos, part A (13)}. */
+  /**
+   * True if a column names a lab, as {@code Lab 1: Counter (12)} or {@code Paxos, part A (13)} do.
+   */
   private static boolean isNamedAfter(String column, String lab) {
     String rest = Worksheet.title(column).toLowerCase(Locale.ROOT).replaceAll(FILLERS, "");
     return RosterColumn.plain(rest).equals(RosterColumn.plain(lab));

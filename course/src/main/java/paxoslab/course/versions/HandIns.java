@@ -18,8 +18,8 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseRubric;
 
 /**
- * The evidence on which lab a submission was handed in for. A download doesn't name its lab, and a
- * submission often contains others: earlier labs that it builds on, and drafts of later ones.
+ * Infers which lab a submission was meant for. A download doesn't name its lab, and a submission
+ * often also contains earlier labs that it builds on and drafts of later ones.
  */
 public final class HandIns {
   /**
@@ -42,7 +42,7 @@ public final class HandIns {
   private final Map<String, Set<Submission>> held = new HashMap<>();
   private final Map<String, Map<Integer, Set<String>>> results = new HashMap<>();
 
-  /** For a course's labs, in their order, with the results that they have before this run. */
+  /** Takes the course's labs in order, and records their results from before this run. */
   public HandIns(List<Lab> labs, CoursePeople people) {
     this.labs = labs;
     for (Lab lab : labs) {
@@ -76,19 +76,19 @@ public final class HandIns {
     return heldAfter(lab, submission).isEmpty();
   }
 
-  /** True if it came nearer to the due date of an earlier lab that it contains. */
+  /** True if it was submitted nearer to the due date of an earlier lab that it contains. */
   boolean isDraft(Lab lab, Submission submission, Instant time) {
     return heldBefore(lab, submission).stream()
         .anyMatch(other -> isNearer(other.due(), lab.due(), time));
   }
 
-  /** True unless it contains a later lab, and its time doesn't speak for this one either. */
+  /** True if each later lab that it contains is due with this one or further from its time. */
   boolean mayBeFor(Lab lab, Submission submission, Instant time) {
     return heldAfter(lab, submission).stream()
         .allMatch(later -> isNearer(lab.due(), later.due(), time) || isDueWith(lab, later));
   }
 
-  /** True if nothing suggests that these people handed it in for another lab. */
+  /** True if nothing suggests that these people submitted it for another lab. */
   boolean isOnlyFor(Lab lab, Submission submission, Set<Integer> who, Instant time)
       throws IOException {
     if (!isLast(lab, submission) || isDraft(lab, submission, time)) {
@@ -105,9 +105,9 @@ public final class HandIns {
   }
 
   /**
-   * True if a result is from a submission for a lab that was due earlier.
+   * True if a result comes from a submission for a lab that was due earlier.
    *
-   * @param time of that submission; null if it isn't known
+   * @param time when that submission was made; null if unknown
    */
   boolean cameWithEarlierLab(Lab lab, GradeResult result, Set<Integer> who, @Nullable Instant time)
       throws IOException {
@@ -123,9 +123,9 @@ public final class HandIns {
   }
 
   /**
-   * True if a student's own due date extends that of another lab in the submission.
+   * True if a student's own due date is an extension for another lab in the submission.
    *
-   * @param isReplacing true if the student has a result of this lab from another submission
+   * @param isReplacing true if the student has a result for this lab from another submission
    */
   boolean extendsAnother(Lab lab, Submission submission, Instant own, boolean isReplacing) {
     Instant due = lab.due();
@@ -153,7 +153,7 @@ public final class HandIns {
     return found;
   }
 
-  /** True if somebody else's grade in a lab rests on a result too. */
+  /** True if someone else's grade in the lab also depends on this result. */
   boolean isShared(Lab lab, String place, Set<Integer> who) {
     return results.getOrDefault(lab.name(), Map.of()).entrySet().stream()
         .anyMatch(one -> one.getValue().contains(place) && !who.contains(one.getKey()));

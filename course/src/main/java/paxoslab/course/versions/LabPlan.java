@@ -21,15 +21,15 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.SubmittedVersion.Decision;
 
 /**
- * The part of a grading that is about one lab of a course: which versions count, and where their
- * results go. A student who was graded before keeps the place of that result, whatever the new
- * submission is called.
+ * Plans one lab's part of a course grading: which submitted versions count, and under which names
+ * their results are stored. A student who was graded before keeps that result's name, whatever the
+ * new submission is called.
  */
 public final class LabPlan {
-  /** The submissions to grade, by the names that their results have. */
+  /** The submissions to grade, renamed to their results' names. */
   public final List<Submission> submissions = new ArrayList<>();
 
-  /** The results of trials that raise a grade, by the names that they get. */
+  /** The trial results that raise a grade, by the names that they will be stored under. */
   public final Map<String, GradeResult> raising = new LinkedHashMap<>();
 
   /** The names of trials that raise no grade. */
@@ -38,10 +38,10 @@ public final class LabPlan {
   /** The names of submissions for this lab that came too late to replace a result. */
   public final List<String> late = new ArrayList<>();
 
-  /** The same for submissions that are meant for a later lab. */
+  /** The same for submissions that were meant for a later lab. */
   public final List<String> forLaterLab = new ArrayList<>();
 
-  /** The names of results that a new version replaces because no date says otherwise. */
+  /** The names of results that a new version replaces because there is no due date. */
   public final List<String> renewed = new ArrayList<>();
 
   private final HandIns.Lab lab;
@@ -56,9 +56,9 @@ public final class LabPlan {
   private final Map<Integer, Student> kept = new HashMap<>();
 
   /**
-   * Compares each submission with the results of its students.
+   * Compares each submission with its students' existing results.
    *
-   * @param again the names of submissions to grade whatever the date; null for all
+   * @param again the names of submissions to grade regardless of dates; null for all
    */
   public LabPlan(
       HandIns.Lab lab, HandIns handIns, LabStudents students, @Nullable Set<String> again)
@@ -72,7 +72,10 @@ public final class LabPlan {
     }
   }
 
-  /** The submissions that count only if they raise a grade, so they are graded aside first. */
+  /**
+   * The trials: submissions that count only if they raise a grade, so they are graded separately
+   * first.
+   */
   public List<Submission> trials() {
     return versions.stream()
         .filter(version -> version.decision == Decision.IF_BETTER)
@@ -81,8 +84,8 @@ public final class LabPlan {
   }
 
   /**
-   * Decides which versions count, once the trials are graded, and keeps the places of their results
-   * in the list of works.
+   * Decides which versions count, once the trials are graded, and records their result names in the
+   * {@link SubmissionIndex}.
    */
   public void settle() throws IOException {
     ResultFolder tried = lab.results().trials();
@@ -119,7 +122,7 @@ public final class LabPlan {
     }
   }
 
-  /** The place of the students' result, unless somebody else's grade depends on that. */
+  /** Reuses the name of the students' earlier result, unless someone else's grade depends on it. */
   private String place(SubmittedVersion version, Set<String> taken) {
     String place = version.place;
     boolean isFree =
@@ -130,14 +133,14 @@ public final class LabPlan {
     return isFree ? place : version.submission.name();
   }
 
-  /** The names of the results that this run is about. */
+  /** The names of the results that this run produces or confirms. */
   public List<String> names() {
     List<String> names = new ArrayList<>(raising.keySet());
     submissions.forEach(submission -> names.add(submission.name()));
     return names;
   }
 
-  /** The files that a grade of this lab rests on, or that were compared with one. */
+  /** The submitted files that count for this lab or were graded as trials. */
   public List<Path> counted() {
     return versions.stream()
         .filter(one -> one.decision != Decision.TOO_LATE && one.decision != Decision.UNCHANGED)
@@ -145,7 +148,7 @@ public final class LabPlan {
         .toList();
   }
 
-  /** All students, each with the place of the result in this lab, if there is one. */
+  /** All students, each with the name of their result in this lab, if they have one. */
   public Roster students() {
     List<Student> all = new ArrayList<>();
     for (Student one : students.now(dated::containsKey).students()) {

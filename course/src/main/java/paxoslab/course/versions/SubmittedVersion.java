@@ -22,8 +22,8 @@ import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.scores.Grade;
 
 /**
- * One lab as a submission contains it, compared with the version that its students were graded on.
- * It may lower their grade only if it was clearly handed in for this lab.
+ * Decides whether a submission's version of one lab replaces the version that its students were
+ * graded on. It can lower their grade only if it was clearly submitted for this lab.
  */
 final class SubmittedVersion {
   enum Decision {
@@ -40,10 +40,10 @@ final class SubmittedVersion {
   final Submission submission;
   final Set<Integer> who;
 
-  /** The name that this submission's result has; empty if it has none. */
+  /** The name of this submission's result; empty if it has none. */
   final String own;
 
-  /** The names of the results that its students have. */
+  /** The names of its students' existing results. */
   final Set<String> places = new TreeSet<>();
 
   final String place;
@@ -56,7 +56,7 @@ final class SubmittedVersion {
   private final LabStudents students;
   private final boolean isMoodles;
 
-  /** True if the staff named the lab, which leaves no doubt. */
+  /** True if the staff named the lab, so the submission is certainly meant for it. */
   private final boolean isNamed;
 
   private final boolean isAsked;
@@ -67,8 +67,8 @@ final class SubmittedVersion {
   /**
    * Decides whether a version counts.
    *
-   * @param earlier the results of each person from earlier downloads
-   * @param again the names that {@code --regrade} gives; null if the staff named the lab
+   * @param earlier each person's results from earlier downloads
+   * @param again the names given with {@code --regrade}; null if the staff named the lab
    */
   SubmittedVersion(
       HandIns.Lab lab,
@@ -102,7 +102,7 @@ final class SubmittedVersion {
     return students.dated(person, place, false);
   }
 
-  /** An extension is for one assignment, not for all labs that the submission contains. */
+  /** Drops an extension that belongs to another lab in the same submission. */
   private Student withOwnDue(Student now, Student before) {
     Instant due = now.due();
     boolean isAnothers =
@@ -127,7 +127,7 @@ final class SubmittedVersion {
     }
     boolean isOnlyFor = handIns.isOnlyFor(lab, submission, who, time());
     if (old.status() != Status.GRADED) {
-      // A grade that is open must not be settled by a later lab's late days.
+      // A grade on hold must not be settled with the late days of a submission for a later lab.
       return isOnlyFor || lateDaysMore() <= 0
           ? Decision.COUNTS
           : old.status().needsStaff() ? Decision.TOO_LATE : Decision.IF_BETTER;
@@ -138,7 +138,7 @@ final class SubmittedVersion {
     } else if (isAsked || isOlder()) {
       return Decision.IF_BETTER;
     } else if (isLate()) {
-      // A draft must not keep out the submission that is meant for the lab.
+      // A graded draft must not block the submission that is meant for this lab.
       Instant then = who.stream().findFirst().map(one -> before(one).submitted()).orElse(null);
       return mayBeForThisLab() && handIns.cameWithEarlierLab(lab, old, who, then)
           ? Decision.IF_BETTER
@@ -151,7 +151,9 @@ final class SubmittedVersion {
     return handIns.mayBeFor(lab, submission, time());
   }
 
-  /** A draft stays one if its download comes again without the table that has its time. */
+  /**
+   * True for a draft. It stays one if its download is given again without the roster with its time.
+   */
   private boolean isDraft() throws IOException {
     return handIns.isDraft(lab, submission, time())
         || lab.results().trials().read(submission.name()).filter(this::isOfThisFile).isPresent();
@@ -161,13 +163,13 @@ final class SubmittedVersion {
     return result.basis().submission().equals(Digests.ofSubmission(submission.path()));
   }
 
-  /** When it was handed in; a version without a time counts as handed in now. */
+  /** The submission time. A version without one counts as submitted now. */
   private Instant time() {
     return who.stream().map(this::time).min(Instant::compareTo).orElseGet(Instant::now);
   }
 
   private Instant time(int person) {
-    // What the staff have fixed in a folder keeps its time; a new upload has another one.
+    // A version that the staff repaired keeps its time, but a new upload has a new one.
     boolean keepsTime = !own.isEmpty() && (!isMoodles || Files.isDirectory(submission.path()));
     Instant known = keepsTime || students.hasTime(person) ? now(person).submitted() : null;
     return known == null ? Instant.now() : known;
@@ -185,7 +187,7 @@ final class SubmittedVersion {
     return lab.rubric().late().daysLate(time, student.dueOr(lab.due()));
   }
 
-  /** By how many days it is later than the graded version, for the student who loses most. */
+  /** The extra days late compared with the graded version, for the student with the most. */
   private int lateDaysMore() {
     return who.stream()
         .mapToInt(
@@ -196,7 +198,7 @@ final class SubmittedVersion {
         .orElse(0);
   }
 
-  /** True if the version has no late days only because its time can't be read, or is left out. */
+  /** True if the version has no late days only because its time is unreadable or missing. */
   private boolean hasLostItsTime(int person) {
     Student now = now(person);
     return now.submitted() == null
@@ -218,13 +220,13 @@ final class SubmittedVersion {
     return dated.values().stream().allMatch(one -> one.dueOr(lab.due()) == null);
   }
 
-  /** The students who get this version's dates if it counts, with these. */
+  /** The students who get this version's dates if it counts, each with those dates. */
   Map<Integer, Student> newDates() {
     boolean isItsUpload = isMoodles && place.equals(submission.name());
     if (!isSameFile || isNamed || isItsUpload || (isAsked && handIns.isLast(lab, submission))) {
       return dated;
     }
-    // The same file may come again, or be handed in for a later lab too.
+    // The same file may be downloaded again, or also be submitted for a later lab.
     Map<Integer, Student> some = new HashMap<>(dated);
     some.keySet()
         .removeIf(
@@ -235,8 +237,8 @@ final class SubmittedVersion {
   }
 
   /**
-   * The students with their earlier dates, for a version that doesn't count. If one of its dates
-   * can't be read, it may count after all, so their grade is held.
+   * The students with their earlier dates, for a version that doesn't count. If one of its dates is
+   * unreadable, it might count after all, so their grade is put on hold.
    */
   Map<Integer, Student> keptDates() {
     Map<Integer, Student> kept = new HashMap<>();
@@ -256,7 +258,7 @@ final class SubmittedVersion {
     return kept;
   }
 
-  /** True if a result of this version raises a grade and lowers none, late days included. */
+  /** True if this version's result raises a grade and lowers none, after late penalties. */
   boolean isBetter(GradeResult result) throws IOException {
     boolean raises = false;
     for (int person : who) {
@@ -274,7 +276,9 @@ final class SubmittedVersion {
     return raises && !result.status().needsStaff();
   }
 
-  /** Not the points, because an earlier result may be from another rubric. */
+  /**
+   * The fraction of the points earned. An earlier result's rubric may have had a different total.
+   */
   private BigDecimal share(GradeResult result, Student student) {
     return Grade.of(result, student, lab.rubric(), List.of())
         .inTime()
