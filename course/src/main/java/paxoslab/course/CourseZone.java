@@ -16,15 +16,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The course's time zone. Learning platforms write times without one. Where the rubric names no
- * zone either, a time has the offset of the due date that is nearest to it, so that every machine
- * reads it alike.
+ * The course's time zone, used for the zoneless times that learning platforms write. If the rubric
+ * names no zone, a time gets the offset of the nearest due date, so that every machine reads it the
+ * same way.
  *
- * @param named the zone in the rubric; null if there is none
- * @param dueDates all due dates of the course, as the rubric writes them
+ * @param named the zone in the rubric, or null
+ * @param dueDates all of the course's due dates, with the offsets that the rubric gives them
  */
 public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) {
-  /** That of this machine, for a course without dates. */
+  /** This machine's zone, for a course without dates. */
   public static final CourseZone HERE = new CourseZone(null, List.of());
 
   private static final DateTimeFormatter TEXT =
@@ -33,7 +33,7 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH);
 
-  /** How times are read, for the staff; empty if the rubric says it. */
+  /** A note for the staff on how times are interpreted; empty if the rubric names a zone. */
   public String notice() {
     if (named != null) {
       return "";
@@ -44,36 +44,36 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
             + " course.json can name your \"zone\": \"Europe/Berlin\"";
   }
 
-  /** True for one of the course's due dates, to the minute, as platforms write no seconds. */
+  /** True for one of the course's due dates. Ignores their seconds, because platforms omit them. */
   public boolean isDueDate(Instant moment) {
     return dueDates.stream()
         .anyMatch(due -> due.toInstant().truncatedTo(ChronoUnit.MINUTES).equals(moment));
   }
 
-  /** The moment at which the course's clocks show this time. */
+  /** Converts a local time in the course's zone to an instant. */
   public Instant moment(LocalDateTime time) {
     return time.atZone(zone(due -> Duration.between(due.toLocalDateTime(), time).abs()))
         .toInstant();
   }
 
-  /** The time for people, such as {@code Thursday 8 October 2026, 23:59 (UTC+02:00)}. */
+  /** Formats a time, such as {@code Thursday 8 October 2026, 23:59 (UTC+02:00)}. */
   public String text(Instant moment) {
     OffsetDateTime time = at(moment);
     String name = time.getOffset().equals(ZoneOffset.UTC) ? "" : time.getOffset().getId();
     return TEXT.format(time) + " (UTC" + name + ")";
   }
 
-  /** The same for a due date as a valid rubric writes it. */
+  /** Formats a due date taken from a valid rubric. */
   public String text(String due) {
     return text(DateColumn.withOffset(due).orElseThrow().toInstant());
   }
 
-  /** The day for people, such as {@code 8 October 2026}. */
+  /** Formats a day, such as {@code 8 October 2026}. */
   public String day(Instant moment) {
     return DAY.format(at(moment));
   }
 
-  /** The time that the course's clocks show at a moment. */
+  /** Converts an instant to the course's local time. */
   public OffsetDateTime at(Instant moment) {
     return moment
         .atZone(zone(due -> Duration.between(due.toInstant(), moment).abs()))

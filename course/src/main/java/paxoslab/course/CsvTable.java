@@ -7,14 +7,14 @@ import java.util.function.IntPredicate;
 import org.apache.commons.csv.CSVFormat;
 
 /**
- * Rows of a CSV file. Names come from students: a cell that a spreadsheet would read as a formula
- * gets an apostrophe in front, which marks it as text (OWASP, CSV injection). A sign alone, as
- * platforms write for "none", is no formula.
+ * Builds a CSV file. Names come from students, so a cell that a spreadsheet would read as a formula
+ * gets a leading apostrophe, which marks it as text (OWASP, CSV injection). A lone sign, which
+ * platforms write for "none", is not a formula.
  */
 public final class CsvTable {
   private static final String FORMULA_STARTS = "=+-@\t\r\n";
 
-  /** Without this mark at the beginning, Excel takes a file for one in an old encoding. */
+  /** The byte order mark, without which Excel assumes a legacy encoding. */
   private static final String MARK = "\uFEFF";
 
   private final StringBuilder text = new StringBuilder();
@@ -26,7 +26,7 @@ public final class CsvTable {
   /**
    * Adds a row.
    *
-   * @param trusted true for a column that only staff write, which stays as it is
+   * @param trusted true for a column that only staff write, which is not escaped
    */
   public CsvTable row(List<String> cells, IntPredicate trusted) {
     List<String> safe = new ArrayList<>(cells);
@@ -37,7 +37,7 @@ public final class CsvTable {
     return this;
   }
 
-  /** The cell as text that is no formula; a null character would end it in some readers. */
+  /** Escapes a formula, and replaces null characters, which end the cell in some readers. */
   public static String harmless(String cell) {
     String clean = cell.replace('\0', ' ');
     String seen = clean.stripLeading();
@@ -52,7 +52,7 @@ public final class CsvTable {
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  /** The same for people, who open it with Excel. */
+  /** The file with a byte order mark, for opening in Excel. */
   public byte[] forExcel() {
     return (MARK + text).getBytes(StandardCharsets.UTF_8);
   }

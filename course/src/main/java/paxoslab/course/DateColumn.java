@@ -19,11 +19,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The times in one column of a table. Platforms write them for people: in the language of whoever
- * exports the table, and without a zone.
+ * Parses the times in one column of a table. Platforms format them for people, in the language of
+ * whoever exports the table and without a zone.
  *
- * @param moments one for each cell; null for an empty one, and for one that can't be read
- * @param unread the indexes of the cells that can't be read, or can be one of two days
+ * @param moments one per cell; null for an empty or unreadable cell
+ * @param unread the indexes of the cells that are unreadable or ambiguous
  * @see <a href="https://github.com/moodle/moodle/blob/main/public/lib/classes/date.php">how Moodle
  *     writes dates</a>
  */
@@ -32,7 +32,7 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
       Pattern.compile(
           "(?<![\\d.:])(\\d{1,2})[:.h](\\d\\d)(?:[:.](\\d\\d)(?:\\.\\d+)?)?(?![\\d.:])");
 
-  /** A date of numbers alone; the year stands first or last. */
+  /** An all-numeric date, with the year first or last. */
   private static final Pattern NUMBERS =
       Pattern.compile("(\\d{1,4})([-/.]) ?(\\d{1,2})\\2 ?(\\d{1,4})[t, ]*");
 
@@ -47,7 +47,7 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
   public static DateColumn of(List<String> cells, CourseZone zone) {
     List<Optional<Instant>> dayFirst = cells.stream().map(c -> moment(c, false, zone)).toList();
     List<Optional<Instant>> monthFirst = cells.stream().map(c -> moment(c, true, zone)).toList();
-    // A date that can be read in one order only gives the order of the whole column.
+    // A date that parses in only one day/month order decides the order for the whole column.
     boolean isDayFirst = readsMore(dayFirst, monthFirst);
     boolean isMonthFirst = readsMore(monthFirst, dayFirst);
     List<@Nullable Instant> moments = new ArrayList<>();
@@ -73,7 +73,7 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
         .anyMatch(i -> one.get(i).isPresent() && other.get(i).isEmpty());
   }
 
-  /** The time in a text, if there is one and it is clear. */
+  /** Parses a single time; empty if there is none or it is ambiguous. */
   public static Optional<Instant> in(String text, CourseZone zone) {
     return Optional.ofNullable(of(List.of(text), zone).moments.get(0));
   }
@@ -89,8 +89,8 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
   }
 
   /**
-   * A time with its offset. Gradescope writes 2026-09-25 17:58:22 -0500; spreadsheets change the
-   * signs between numbers.
+   * Parses a time with an offset. Gradescope writes 2026-09-25 17:58:22 -0500, and spreadsheets
+   * change the separators.
    */
   public static Optional<OffsetDateTime> withOffset(String text) {
     Matcher time = WITH_OFFSET.matcher(text.strip());
@@ -112,7 +112,7 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
     }
   }
 
-  /** The time in a text without an offset, as clocks show it. */
+  /** Parses a local time without an offset. */
   public static Optional<LocalDateTime> local(String cell, boolean monthFirst) {
     String text = DateWords.plain(cell);
     MatchResult clock = CLOCK.matcher(text).results().reduce((one, next) -> next).orElse(null);
@@ -125,7 +125,7 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
     Optional<LocalDate> date =
         numbers.matches() ? date(numbers, monthFirst) : DateWords.date(before);
     int hour = Integer.parseInt(clock.group(1));
-    // Some languages have no word for a half of the day, and 9:05 is then one of two times.
+    // Some languages have no AM/PM marker, which makes 9:05 ambiguous.
     boolean isClear = numbers.matches() || clock.group(1).length() == 2;
     if (date.isEmpty() || half.isEmpty() || (half.get() < 0 && !isClear)) {
       return Optional.empty();
@@ -143,7 +143,7 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
     int first = Integer.parseInt(numbers.group(1));
     int second = Integer.parseInt(numbers.group(3));
     int last = Integer.parseInt(numbers.group(4));
-    // Where dots stand, the day comes first.
+    // Dates with dots always have the day first.
     boolean isMonth = monthFirst && !numbers.group(2).equals(".");
     try {
       return Optional.of(

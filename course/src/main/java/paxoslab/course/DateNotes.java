@@ -6,24 +6,25 @@ import java.util.stream.Stream;
 import paxoslab.course.RosterTable.Row;
 
 /**
- * What is known about a student's dates besides their values. Texts that don't apply are empty.
+ * Records where a student's dates came from and which were unreadable. Strings that don't apply are
+ * empty.
  *
- * @param isExtension true if the due date is from a platform, and counts only if it is later than
+ * @param isExtension true if the due date is from a platform and applies only if it is later than
  *     the course's
- * @param unreadTime the place and text of a submission time that can't be read
- * @param unreadDue the same for a due date
- * @param delivered the time as the last download had it, so that the same download doesn't undo a
- *     correction by the staff
+ * @param unreadTime the location and text of an unreadable submission time
+ * @param unreadDue the location and text of an unreadable due date
+ * @param delivered the submission time in the last download, kept so that grading the same download
+ *     again doesn't undo a correction by the staff
  */
 public record DateNotes(
     boolean isExtension, String unreadTime, String unreadDue, String delivered) {
   public static final DateNotes NONE = new DateNotes(false, "", "", "");
 
-  /** The columns in the roster that a folder of results keeps. */
+  /** The columns that hold these notes in a results folder's saved roster. */
   public static final List<String> COLUMNS =
       List.of("is_extension", "unread_time", "unread_due", "delivered");
 
-  /** Names a cell for the staff. */
+  /** Describes a cell's location and content for a message to the staff. */
   public static String cell(RosterTable table, Row row, int column) {
     return "%s:%d: \"%s\" in the column \"%s\""
         .formatted(
@@ -43,7 +44,7 @@ public record DateNotes(
     return List.of(String.valueOf(isExtension), unreadTime, unreadDue, delivered);
   }
 
-  /** The cells that can't be read. */
+  /** Descriptions of the unreadable cells. */
   public List<String> unread() {
     return Stream.of(unreadTime, unreadDue).filter(cell -> !cell.isEmpty()).toList();
   }

@@ -20,24 +20,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The words of dates in one language, in small letters.
+ * One language's names for months, weekdays and AM/PM, in lower case, for parsing dates.
  *
- * @param halves what follows a time before noon, and what follows one after noon
+ * @param halves the AM marker, then the PM marker
  */
 record DateWords(Map<String, Month> months, Map<DayOfWeek, String> days, List<String> halves) {
-  /** Languages of courses, the likeliest first, because it takes seconds to read all. */
+  /** The supported languages, likeliest first, because loading all of them takes seconds. */
   private static final List<String> LANGUAGES =
       List.of(
           ("en de fr es pt it nl sv da nb fi pl cs sk sl hr sr hu ro bg el tr ru uk lt lv et ca gl"
                   + " eu he ar fa id ms th vi ja zh ko")
               .split(" "));
 
-  /** Languages that write the half of the day before the time. */
+  /** Languages that write the AM/PM marker before the time. */
   private static final List<String> HALF_FIRST = List.of("ja", "zh", "ko");
 
   private static final Map<String, DateWords> READ = new HashMap<>();
 
-  /** A month as a number with its sign, as in Japanese, Chinese, Korean and Vietnamese. */
+  /** A month number with a word for "month", as in Japanese, Chinese, Korean and Vietnamese. */
   private static final Pattern NUMBERED_MONTH =
       Pattern.compile("(\\d{1,2})\\s*[\u6708\uC6D4]|th\u00E1ng\\s*(\\d{1,2})");
 
@@ -62,7 +62,7 @@ record DateWords(Map<String, Month> months, Map<DayOfWeek, String> days, List<St
     return new DateWords(months, days, Stream.of(halves).map(DateWords::plain).toList());
   }
 
-  /** The text in small letters, without the dots of abbreviations. */
+  /** Converts text to lower case and removes the dots of abbreviations. */
   static String plain(String text) {
     return Normalizer.normalize(text, Normalizer.Form.NFKC)
         .toLowerCase(Locale.ROOT)
@@ -71,10 +71,10 @@ record DateWords(Map<String, Month> months, Map<DayOfWeek, String> days, List<St
   }
 
   /**
-   * The date in a text that names its month. A month can have another language's name for another
-   * month, so a day of the week decides if there is one.
+   * Parses a date with a month name. The same name can mean different months in different
+   * languages, so the weekday decides if there is one.
    *
-   * @return empty if no month is known, or if it may be several
+   * @return empty if the month is unknown or ambiguous
    */
   static Optional<LocalDate> date(String text) {
     Matcher year = YEAR.matcher(text);
@@ -116,9 +116,9 @@ record DateWords(Map<String, Month> months, Map<DayOfWeek, String> days, List<St
   }
 
   /**
-   * The half of the day to which a time belongs.
+   * Finds the AM/PM marker in the text before or after a time.
    *
-   * @return 0 before noon, 1 after noon, -1 if the text doesn't say; empty for an unknown word
+   * @return 0 for AM, 1 for PM, -1 if there is no marker; empty for an unknown marker
    */
   static Optional<Integer> half(String before, String after) {
     if (after.isEmpty()) {

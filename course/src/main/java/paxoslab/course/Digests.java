@@ -23,26 +23,26 @@ import paxoslab.intake.Intake;
 import paxoslab.junit.Lesson;
 import paxoslab.trace.Folders;
 
-/** Digests of the files on which results depend. */
+/** Computes digests of the files that results depend on. */
 public final class Digests {
-  /** A longer submission is refused, so its beginning is enough. */
+  /** Larger submissions are rejected, so hashing this many bytes of a file is enough. */
   private static final int MOST_BYTES = 8_000_000;
 
   private static final int MOST_FILES = 5_000;
 
-  /** Packages that play no lesson: a reworded page is no reason to grade again. */
+  /** Packages that can't affect a test's outcome, so changing them doesn't force a regrade. */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("bench", "bundle", "cli", "gradebook", "net");
 
   private Digests() {}
 
   /**
-   * The lab's version and a digest of the classes and the rubric on which lessons depend: a
-   * corrected check gives other results, even if the version is the same.
+   * The Paxos Lab version plus a digest of the classes and rubric that tests depend on. The digest
+   * is needed because a corrected check changes results even if the version stays the same.
    */
   public static String ofLab(String version) {
     try {
-      // One class of each module that runs tests; a packaged lab has them all in one jar.
+      // One class from each module that runs tests. A packaged build has all of them in one jar.
       Set<Path> modules = new LinkedHashSet<>();
       for (Class<?> type : List.of(Lesson.class, GradedSuite.class, Digests.class)) {
         modules.add(Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()));
@@ -59,7 +59,7 @@ public final class Digests {
     }
   }
 
-  /** The same for a directory and for a jar of it. */
+  /** A digest of compiled classes, equal for a directory and a jar with the same content. */
   static String ofClasses(Path classes) throws IOException {
     if (Files.isDirectory(classes)) {
       return ofTree(classes, Digests::hasEffect);
@@ -69,7 +69,7 @@ public final class Digests {
     }
   }
 
-  /** Of a folder with tests, such as a lab's, without the recorded runs for lectures. */
+  /** A digest of a folder with tests, such as a lab's, ignoring the recorded runs for lectures. */
   public static String ofLessons(Path sources) {
     return ofTree(sources, file -> !file.startsWith("gallery") || file.toString().endsWith(".java"))
         .substring(0, 12);
@@ -84,14 +84,14 @@ public final class Digests {
   }
 
   /**
-   * A digest of a submission: of a file, or of names and contents in a directory that can count. A
-   * repository's own files, which change without a new version, are none.
+   * A digest of a submitted file, or of the relevant names and contents in a directory. It ignores
+   * version control metadata, which changes without a new submission.
    */
   public static String ofSubmission(Path path) {
     return ofTree(path, file -> file.toString().isEmpty() || Intake.opens(file.toString()));
   }
 
-  /** Of names and contents, without hidden folders; links are not followed. */
+  /** A digest of file names and contents. Skips hidden folders and doesn't follow links. */
   static String ofTree(Path path, Predicate<Path> counts) {
     try {
       MessageDigest digest = Digest.sha256();

@@ -26,14 +26,14 @@ public enum RosterColumn {
       "user name",
       "github username"),
   SECTION("section", "sections"),
-  /** The group with which somebody handed in, by the name that the platform gives it. */
+  /** The group that a student submitted with, as the platform names it. */
   GROUP("group", "group name"),
   SUBMITTED("submitted", "submission time", "submission date"),
   DUE("due", "due date"),
   LATE_DAYS("late_days"),
   REPLY_TO("reply_to");
 
-  /** In a class of its own, because the constants above are created first and need it. */
+  /** A holder class, because the enum constants need the pattern before static fields are set. */
   private static final class Signs {
     static final Pattern OTHER = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]");
   }
@@ -54,15 +54,15 @@ public enum RosterColumn {
     return header.stream().map(RosterColumn::named).toList().indexOf(Optional.of(this));
   }
 
-  /** The letters and digits of a text, the same for all ways of writing them. */
+  /** Normalizes text for comparison, keeping only its case-folded letters and digits. */
   public static String plain(String text) {
     String lower = caseless(Normalizer.normalize(text, Normalizer.Form.NFKC));
     return Signs.OTHER.matcher(lower).replaceAll("");
   }
 
   /**
-   * The same text for all ways of capitalizing it. Lower case alone would keep Strauß apart from
-   * STRAUSS, Yılmaz from YILMAZ, İnci from inci, and a final sigma from any other.
+   * Folds case. Lower-casing alone would distinguish Strauß from STRAUSS, Yılmaz from YILMAZ, İnci
+   * from inci, and a final sigma from any other.
    */
   public static String caseless(String text) {
     return Intake.folded(text.toLowerCase(Locale.ROOT)).replace('ς', 'σ').replace("i\u0307", "i");

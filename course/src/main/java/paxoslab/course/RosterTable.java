@@ -14,27 +14,27 @@ import org.apache.commons.csv.CSVRecord;
 import paxoslab.intake.DecodedText;
 
 /**
- * A table from a CSV file, in whatever form spreadsheets and platforms save it: any encoding,
- * commas, semicolons or tabs, empty rows, and a title above the names of the columns.
+ * Reads a CSV table as spreadsheets and platforms save it: in any encoding, with commas, semicolons
+ * or tabs, with empty rows, or with a title above the header.
  *
  * @param file the file's name, for messages
- * @param rows the rows below the header, none of which is empty
+ * @param rows the non-empty rows below the header
  */
 public record RosterTable(String file, List<String> header, List<Row> rows) {
   private static final char[] SEPARATORS = {',', ';', '\t'};
 
-  /** Rows in which the names of the columns may stand. */
+  /** The header must be within this many rows from the top. */
   private static final int HEAD = 10;
 
   /**
    * One row.
    *
-   * @param line its last line in the file
+   * @param line the number of its last line in the file
    * @param cells as many as the header has
    */
   public record Row(long line, List<String> cells) {}
 
-  /** The cell of a row below this name; empty if there is no such column. */
+  /** A row's cell in the named column; empty if there is no such column. */
   public String cell(Row row, String column) {
     int index = header.indexOf(column);
     return index < 0 ? "" : row.cells.get(index).strip();
@@ -43,8 +43,8 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
   /**
    * Reads a table.
    *
-   * @param known recognizes the names of columns. The header is the first row with most of them, or
-   *     else the first one with most cells
+   * @param known recognizes column names. The header is the first row with the most known names, or
+   *     else with the most filled cells
    */
   public static RosterTable read(Path file, Predicate<String> known) throws IOException {
     return read(file.toString(), Files.readAllBytes(file), known);
@@ -80,7 +80,7 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
     List<String> header = new ArrayList<>(best.get(0).cells);
     header.replaceAll(String::strip);
     while (header.get(header.size() - 1).isEmpty()) {
-      // Spreadsheets write a separator for a column that was empty.
+      // Spreadsheets write trailing separators for empty columns.
       header.remove(header.size() - 1);
     }
     List<Row> rows = new ArrayList<>();

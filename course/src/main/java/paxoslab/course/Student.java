@@ -7,19 +7,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One student; texts that aren't known are empty.
+ * One student's identity, submission and dates. Unknown strings are empty.
  *
- * @param submission the name of the submission
- * @param name the student's, or the submission's if it isn't known
- * @param id in the course's system: Canvas's "ID", the number in Moodle's "Identifier"
+ * @param submission the submission's name
+ * @param name the student's name, or the submission's if unknown
+ * @param id the learning platform's id: Canvas's "ID", or the number in Moodle's "Identifier"
  * @param sisId Canvas's "SIS User ID"
  * @param login Canvas's "SIS Login ID"
- * @param due this student's due date; null if the course's date applies
- * @param lateDays late days that cost this student nothing; null if the course's number applies
- * @param replyTo the name by which the platform takes a file for the student back
- * @param person the number in the course's list of people, the same in all labs
- * @param doubt why the staff must say first who it is; empty if that is clear
- * @param dateNotes where the dates are from, and which of them can't be read
+ * @param due this student's due date; null if the course's applies
+ * @param lateDays this student's free late days; null if the course's number applies
+ * @param replyTo the file name prefix by which the platform routes feedback to the student
+ * @param person the student's number in the course's list of people, the same in all labs
+ * @param doubt why the staff must confirm the student's identity; empty if it is clear
+ * @param dateNotes where the dates came from, and which were unreadable
  */
 public record Student(
     String submission,
@@ -36,10 +36,10 @@ public record Student(
     int person,
     String doubt,
     DateNotes dateNotes) {
-  /** The person of a row that is in no list. */
+  /** The {@link #person} of a student who is not in the list of people. */
   public static final int NOBODY = -1;
 
-  /** Before a number that may be a group's and not the student's. */
+  /** Prefixes an id that may be a group's rather than the student's. */
   public static final String UNSURE = "?";
 
   /** A student who hasn't been looked up yet. */
@@ -76,18 +76,20 @@ public record Student(
     return new Student(submission, submission, "", "", "", "", "", null, null, null, "");
   }
 
-  /** A student of whom a table of grades tells the name and address; both may be empty. */
+  /** A student known only by the name and email in a table of grades; both may be empty. */
   public static Student of(String submission, String name, String email) {
     String known = name.isEmpty() ? submission : name;
     return new Student(submission, known, email, "", "", "", "", null, null, null, "");
   }
 
-  /** True if only the submission is known. */
+  /** True if only the submission's name is known. */
   public boolean isNameless() {
     return name.equals(submission);
   }
 
-  /** The name, and what tells this person from others: an address, a number or the submission. */
+  /**
+   * The name plus an identifier that distinguishes namesakes: an email, an id or the submission.
+   */
   public String inFull() {
     return isUnknown() && !isNameless() && !submission.isEmpty()
         ? name + " (" + submission + ")"
@@ -102,31 +104,31 @@ public record Student(
         .orElse(name);
   }
 
-  /** The number in the id: 17 of {@code Participant 17}. */
+  /** The number in the id, such as 17 for {@code Participant 17}. */
   public String number() {
     return id.replaceFirst("^\\D+(?=\\d)", "");
   }
 
-  /** True if Moodle's download names the student. */
+  /** True if the student comes from a Moodle download. */
   public boolean isFromMoodle() {
     return id.startsWith(UNSURE);
   }
 
-  /** True if Canvas hides who it is: {@code anon_aB3dE}. */
+  /** True if Canvas has anonymized the student, as in {@code anon_aB3dE}. */
   public boolean isAnonymous() {
     return replyTo.startsWith("anon_") && isUnknown();
   }
 
   /**
-   * True if Canvas's download has another name than its table, such as {@code team7_12345} for Jane
-   * Doe: it is a group's, with the number of a member.
+   * True if the name in Canvas's download differs from the student's, such as {@code team7_12345}
+   * for Jane Doe. That is a group's submission, with one member's id.
    */
   public boolean isOneOfAGroup() {
     String own = submission.replaceFirst("_\\d+$", "");
     return !replyTo.isEmpty() && !isAnonymous() && !letters(own).equals(letters(name));
   }
 
-  /** The letters of a name, whatever the order of its parts. */
+  /** A name's letters, sorted so that the order of its parts doesn't matter. */
   private static List<Integer> letters(String text) {
     return RosterColumn.plain(text).codePoints().sorted().boxed().toList();
   }
@@ -135,7 +137,7 @@ public record Student(
     return (id + sisId + login + email).isEmpty();
   }
 
-  /** The due date that counts for this student, given the course's; null if there is none. */
+  /** The due date that applies to this student, given the course's; null if there is none. */
   public @Nullable Instant dueOr(@Nullable Instant usual) {
     boolean counts =
         due != null && (!dateNotes.isExtension() || (usual != null && due.isAfter(usual)));
@@ -143,10 +145,10 @@ public record Student(
   }
 
   /**
-   * This student, with the dates of another one where there are none.
+   * Returns this student with missing dates filled in from {@code other}.
    *
-   * @param told what is empty here and was meant so. An empty cell withdraws neither a platform's
-   *     extension nor a date that can't be read
+   * @param told the columns in which an empty cell is deliberate and clears the value. An empty
+   *     cell never clears a platform's extension or an unreadable date
    */
   public Student dated(Student other, Set<RosterColumn> told) {
     DateNotes others = other.dateNotes;
@@ -185,10 +187,10 @@ public record Student(
   }
 
   /**
-   * The student with the time that a download has.
+   * Returns this student with the submission time from a download.
    *
-   * @param time null if it can't be read
-   * @param cell the place and text of that time
+   * @param time null if it is unreadable
+   * @param cell the location and text of that time
    */
   public Student deliveredAt(@Nullable Instant time, String cell) {
     return time == null
@@ -214,12 +216,12 @@ public record Student(
         notes);
   }
 
-  /** The same student, looked up. */
+  /** Returns this student with a {@link #person} number and a {@link #doubt}. */
   public Student in(int number, String why) {
     return with(submission, name, id, number, why);
   }
 
-  /** The student with another submission and name. */
+  /** Returns this student with a different submission and name. */
   public Student as(String itsSubmission, String known) {
     return with(itsSubmission, known, id, person, doubt);
   }

@@ -1,5 +1,5 @@
 /**
- * What all parts of class grading share: students, submissions, dates and CSV tables.
+ * Types that all grading packages share: students, submissions, dates and CSV tables.
  *
  * <p>Imports {@code graded}, {@code intake}, {@code junit}, {@code trace}.
  */
