@@ -114,16 +114,16 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
 
   /** Parses a local time without an offset. */
   public static Optional<LocalDateTime> local(String cell, boolean monthFirst) {
-    String text = DateWords.plain(cell);
+    String text = DateVocabulary.plain(cell);
     MatchResult clock = CLOCK.matcher(text).results().reduce((one, next) -> next).orElse(null);
     if (clock == null) {
       return Optional.empty();
     }
     String before = text.substring(0, clock.start()).strip();
-    Optional<Integer> half = DateWords.half(before, text.substring(clock.end()).strip());
+    Optional<Integer> half = DateVocabulary.half(before, text.substring(clock.end()).strip());
     Matcher numbers = NUMBERS.matcher(before);
     Optional<LocalDate> date =
-        numbers.matches() ? date(numbers, monthFirst) : DateWords.date(before);
+        numbers.matches() ? date(numbers, monthFirst) : DateVocabulary.date(before);
     int hour = Integer.parseInt(clock.group(1));
     // Some languages have no AM/PM marker, which makes 9:05 ambiguous.
     boolean isClear = numbers.matches() || clock.group(1).length() == 2;

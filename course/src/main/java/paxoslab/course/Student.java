@@ -147,20 +147,20 @@ public record Student(
   /**
    * Returns this student with missing dates filled in from {@code other}.
    *
-   * @param told the columns in which an empty cell is deliberate and clears the value. An empty
-   *     cell never clears a platform's extension or an unreadable date
+   * @param givenColumns the columns in which an empty cell is deliberate and clears the value. An
+   *     empty cell never clears a platform's extension or an unreadable date
    */
-  public Student dated(Student other, Set<RosterColumn> told) {
+  public Student dated(Student other, Set<RosterColumn> givenColumns) {
     DateNotes others = other.dateNotes;
     boolean hasTime =
         submitted != null
             || !dateNotes.unreadTime().isEmpty()
-            || (told.contains(RosterColumn.SUBMITTED) && others.unreadTime().isEmpty());
+            || (givenColumns.contains(RosterColumn.SUBMITTED) && others.unreadTime().isEmpty());
     boolean hasDue =
         due != null
             ? others.isExtension() || other.due == null || due.equals(dueOr(other.due))
             : !dateNotes.unreadDue().isEmpty()
-                || (told.contains(RosterColumn.DUE)
+                || (givenColumns.contains(RosterColumn.DUE)
                     && !others.isExtension()
                     && others.unreadDue().isEmpty());
     Student withTime = hasTime ? this : other;
@@ -175,7 +175,9 @@ public record Student(
         section,
         withTime.submitted,
         withDue.due,
-        lateDays != null || told.contains(RosterColumn.LATE_DAYS) ? lateDays : other.lateDays,
+        lateDays != null || givenColumns.contains(RosterColumn.LATE_DAYS)
+            ? lateDays
+            : other.lateDays,
         replyTo.isEmpty() ? other.replyTo : replyTo,
         person,
         doubt,

@@ -49,7 +49,7 @@ public record CourseBook(
 
   /** Writes all files; returns their paths. */
   public List<Path> write() throws IOException {
-    FormFiles files = new FormFiles(results);
+    ExportFiles files = new ExportFiles(results);
     List<Path> written = new ArrayList<>(files.table("grades.csv", total.csv().forExcel()));
     Map<Row, String> folders = folders();
     SortedMap<String, byte[]> pages = new TreeMap<>();
@@ -81,7 +81,7 @@ public record CourseBook(
     List<Path> files =
         uses.stream().map(use -> course.root().resolve(use.file() + ".csv")).toList();
     for (Platform platform : uses.stream().map(use -> use.sheet().platform()).distinct().toList()) {
-      new FormFiles(folder).removeUploads(ExportFormat.of(platform), files::contains);
+      new ExportFiles(folder).removeUploads(ExportFormat.of(platform), files::contains);
     }
   }
 
@@ -109,7 +109,7 @@ public record CourseBook(
 
   /** Makes a valid folder name. Some systems don't allow a leading or trailing dot. */
   private static String folder(String name) {
-    return FormFiles.plain(name).replaceAll("^\\.|[. ]+$", "_");
+    return ExportFiles.plain(name).replaceAll("^\\.|[. ]+$", "_");
   }
 
   /** A key that is equal for names that some file systems treat as the same folder. */
@@ -216,7 +216,7 @@ public record CourseBook(
     return Html.page(assignment + ": total", "for the staff", assignment, below, table.html());
   }
 
-  private List<Path> upload(FormFiles files, Use use) throws IOException {
+  private List<Path> upload(ExportFiles files, Use use) throws IOException {
     Worksheet sheet = use.sheet();
     Map<String, FilledWorksheet.Entry> entries = new HashMap<>();
     SortedMap<String, byte[]> feedback = new TreeMap<>();
@@ -228,7 +228,7 @@ public record CourseBook(
         entries.put(
             listed.id(), new FilledWorksheet.Entry(total.total(row), total.most(), comment(row)));
         for (Map.Entry<String, byte[]> page : pages(row).entrySet()) {
-          feedback.put(FormFiles.forMoodle(listed, page.getKey()), page.getValue());
+          feedback.put(ExportFiles.forMoodle(listed, page.getKey()), page.getValue());
         }
       }
     }

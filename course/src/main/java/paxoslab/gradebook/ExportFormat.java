@@ -31,7 +31,7 @@ public enum ExportFormat {
 
   /** The format with this lower-case name. */
   public static Optional<ExportFormat> named(String name) {
-    return Stream.of(values()).filter(form -> form.toString().equals(name)).findFirst();
+    return Stream.of(values()).filter(format -> format.toString().equals(name)).findFirst();
   }
 
   public static ExportFormat of(Platform platform) {

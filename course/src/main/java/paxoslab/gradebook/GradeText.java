@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Failing;
 import paxoslab.course.results.GradeResult.PartResult;
-import paxoslab.course.results.GradedMistake;
+import paxoslab.course.results.GradedBug;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.rubric.Base;
 import paxoslab.course.scores.Grade;
@@ -55,17 +55,17 @@ final class GradeText {
     return members.stream().map(Grade::scoreText).distinct().collect(Collectors.joining(" or "));
   }
 
-  static String mistakes(GradeResult result, Hints hints) {
+  static String bugs(GradeResult result, Hints hints) {
     if (result.parts().stream().noneMatch(PartResult::played)) {
       return "";
     }
     StringBuilder out = new StringBuilder(result.headline()).append('\n');
     int number = 1;
-    for (GradedMistake mistake : result.mistakes()) {
-      String line = mistake.line(hints);
-      out.append("\n%-3d%s\n".formatted(number++, mistake.failure().text()));
+    for (GradedBug bug : result.bugs()) {
+      String line = bug.line(hints);
+      out.append("\n%-3d%s\n".formatted(number++, bug.failure().text()));
       out.append("   ").append(line.isEmpty() ? "" : line + ", ");
-      out.append(mistake.cost()).append('\n');
+      out.append(bug.cost()).append('\n');
     }
     return out.append('\n').toString();
   }

@@ -55,12 +55,12 @@ public record Gradebook(
    * Checks that the export would overwrite only the grader's own files. In a folder without
    * results, a file with the same name belongs to someone else.
    */
-  public static void requireNoOthers(ResultFolder results, Set<ExportFormat> forms) {
+  public static void requireNoOthers(ResultFolder results, Set<ExportFormat> formats) {
     if (results.exists()) {
       return;
     }
-    for (ExportFormat form : forms) {
-      Path target = results.root().resolve(form.target());
+    for (ExportFormat format : formats) {
+      Path target = results.root().resolve(format.target());
       if (Files.exists(target)) {
         throw new CourseException(
             target + " would be replaced, and no grading wrote it; give another --out");
@@ -73,7 +73,7 @@ public record Gradebook(
    */
   public static Set<ExportFormat> written(ResultFolder results) {
     return ExportFormat.all().stream()
-        .filter(form -> results.exists() && Files.exists(results.root().resolve(form.target())))
+        .filter(format -> results.exists() && Files.exists(results.root().resolve(format.target())))
         .collect(Collectors.toSet());
   }
 
@@ -84,24 +84,25 @@ public record Gradebook(
    * @return the paths written in the results folder: a file or folder for each format
    * @throws IOException if a file can't be written; the old one is then unchanged
    */
-  public List<Path> write(Set<ExportFormat> forms, List<Grade> grades) throws IOException {
+  public List<Path> write(Set<ExportFormat> formats, List<Grade> grades) throws IOException {
     List<Path> written = new ArrayList<>();
-    for (ExportFormat form : forms) {
-      switch (form) {
+    for (ExportFormat format : formats) {
+      switch (format) {
         case CSV ->
-            written.addAll(files().table(form.target(), new GradesCsv(rubric).all(grades).bytes()));
+            written.addAll(
+                files().table(format.target(), new GradesCsv(rubric).all(grades).bytes()));
         case EXCEL ->
             written.addAll(
-                files().table(form.target(), new GradesCsv(rubric).all(grades).forExcel()));
-        case CANVAS -> written.addAll(upload(form, Platform.CANVAS, grades));
-        case MOODLE -> written.addAll(upload(form, Platform.MOODLE, grades));
-        default -> written.add(files().folder(form.target(), texts(form, grades)));
+                files().table(format.target(), new GradesCsv(rubric).all(grades).forExcel()));
+        case CANVAS -> written.addAll(upload(format, Platform.CANVAS, grades));
+        case MOODLE -> written.addAll(upload(format, Platform.MOODLE, grades));
+        default -> written.add(files().folder(format.target(), texts(format, grades)));
       }
     }
     return written;
   }
 
-  private List<Path> upload(ExportFormat form, Platform platform, List<Grade> grades)
+  private List<Path> upload(ExportFormat format, Platform platform, List<Grade> grades)
       throws IOException {
     Function<Grade, String> comment = grade -> students().view(grade, rubric).comment();
     GradesCsv csv = new GradesCsv(rubric);
@@ -115,7 +116,7 @@ public record Gradebook(
                     platform == Platform.MOODLE
                         ? csv.moodle(grades, students())
                         : csv.canvas(grades));
-    List<Path> written = new ArrayList<>(files().table(form.target(), table));
+    List<Path> written = new ArrayList<>(files().table(format.target(), table));
     SortedMap<String, byte[]> feedback = new TreeMap<>();
     for (Grade grade : grades) {
       String name = feedbackName(platform, grade.student());
@@ -124,7 +125,7 @@ public record Gradebook(
       }
     }
     if (!feedback.isEmpty()) {
-      written.add(files().file(form + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
+      written.add(files().file(format + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
     }
     return written;
   }
@@ -137,28 +138,28 @@ public record Gradebook(
     if (platform == Platform.CANVAS) {
       return student.replyTo().isEmpty() ? "" : student.replyTo() + "_feedback.html";
     }
-    return student.number().isEmpty() ? "" : FormFiles.forMoodle(student, "feedback.html");
+    return student.number().isEmpty() ? "" : ExportFiles.forMoodle(student, "feedback.html");
   }
 
-  private FormFiles files() {
-    return new FormFiles(results);
+  private ExportFiles files() {
+    return new ExportFiles(results);
   }
 
-  private Map<String, byte[]> texts(ExportFormat form, List<Grade> grades) throws IOException {
-    PlatformResults forms = new PlatformResults(rubric);
+  private Map<String, byte[]> texts(ExportFormat format, List<Grade> grades) throws IOException {
+    PlatformResults formats = new PlatformResults(rubric);
     Map<String, String> texts = new LinkedHashMap<>();
     for (Grade grade : Grade.bySubmission(grades)) {
       String name = grade.name();
-      switch (form) {
-        case GRADESCOPE -> texts.put(name + ".json", forms.gradescope(grade));
-        case AUTOLAB -> texts.put(name + ".txt", forms.autolab(grade));
+      switch (format) {
+        case GRADESCOPE -> texts.put(name + ".json", formats.gradescope(grade));
+        case AUTOLAB -> texts.put(name + ".txt", formats.autolab(grade));
         case JUNIT ->
             texts.put(
                 name + ".xml",
                 new JUnitXml(students().view(grade, rubric), rubric.hints()).document());
         case CLASSROOM -> {
-          texts.put(name + ".json", forms.classroom(grade));
-          texts.put(name + ".txt", forms.classroomOutput(grade));
+          texts.put(name + ".json", formats.classroom(grade));
+          texts.put(name + ".txt", formats.classroomOutput(grade));
         }
         default -> {
           Audience staff = new Audience(true, now, true, null);
@@ -168,7 +169,7 @@ public record Gradebook(
         }
       }
     }
-    if (form == ExportFormat.HTML) {
+    if (format == ExportFormat.HTML) {
       texts.put("index.html", new StaffIndex(rubric, grades).page());
     }
     Map<String, byte[]> contents = new LinkedHashMap<>();

@@ -34,7 +34,7 @@ record JUnitXml(Grade grade, Hints hints) {
 
   private String head(String element, String name, List<PartResult> parts) {
     boolean staff = grade.result().status().needsStaff();
-    long unplayed = parts.stream().filter(part -> !part.played()).count();
+    long notRun = parts.stream().filter(part -> !part.played()).count();
     long failed = parts.stream().filter(part -> !part.passed()).count();
     return """
     <%s name="%s" tests="%d" failures="%d" errors="%d" skipped="0" time="0">
@@ -43,8 +43,8 @@ record JUnitXml(Grade grade, Hints hints) {
             element,
             text(name),
             parts.size(),
-            staff ? failed - unplayed : failed,
-            staff ? unplayed : 0);
+            staff ? failed - notRun : failed,
+            staff ? notRun : 0);
   }
 
   private String testCase(String topic, PartResult part) {

@@ -33,7 +33,7 @@ record PlatformResults(CourseRubric rubric) {
   String gradescope(Grade given) {
     // Gradescope requires a score, so an unreadable date causes no late penalty there.
     Grade grade = given.unreadDates().isEmpty() ? given : given.withoutLateDays();
-    Grade shown = atOnce(grade);
+    Grade shown = visibleParts(grade);
     JsonObject all = new JsonObject();
     // Parse the text so that JSON has 10, not 1E+1.
     all.addProperty("score", new BigDecimal(grade.scoreText()));
@@ -48,7 +48,7 @@ record PlatformResults(CourseRubric rubric) {
       Visibility when = visibility(part);
       tests.add(
           gradescopeTest(
-              grade.result().withoutOthers(part, p -> isShownAtOnce(p) || visibility(p) == when)));
+              grade.result().withoutOthers(part, p -> isVisible(p) || visibility(p) == when)));
     }
     all.add("tests", tests);
     JsonArray leaderboard = new JsonArray();
@@ -83,7 +83,7 @@ record PlatformResults(CourseRubric rubric) {
   }
 
   private String summary(Grade grade) {
-    return GradeText.mistakes(grade.result(), rubric.hints()) + notes(grade);
+    return GradeText.bugs(grade.result(), rubric.hints()) + notes(grade);
   }
 
   private static String notes(Grade grade) {
@@ -122,7 +122,7 @@ record PlatformResults(CourseRubric rubric) {
    * status, points and one entry for each test. The reporter sums the entries' scores.
    */
   String classroom(Grade whole) {
-    Grade grade = atOnce(whole);
+    Grade grade = visibleParts(whole);
     boolean graded = grade.result().status() == Status.GRADED;
     List<PartResult> shown = grade.result().parts();
     boolean all = shown.stream().allMatch(PartResult::passed);
@@ -163,11 +163,11 @@ record PlatformResults(CourseRubric rubric) {
     return digits.matches("\\d+") ? Integer.parseInt(digits) : 0;
   }
 
-  private Grade atOnce(Grade grade) {
-    return grade.only(this::isShownAtOnce, rubric);
+  private Grade visibleParts(Grade grade) {
+    return grade.only(this::isVisible, rubric);
   }
 
-  private boolean isShownAtOnce(PartResult part) {
+  private boolean isVisible(PartResult part) {
     return visibility(part) == Visibility.VISIBLE;
   }
 
@@ -177,7 +177,7 @@ record PlatformResults(CourseRubric rubric) {
 
   /** A text report whose last line is for Autolab, with a score per topic (its "problems"). */
   String autolab(Grade whole) {
-    Grade grade = atOnce(whole);
+    Grade grade = visibleParts(whole);
     StringBuilder out = new StringBuilder(summary(grade)).append('\n');
     Map<String, Integer> scores = new LinkedHashMap<>();
     for (PartResult part : grade.result().parts()) {

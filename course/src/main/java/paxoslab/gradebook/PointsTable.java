@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.PartResult;
-import paxoslab.course.results.GradedMistake;
+import paxoslab.course.results.GradedBug;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.LatePolicy;
 import paxoslab.course.scores.Grade;
@@ -41,8 +41,8 @@ final class PointsTable {
     int all = result.lessons();
     row("", all == 1 ? "The test" : "All " + all + " tests", result.points());
     int number = 1;
-    for (GradedMistake mistake : result.mistakes()) {
-      mistake(number++, mistake);
+    for (GradedBug bug : result.bugs()) {
+      bug(number++, bug);
     }
     List<PartResult> open = result.parts().stream().filter(part -> !part.played()).toList();
     if (!open.isEmpty()) {
@@ -70,19 +70,19 @@ final class PointsTable {
     row("sum", last, grade.scoreText());
   }
 
-  private void mistake(int number, GradedMistake mistake) {
-    String where = mistake.line(hints);
-    String lessons = counted(mistake.lessonIds().size(), "test");
-    String more = mistake.isUnwritten() ? "See the tests" : "See how it happened";
+  private void bug(int number, GradedBug bug) {
+    String where = bug.line(hints);
+    String lessons = counted(bug.lessonIds().size(), "test");
+    String more = bug.isUnwritten() ? "See the tests" : "See how it happened";
     row(
         "cause",
         "<span class=\"no\">%d</span><span class=\"short\">%s</span><small>%s. %s</small>"
             .formatted(
                 number,
-                Html.text(mistake.failure().text()),
+                Html.text(bug.failure().text()),
                 lessons + (where.isEmpty() ? "" : ", " + Html.text(where)),
-                MistakeHtml.link(number, more)),
-        minus(mistake.lost()));
+                BugHtml.link(number, more)),
+        minus(bug.lost()));
   }
 
   static String lateCost(Grade grade) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
-import paxoslab.course.results.GradedMistake;
+import paxoslab.course.results.GradedBug;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.SeedKind;
@@ -36,14 +36,16 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     GradeResult result = seen.result();
     boolean played = result.parts().stream().anyMatch(PartResult::played);
     String once =
-        result.mistakes().isEmpty()
+        result.bugs().isEmpty()
             ? ""
             : " A failed test counts once, under the first bug that it hit.";
     String last = audience.staff() ? "Points" : "Your points";
     // Only the staff see the details of a grader crash.
-    boolean tells = audience.staff() || result.status() != Status.CRASHED;
+    boolean showsReason = audience.staff() || result.status() != Status.CRASHED;
     String reason =
-        tells && result.reason() != null ? "<pre>" + Html.text(result.reason()) + "</pre>\n" : "";
+        showsReason && result.reason() != null
+            ? "<pre>" + Html.text(result.reason()) + "</pre>\n"
+            : "";
     String main =
         open(members)
             + later(members.get(0))
@@ -107,9 +109,9 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     GradeResult result = grade.result();
     StringBuilder out = new StringBuilder("<h2>Details</h2>\n");
     int number = 1;
-    MistakeHtml mistakes = new MistakeHtml(audience.hints(rubric), audience.staff(), results);
-    for (GradedMistake mistake : result.mistakes()) {
-      out.append(mistakes.of(grade, number++, mistake));
+    BugHtml bugs = new BugHtml(audience.hints(rubric), audience.staff(), results);
+    for (GradedBug bug : result.bugs()) {
+      out.append(bugs.of(grade, number++, bug));
     }
     out.append(folded("All tests", lessons(result)));
     out.append(folded("Warnings, which cost no points", advice(result)));
@@ -170,7 +172,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
                   earned + " of " + points);
             });
     String lessons = PricedMistake.counted(result.lessons(), "test");
-    return "<h2>What works: %d of %s</h2>\n".formatted(result.lessonsPassed(), lessons)
+    return "<h2>What works: %d of %s</h2>\n".formatted(result.testsPassed(), lessons)
         + table.html();
   }
 
@@ -185,12 +187,12 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
             });
     String again = GradeText.again(audience.staff(), "ID", "SEED");
     boolean failed = result.parts().stream().anyMatch(part -> part.failure() != null);
-    String play =
+    String rerun =
         failed ? "<p class=\"note\">To rerun a failed test: <code>" + again + "</code></p>\n" : "";
     int attested = points(result.parts().stream().filter(PartResult::attested).toList());
     String note =
         "attested: these %d points can't be verified from messages; they rely on reports from the process that runs the submission.";
-    return play + table.html() + (attested == 0 ? "" : Html.note(note.formatted(attested)));
+    return rerun + table.html() + (attested == 0 ? "" : Html.note(note.formatted(attested)));
   }
 
   private static void row(HtmlTable table, GradeResult result, PartResult part) {
@@ -206,13 +208,13 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     if (part.failure() == null) {
       return part.passed() ? "" : "<small>not run</small>";
     }
-    List<GradedMistake> mistakes = result.mistakes();
+    List<GradedBug> bugs = result.bugs();
     int number =
-        IntStream.rangeClosed(1, mistakes.size())
-            .filter(n -> mistakes.get(n - 1).parts().contains(part))
+        IntStream.rangeClosed(1, bugs.size())
+            .filter(n -> bugs.get(n - 1).parts().contains(part))
             .findFirst()
             .orElseThrow();
-    String link = MistakeHtml.link(number, "bug " + number);
+    String link = BugHtml.link(number, "bug " + number);
     return "<small>failed: %s, seed %d</small>".formatted(link, part.failure().seed());
   }
 

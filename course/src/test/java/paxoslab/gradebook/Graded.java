@@ -11,10 +11,10 @@ import paxoslab.course.CourseZone;
 import paxoslab.course.Student;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Failing;
+import paxoslab.course.results.GradeResult.FailureReport;
 import paxoslab.course.results.GradeResult.Measure;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
-import paxoslab.course.results.GradeResult.Told;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.ResultInputs;
 import paxoslab.course.rubric.CourseRubric;
@@ -78,7 +78,7 @@ final class Graded {
   static GradeResult outOfTime(String name) {
     GradeResult all = result(name);
     List<PartResult> parts = new ArrayList<>(all.parts().subList(0, 4));
-    parts.add(unplayed("B05", SeedKind.SECRET, 5));
+    parts.add(notRun("B05", SeedKind.SECRET, 5));
     return new GradeResult(
         name,
         all.basis(),
@@ -93,7 +93,7 @@ final class Graded {
         List.of());
   }
 
-  private static PartResult unplayed(String lesson, SeedKind part, int points) {
+  private static PartResult notRun(String lesson, SeedKind part, int points) {
     return new PartResult(
         lesson, "One", "Topic", part, points, 0, false, List.of(), List.of(), null, List.of(),
         false, null);
@@ -156,7 +156,7 @@ final class Graded {
         List.of(),
         null,
         0,
-        List.of(unplayed("A01", SeedKind.VISIBLE, 2)),
+        List.of(notRun("A01", SeedKind.VISIBLE, 2)),
         List.of());
   }
 
@@ -197,8 +197,8 @@ final class Graded {
   }
 
   private static Failing failing(String rule, String text, @Nullable String sameAs) {
-    Told told =
-        new Told(
+    FailureReport told =
+        new FailureReport(
             Map.of(
                 "none", "NONE-BLOCK " + EVIL,
                 "rule", "RULE-BLOCK " + EVIL,

@@ -295,7 +295,7 @@ class PagesOfGradesTest {
     write(Hints.FULL, before(), false);
     Map<String, byte[]> pages = new TreeMap<>(Map.of("a", new byte[1], "a/b", new byte[1]));
 
-    assertThatThrownBy(() -> new FormFiles(results).folder("html", pages))
+    assertThatThrownBy(() -> new ExportFiles(results).folder("html", pages))
         .isInstanceOf(IOException.class);
     assertThat(root.resolve("html/index.html")).exists();
     assertThat(root.resolve(".html.partial")).doesNotExist();

@@ -35,7 +35,7 @@ import paxoslab.course.scores.ScoreComparison;
 import paxoslab.course.versions.AttemptDetector;
 import paxoslab.course.versions.CourseTables;
 import paxoslab.course.versions.CourseTables.Use;
-import paxoslab.course.versions.HandIns;
+import paxoslab.course.versions.IntendedLabs;
 import paxoslab.course.versions.LabPlan;
 import paxoslab.gradebook.CourseBook;
 import paxoslab.gradebook.CourseTotal;
@@ -55,7 +55,7 @@ final class CourseGrading implements Closeable {
   private final LabGrading.Settings settings;
   private final CourseOptions options;
   private final ResultFolder results;
-  final SavedGradingInputs memory;
+  final SavedGradingInputs saved;
   private final CourseFile course;
 
   /** The labs to grade in this run. The total includes the course's other labs too. */
@@ -80,8 +80,8 @@ final class CourseGrading implements Closeable {
     this.settings = settings;
     this.options = options;
     this.results = results;
-    memory = new SavedGradingInputs(results, COURSE);
-    memory.chooseRubric(options, parts, settings.surroundings().out());
+    saved = new SavedGradingInputs(results, COURSE);
+    saved.chooseRubric(options, parts, settings.surroundings().out());
     if (compare != null && !isCourse(new ResultFolder(compare))) {
       throw new CourseException(compare + ": there are no results of a course to compare with");
     }
@@ -157,7 +157,7 @@ final class CourseGrading implements Closeable {
       grading.check(plan.students(), people);
     }
     people.keep(results);
-    keepRubric();
+    saveRubric();
     List<Use> uses = uses(people);
     Map<Assignment, GradeReport.Written> grades = new LinkedHashMap<>();
     for (Map.Entry<Assignment, LabPlan> each : plans.entrySet()) {
@@ -175,7 +175,7 @@ final class CourseGrading implements Closeable {
     }
     Map<LabStudents, Roster> dated = new HashMap<>();
     plans.values().forEach(plan -> dated.put(plan.students, plan.students()));
-    people.keepDates(results, dated);
+    people.savePendingDates(results, dated);
     Set<Path> counted = new HashSet<>();
     plans.values().forEach(plan -> counted.addAll(plan.counted()));
     boolean needsLook = held.report(settings.surroundings(), counted);
@@ -184,8 +184,8 @@ final class CourseGrading implements Closeable {
   }
 
   /** Saves this run's rubric and records the labs whose weight it lowers or removes. */
-  private void keepRubric() throws IOException {
-    Optional<Path> last = memory.rubric();
+  private void saveRubric() throws IOException {
+    Optional<Path> last = saved.rubric();
     if (last.isPresent()) {
       Map<String, Optional<Integer>> before = new LinkedHashMap<>();
       for (Map.Entry<String, Optional<Integer>> lab :
@@ -200,7 +200,7 @@ final class CourseGrading implements Closeable {
       labs.keySet().forEach(lab -> now.put(lab.name(), Optional.of(weight(lab).intValue())));
       settings.lowered().add(before, now);
     }
-    memory.keepRubric(options.rubricFile());
+    saved.saveRubric(options.rubricFile());
   }
 
   /** Merges course results from other machines, or restores earlier results. */
@@ -234,8 +234,8 @@ final class CourseGrading implements Closeable {
         dated.put(lookedUp, roster);
       }
     }
-    memory.adopt(parts);
-    keepRubric();
+    saved.adopt(parts);
+    saveRubric();
     people.keep(results);
     List<Use> uses = uses(people);
     Map<Assignment, GradeReport.Written> grades = new LinkedHashMap<>();
@@ -245,7 +245,7 @@ final class CourseGrading implements Closeable {
       grades.put(
           lab, write(lab, each.getValue(), students.getOrDefault(lab, Roster.EMPTY), people, uses));
     }
-    people.keepDates(results, dated);
+    people.savePendingDates(results, dated);
     return writeTotal(people, grades, uses);
   }
 
@@ -275,7 +275,7 @@ final class CourseGrading implements Closeable {
     BigDecimal most =
         labs.keySet().stream().map(this::weight).reduce(BigDecimal.ZERO, BigDecimal::add);
     return new CourseTables(people, rubric().assignment(), rules, most)
-        .uses(memory.worksheets.all());
+        .uses(saved.worksheets.all());
   }
 
   private GradeReport.Written write(
@@ -321,12 +321,12 @@ final class CourseGrading implements Closeable {
     if (given != null) {
       people.list(given);
     }
-    Map<Assignment, HandIns.Lab> all = new LinkedHashMap<>();
+    Map<Assignment, IntendedLabs.Lab> all = new LinkedHashMap<>();
     Map<Assignment, List<Student>> students = new LinkedHashMap<>();
     for (Assignment lab : labs.keySet()) {
       LabGrading grading = lab(lab);
       AttemptDetector sources = new AttemptDetector(lab.name(), lab.lab());
-      all.put(lab, new HandIns.Lab(sources, grading.rubric, grading.results, held.of(lab)));
+      all.put(lab, new IntendedLabs.Lab(sources, grading.rubric, grading.results, held.of(lab)));
       if (!held.of(lab).isEmpty() || grading.results.exists()) {
         Set<String> names = new HashSet<>(LabGrading.names(held.of(lab)));
         List<Student> its =
@@ -335,7 +335,7 @@ final class CourseGrading implements Closeable {
         students.put(lab, its);
       }
     }
-    HandIns handIns = new HandIns(List.copyOf(all.values()), people);
+    IntendedLabs intendedLabs = new IntendedLabs(List.copyOf(all.values()), people);
     Map<Assignment, LabPlan> plans = new LinkedHashMap<>();
     for (Map.Entry<Assignment, List<Student>> each : students.entrySet()) {
       Assignment lab = each.getKey();
@@ -343,7 +343,7 @@ final class CourseGrading implements Closeable {
           lab,
           new LabPlan(
               Objects.requireNonNull(all.get(lab)),
-              handIns,
+              intendedLabs,
               lab(lab).known(people, given, each.getValue()),
               options.isNamed() ? null : again));
     }
@@ -382,7 +382,7 @@ final class CourseGrading implements Closeable {
     CourseBook.removeStale(results, results, uses);
     new CourseReport(settings.surroundings(), total)
         .print(GradeReport.sandboxes(every), book.write());
-    new UploadReport(settings.surroundings(), results, total, uses).print(memory.worksheets.all());
+    new UploadReport(settings.surroundings(), results, total, uses).print(saved.worksheets.all());
     int status =
         grades.values().stream()
             .mapToInt(GradeReport.Written::status)

@@ -121,7 +121,7 @@ public final class CourseOptions {
   }
 
   /** True if the user selected only some of a lab's tests. */
-  boolean isNarrow() {
+  boolean selectsSomeTests() {
     return stage != null || !only.isEmpty();
   }
 
@@ -162,7 +162,7 @@ public final class CourseOptions {
       }
     }
     Path file = Files.isRegularFile(own) || !isHere ? own : here;
-    if (Files.isRegularFile(file) && takeRubric(file)) {
+    if (Files.isRegularFile(file) && defaultRubricTo(file)) {
       surroundings()
           .err()
           .println("using " + surroundings().named(file) + "; --rubric chooses another file");
@@ -170,7 +170,7 @@ public final class CourseOptions {
   }
 
   /** Uses this rubric unless one is already set; returns true if it is used. */
-  boolean takeRubric(Path file) {
+  boolean defaultRubricTo(Path file) {
     boolean none = rubric == null;
     rubric = none ? file : rubric;
     return none;
@@ -182,7 +182,7 @@ public final class CourseOptions {
   }
 
   /** Grades this stage if the user named none. */
-  void takeStage(String name) {
+  void defaultStageTo(String name) {
     stage = stage == null ? name : stage;
   }
 
@@ -286,7 +286,7 @@ public final class CourseOptions {
   }
 
   /** Grades on this base if the user named none. */
-  void takeBase(String name) {
+  void defaultBaseTo(String name) {
     paxos = paxos == null && GradedBase.isNeeded(assignment()) ? name : paxos;
   }
 
@@ -311,16 +311,16 @@ public final class CourseOptions {
 
   /** The command-line arguments for all options except {@code --rubric}. */
   public List<String> numbers() {
-    List<String> words = new ArrayList<>();
-    words.addAll(List.of("--time-limit", String.valueOf(timeLimit)));
-    words.addAll(List.of("--memory", String.valueOf(memory)));
+    List<String> arguments = new ArrayList<>();
+    arguments.addAll(List.of("--time-limit", String.valueOf(timeLimit)));
+    arguments.addAll(List.of("--memory", String.valueOf(memory)));
     // Without --lab, a course with several labs would be graded as a whole.
     String name = lab == null ? "A" : lab;
     boolean isUsual = name.equalsIgnoreCase("A") && known.named().size() < 2;
-    words.addAll(isUsual ? List.of() : List.of("--lab", name));
-    words.addAll(stage == null ? List.of() : List.of("--stage", stage));
-    words.addAll(paxos == null ? List.of() : List.of("--base", paxos));
-    words.addAll(only.isEmpty() ? List.of() : List.of("--only", String.join(",", only)));
-    return words;
+    arguments.addAll(isUsual ? List.of() : List.of("--lab", name));
+    arguments.addAll(stage == null ? List.of() : List.of("--stage", stage));
+    arguments.addAll(paxos == null ? List.of() : List.of("--base", paxos));
+    arguments.addAll(only.isEmpty() ? List.of() : List.of("--only", String.join(",", only)));
+    return arguments;
   }
 }

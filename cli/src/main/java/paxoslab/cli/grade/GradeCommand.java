@@ -164,7 +164,7 @@ public final class GradeCommand extends LabCommand {
     try {
       return grade(
           new LabGrading.Settings(
-              surroundings(), lab().workers(), jobs, secret(), forms(), publish, lowered));
+              surroundings(), lab().workers(), jobs, secret(), exportFormats(), publish, lowered));
     } finally {
       // Print even if a later lab fails or is interrupted, because the next command would see no
       // change.
@@ -215,7 +215,7 @@ public final class GradeCommand extends LabCommand {
             .ifPresent(graded -> options.takeLab(graded.part()));
       }
       return false;
-    } else if (options.isNamed() || options.isNarrow() || !after.isEmpty()) {
+    } else if (options.isNamed() || options.selectsSomeTests() || !after.isEmpty()) {
       return false;
     }
     List<Assignment> named = options.course().named();
@@ -243,7 +243,7 @@ public final class GradeCommand extends LabCommand {
       RosterFile given = roster(zone);
       Optional<Worksheet> worksheet = worksheet();
       if (worksheet.isPresent()) {
-        course.memory.worksheets.keep(worksheet.get());
+        course.saved.worksheets.keep(worksheet.get());
       }
       return merge
           ? course.merge(parts(), given)
@@ -259,7 +259,7 @@ public final class GradeCommand extends LabCommand {
     try (LabGrading grading = new LabGrading(settings, options, results, old, parts, false)) {
       // Reject a worksheet that can't be filled in before changing anything.
       Optional<Worksheet> worksheet = worksheet().map(one -> one.of(grading.rubric.assignment()));
-      parts.stream().filter(ResultFolder::isWithoutHiddenFiles).forEach(this::tellHiddenFiles);
+      parts.stream().filter(ResultFolder::isWithoutHiddenFiles).forEach(this::warnAboutHiddenFiles);
       List<Submission> found = List.of();
       if (!merge) {
         var unused = grading.job();
@@ -281,7 +281,7 @@ public final class GradeCommand extends LabCommand {
         grading.check(students, people);
       }
       if (worksheet.isPresent()) {
-        grading.memory.worksheets.keep(worksheet.get());
+        grading.saved.worksheets.keep(worksheet.get());
       }
       people.keep(results);
       Set<String> again = new HashSet<>();
@@ -291,13 +291,13 @@ public final class GradeCommand extends LabCommand {
       }
       Set<Worksheet.Platform> platforms = new HashSet<>();
       List<Worksheet> newest =
-          grading.memory.worksheets.all().stream()
+          grading.saved.worksheets.all().stream()
               .filter(sheet -> platforms.add(sheet.platform()))
               .map(sheet -> sheet.of(grading.rubric.assignment()))
               .toList();
       List<String> names = merge ? merged : LabGrading.names(submissions);
       int status = grading.write(names, students, people, newest).status();
-      people.keepDates(results, Map.of(lookedUp, students));
+      people.savePendingDates(results, Map.of(lookedUp, students));
       if (!after.isEmpty()) {
         List<Path> all = new ArrayList<>(after.stream().map(this::file).toList());
         all.add(results.root());
@@ -311,7 +311,7 @@ public final class GradeCommand extends LabCommand {
   /** Loads the list of people for a single-lab results folder, including the merged folders'. */
   private static CoursePeople people(LabGrading grading, List<ResultFolder> parts)
       throws IOException {
-    CoursePeople people = grading.memory.people(Map.of(grading.name(), grading.results));
+    CoursePeople people = grading.saved.people(Map.of(grading.name(), grading.results));
     for (ResultFolder part : parts) {
       if (!grading.results.hasReplaced(part)) {
         people.add(new SavedGradingInputs(part, "").people(Map.of(grading.name(), part)));
@@ -327,17 +327,17 @@ public final class GradeCommand extends LabCommand {
         : Worksheet.read(file(roster));
   }
 
-  private Set<ExportFormat> forms() {
-    Set<ExportFormat> forms = EnumSet.noneOf(ExportFormat.class);
+  private Set<ExportFormat> exportFormats() {
+    Set<ExportFormat> chosen = EnumSet.noneOf(ExportFormat.class);
     for (String name : formats) {
-      forms.add(
+      chosen.add(
           ExportFormat.named(name.strip())
               .orElseThrow(
                   () ->
                       new UserError(
                           "no format '" + name + "'; choose from " + ExportFormat.names())));
     }
-    return forms;
+    return chosen;
   }
 
   private @Nullable String secret() {
@@ -399,7 +399,7 @@ public final class GradeCommand extends LabCommand {
   }
 
   /** Warns that the saved roster and rubric are missing, which loses names and late penalties. */
-  private void tellHiddenFiles(ResultFolder part) {
+  private void warnAboutHiddenFiles(ResultFolder part) {
     tell(
         "%s has lost its hidden files, which hold the roster and rubric; copy them too, or"
                 .formatted(surroundings().named(part.root()))

@@ -81,16 +81,16 @@ public final class GradeOneCommand extends LabCommand {
           file,
           BetterBase.grade(
               job, folder, (its, files) -> grade(its, submission, limits, folder, files)));
-    } catch (CannotPlay e) {
+    } catch (CannotRunPeers e) {
       err().println(e.getMessage());
-      return WorkerLauncher.CANNOT_PLAY;
+      return WorkerLauncher.CANNOT_RUN_PEERS;
     }
     return ExitStatus.PASSED;
   }
 
   /** Thrown if the child process for the peers can't start, before any submitted code has run. */
-  private static final class CannotPlay extends RuntimeException {
-    CannotPlay(ChildStartException cause) {
+  private static final class CannotRunPeers extends RuntimeException {
+    CannotRunPeers(ChildStartException cause) {
       super(cause.getMessage(), cause);
     }
   }
@@ -102,7 +102,7 @@ public final class GradeOneCommand extends LabCommand {
     try {
       first = ChildCompiler.inBestJail(limits);
     } catch (ChildStartException e) {
-      throw new CannotPlay(e);
+      throw new CannotRunPeers(e);
     }
     try (ChildCompiler compiler = first) {
       if (compiler.jail().isOtherUser()) {
@@ -128,14 +128,14 @@ public final class GradeOneCommand extends LabCommand {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     String line = in.readLine();
-    Thread watch = new Thread(() -> endWith(in), "lab-grade-parent");
+    Thread watch = new Thread(() -> haltWhenClosed(in), "lab-grade-parent");
     watch.setDaemon(true);
     watch.start();
     return line == null || line.isEmpty() ? null : line;
   }
 
   /** Halts this worker when its input closes, which means that the parent process has died. */
-  private static void endWith(Reader in) {
+  private static void haltWhenClosed(Reader in) {
     try {
       in.transferTo(Writer.nullWriter());
     } catch (IOException e) {

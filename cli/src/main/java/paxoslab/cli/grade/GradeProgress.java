@@ -61,7 +61,7 @@ final class GradeProgress implements RoundListener {
   }
 
   @Override
-  public void plays(Submission submission, int done, int of) {
+  public void progresses(Submission submission, int done, int of) {
     running.computeIfPresent(submission.name(), (n, work) -> new Work(work.began(), done, of));
     show();
   }
@@ -120,7 +120,7 @@ final class GradeProgress implements RoundListener {
     List<TimeLeft.Running> now = running.values().stream().map(Work::now).toList();
     String left =
         TimeLeft.of(took, now, all - begun, jobs)
-            .map(time -> "  " + words(time) + " left")
+            .map(time -> "  " + format(time) + " left")
             .orElse("");
     String at =
         running.entrySet().stream()
@@ -135,7 +135,7 @@ final class GradeProgress implements RoundListener {
   }
 
   /** Formats a duration, such as {@code 40 s}, {@code 12 min} or {@code 3 h 5 min}. */
-  static String words(Duration time) {
+  static String format(Duration time) {
     long seconds = time.toSeconds();
     if (seconds < 90) {
       return seconds + " s";

@@ -47,14 +47,14 @@ record GradeReport(
     Surroundings surroundings,
     ResultFolder results,
     CourseRubric rubric,
-    Set<ExportFormat> forms,
+    Set<ExportFormat> formats,
     Instant now,
     boolean publish,
     List<Worksheet> worksheets,
     boolean inCourse) {
 
   /** Prints why submissions that already have a result are being regraded. */
-  void tellWhyAgain(ResultFolder folder, List<Submission> open, GradingSettings job)
+  void printRegradeReasons(ResultFolder folder, List<Submission> open, GradingSettings job)
       throws IOException {
     Map<String, Integer> reasons = new TreeMap<>();
     for (Submission submission : open) {
@@ -111,11 +111,11 @@ record GradeReport(
                 .toList());
     ScoreHistory history = ScoreHistory.of(results, replaced.orElse(null));
     Gradebook book = new Gradebook(results, rubric, now, publish, closes, worksheets);
-    List<Path> written = book.write(forms, students);
+    List<Path> written = book.write(formats, students);
     List<ScoreChange> changed =
         history.add(students, rubric.zone().at(now), System.getProperty("user.name"));
     if (old == null) {
-      tellOtherDates(changed);
+      printRaisedByDates(changed);
     } else {
       compare(ScoreComparison.between(old, students));
     }
@@ -127,20 +127,20 @@ record GradeReport(
       note("nothing new; " + Numbers.counted(all.size(), "earlier result"));
     } else {
       surroundings.out().println("\n" + summary(grades));
-      tellOthers(graded, all.stream().filter(r -> !asked.contains(r.submission())).toList());
+      printOtherResults(graded, all.stream().filter(r -> !asked.contains(r.submission())).toList());
     }
     if (graded.size() == 1 && graded.get(0).status() == Status.NEEDS_A_LOOK) {
       note("Does it hold several submissions? Name it with --in to grade each.");
     }
     List<String> damaged = results.damaged();
-    GradeWarnings warnings = new GradeWarnings(surroundings, rubric, forms, now, publish);
+    GradeWarnings warnings = new GradeWarnings(surroundings, rubric, formats, now, publish);
     if (!inCourse) {
       sandboxes(grades).forEach(this::note);
-      warnings.tellMissing(roster, every, damaged);
+      warnings.warnAboutMissing(roster, every, damaged);
     }
     // In a course, don't repeat a lab's warnings when only other labs were graded.
     if (!inCourse || !grades.isEmpty()) {
-      warnings.tell(students, worksheets, closes);
+      warnings.print(students, worksheets, closes);
     }
     for (Path path : inCourse ? List.<Path>of() : written) {
       note(surroundings.named(path));
@@ -149,7 +149,7 @@ record GradeReport(
         checks(sheet, path, false).forEach(line -> note("  " + line));
       }
       if (path.endsWith("grades.csv")
-          && !forms.contains(ExportFormat.EXCEL)
+          && !formats.contains(ExportFormat.EXCEL)
           && hasMoreThanAscii(students)) {
         note("  Excel garbles names such as Zo\u00eb in it; --format excel writes a table for it");
       }
@@ -162,15 +162,15 @@ record GradeReport(
         .ifPresent(folder -> note(folder + "  the replaced results; --compare " + folder));
     List<Grade> look = grades.stream().filter(g -> g.result().status().needsStaff()).toList();
     for (Grade grade : look) {
-      lookAt(grade.name(), GradeProgress.line(grade.remark()));
+      printReviewNote(grade.name(), GradeProgress.line(grade.remark()));
     }
     for (String name : damaged) {
-      lookAt(
+      printReviewNote(
           name,
           "%s is damaged, so the files above lack this submission; grade it again with --regrade %s"
               .formatted(surroundings.named(results.file(name)), GradeProgress.shown(name)));
     }
-    boolean hasOpenDates = warnings.tellUnreadDates(students);
+    boolean hasOpenDates = warnings.warnAboutUnreadableDates(students);
     return new Written(
         look.isEmpty() && damaged.isEmpty() && !hasOpenDates
             ? ExitStatus.PASSED
@@ -196,7 +196,7 @@ record GradeReport(
     surroundings.out().println("  " + line);
   }
 
-  private void lookAt(String name, String why) {
+  private void printReviewNote(String name, String why) {
     surroundings.out().println("look at " + GradeProgress.shown(name) + ": " + why);
   }
 
@@ -250,7 +250,7 @@ record GradeReport(
                     Collectors.counting()));
     String kinds =
         counts.entrySet().stream()
-            .map(kind -> kind.getValue() + " " + words(kind.getKey(), kind.getValue()))
+            .map(kind -> kind.getValue() + " " + statusLabel(kind.getKey(), kind.getValue()))
             .collect(Collectors.joining(", "));
     return grades.isEmpty()
         ? "no submissions"
@@ -261,14 +261,14 @@ record GradeReport(
                 Grade.median(grades).map(points -> "; median " + points).orElse(""));
   }
 
-  private static String words(Status status, long n) {
+  private static String statusLabel(Status status, long n) {
     return status == Status.NEEDS_A_LOOK && n != 1
         ? "need a look"
         : status.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   /** Mentions the folder's other results, because the exported files include them too. */
-  private void tellOthers(List<GradeResult> graded, List<GradeResult> others) {
+  private void printOtherResults(List<GradeResult> graded, List<GradeResult> others) {
     if (others.isEmpty()) {
       return;
     }
@@ -296,7 +296,7 @@ record GradeReport(
   /**
    * Lists the grades that rose because dates changed. {@link LoweredGrades} lists those that fell.
    */
-  private void tellOtherDates(List<ScoreChange> changes) {
+  private void printRaisedByDates(List<ScoreChange> changes) {
     List<ScoreComparison> late =
         changes.stream()
             .filter(one -> one.cause() == ScoreChange.Cause.DATES && !one.isLoss())

@@ -26,7 +26,7 @@ import paxoslab.gradebook.ExportFormat;
 record GradeWarnings(
     Surroundings surroundings,
     CourseRubric rubric,
-    Set<ExportFormat> forms,
+    Set<ExportFormat> formats,
     Instant now,
     boolean publish) {
   /**
@@ -36,14 +36,14 @@ record GradeWarnings(
    * @param worksheets the tables exported from the platforms
    * @param closes the time after which nobody can submit, or null if unknown
    */
-  void tell(List<Grade> grades, List<Worksheet> worksheets, @Nullable Instant closes) {
-    tellAnonymous(grades);
+  void print(List<Grade> grades, List<Worksheet> worksheets, @Nullable Instant closes) {
+    warnAboutAnonymous(grades);
     // Skip students whose identity the staff must confirm first.
     List<Grade> known = grades.stream().filter(g -> g.student().doubt().isEmpty()).toList();
-    tellUnknown(known);
-    tellNoTimes(known);
-    worksheets.forEach(sheet -> tellMisfits(sheet, known));
-    tellHidden(grades, closes);
+    warnAboutUnidentified(known);
+    warnAboutMissingTimes(known);
+    worksheets.forEach(sheet -> warnAboutMismatches(sheet, known));
+    warnAboutHiddenResults(grades, closes);
   }
 
   private void warn(String line, Object... values) {
@@ -51,7 +51,7 @@ record GradeWarnings(
   }
 
   /** Warns about students in the roster who have no submission. */
-  void tellMissing(Roster roster, List<Grade> grades, List<String> damaged) {
+  void warnAboutMissing(Roster roster, List<Grade> grades, List<String> damaged) {
     Set<String> there = new HashSet<>(damaged);
     grades.forEach(grade -> there.add(grade.name()));
     List<String> missing =
@@ -67,7 +67,7 @@ record GradeWarnings(
   }
 
   /** Warns if a platform's worksheet lacks students or has a different maximum. */
-  private void tellMisfits(Worksheet sheet, List<Grade> grades) {
+  private void warnAboutMismatches(Worksheet sheet, List<Grade> grades) {
     String platform = sheet.platform().title();
     Set<String> rows = new HashSet<>(sheet.table().rows().stream().map(sheet::id).toList());
     List<String> without =
@@ -82,7 +82,7 @@ record GradeWarnings(
           platform, String.join("; ", without));
     }
     if (sheet.platform() == Platform.CANVAS) {
-      tellGroups(grades);
+      warnAboutGroups(grades);
     }
     int points = grades.stream().mapToInt(grade -> grade.result().points()).max().orElse(0);
     String most = sheet.maximum().stripTrailingZeros().toPlainString();
@@ -111,7 +111,7 @@ record GradeWarnings(
   /**
    * Warns that only one member of a group gets a grade, because Canvas's download names only one.
    */
-  private void tellGroups(List<Grade> grades) {
+  private void warnAboutGroups(List<Grade> grades) {
     Map<String, List<Student>> members =
         grades.stream()
             .map(Grade::student)
@@ -131,9 +131,9 @@ record GradeWarnings(
   }
 
   /** Warns that anonymously graded students can't be matched to rows in Canvas's table. */
-  private void tellAnonymous(List<Grade> grades) {
+  private void warnAboutAnonymous(List<Grade> grades) {
     long hidden = grades.stream().filter(g -> g.student().isAnonymous()).count();
-    if (hidden > 0 && forms.contains(ExportFormat.CANVAS)) {
+    if (hidden > 0 && formats.contains(ExportFormat.CANVAS)) {
       warn(
           "canvas.csv has no grade for %d of %d students, whose names Canvas hides until their"
               + " grades are posted. canvas-feedback.zip still reaches them: re-upload it, and"
@@ -147,7 +147,7 @@ record GradeWarnings(
    *
    * @return true if they put a grade on hold
    */
-  boolean tellUnreadDates(List<Grade> grades) {
+  boolean warnAboutUnreadableDates(List<Grade> grades) {
     PrintWriter out = surroundings.out();
     List<String> open =
         grades.stream()
@@ -181,7 +181,7 @@ record GradeWarnings(
   /**
    * Warns if the late policy can't be applied because due dates or submission times are missing.
    */
-  private void tellNoTimes(List<Grade> grades) {
+  private void warnAboutMissingTimes(List<Grade> grades) {
     List<Student> without =
         grades.stream()
             .map(Grade::student)
@@ -205,7 +205,7 @@ record GradeWarnings(
   }
 
   /** Warns that scores in a gradebook include parts that students can't see yet. */
-  private void tellHidden(List<Grade> grades, @Nullable Instant closes) {
+  private void warnAboutHiddenResults(List<Grade> grades, @Nullable Instant closes) {
     boolean open = closes == null || !now.isAfter(closes);
     boolean early =
         grades.stream()
@@ -217,22 +217,23 @@ record GradeWarnings(
                         || (when == Visibility.AFTER_DUE_DATE && open));
     if (early
         && !publish
-        && (forms.contains(ExportFormat.CANVAS) || forms.contains(ExportFormat.MOODLE))) {
+        && (formats.contains(ExportFormat.CANVAS) || formats.contains(ExportFormat.MOODLE))) {
       warn("scores for Canvas and Moodle include results that students can't see yet");
     }
   }
 
   /** Warns about rows that a gradebook's import will skip because it can't identify the student. */
-  private void tellUnknown(List<Grade> grades) {
-    if (forms.contains(ExportFormat.CANVAS)) {
-      tellUnknown("canvas.csv", "id, sis_id or login", grades, s -> s.id() + s.sisId() + s.login());
+  private void warnAboutUnidentified(List<Grade> grades) {
+    if (formats.contains(ExportFormat.CANVAS)) {
+      warnAboutUnidentified(
+          "canvas.csv", "id, sis_id or login", grades, s -> s.id() + s.sisId() + s.login());
     }
-    if (forms.contains(ExportFormat.MOODLE)) {
-      tellUnknown("moodle.csv", "id", grades, Student::id);
+    if (formats.contains(ExportFormat.MOODLE)) {
+      warnAboutUnidentified("moodle.csv", "id", grades, Student::id);
     }
   }
 
-  private void tellUnknown(
+  private void warnAboutUnidentified(
       String file, String columns, List<Grade> grades, Function<Student, String> known) {
     long without =
         grades.stream()

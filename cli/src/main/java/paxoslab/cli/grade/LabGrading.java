@@ -46,7 +46,7 @@ final class LabGrading implements Closeable {
   /**
    * The settings that all labs in one command share.
    *
-   * @param forms the export formats that the user asked for
+   * @param formats the export formats that the user asked for
    * @param secret the secret seed, or null to use only the visible seeds
    * @param lowered collects the grades that the command lowers
    */
@@ -55,7 +55,7 @@ final class LabGrading implements Closeable {
       WorkerCommands.Maker workers,
       int jobs,
       @Nullable String secret,
-      Set<ExportFormat> forms,
+      Set<ExportFormat> formats,
       boolean publish,
       LoweredGrades lowered) {
     void print(String line) {
@@ -66,7 +66,7 @@ final class LabGrading implements Closeable {
   private final Settings settings;
   private final CourseOptions options;
   final ResultFolder results;
-  final SavedGradingInputs memory;
+  final SavedGradingInputs saved;
   final CourseRubric rubric;
   private final ScoreComparison.@Nullable Before compared;
   private final boolean inCourse;
@@ -96,18 +96,19 @@ final class LabGrading implements Closeable {
     this.options = options;
     this.results = results;
     this.compared = compared;
-    Gradebook.requireNoOthers(results, settings.forms());
-    memory = new SavedGradingInputs(results, options.assignment().name());
-    memory.chooseRubric(options, parts, settings.surroundings().out());
-    List<SavedGradingInputs> memories = new ArrayList<>(List.of(memory));
-    parts.forEach(part -> memories.add(new SavedGradingInputs(part, options.assignment().name())));
-    for (SavedGradingInputs one : memories) {
-      one.stage().ifPresent(options::takeStage);
+    Gradebook.requireNoOthers(results, settings.formats());
+    saved = new SavedGradingInputs(results, options.assignment().name());
+    saved.chooseRubric(options, parts, settings.surroundings().out());
+    List<SavedGradingInputs> allSaved = new ArrayList<>(List.of(saved));
+    parts.forEach(part -> allSaved.add(new SavedGradingInputs(part, options.assignment().name())));
+    for (SavedGradingInputs one : allSaved) {
+      one.stage().ifPresent(options::defaultStageTo);
     }
     rubric = options.rubric();
     if (GradedBase.isNeeded(options.assignment())) {
-      for (SavedGradingInputs one : memories) {
-        one.base(options.coursesBase(rubric), rubric.base() != null).ifPresent(options::takeBase);
+      for (SavedGradingInputs one : allSaved) {
+        one.base(options.coursesBase(rubric), rubric.base() != null)
+            .ifPresent(options::defaultBaseTo);
       }
     }
   }
@@ -173,7 +174,7 @@ final class LabGrading implements Closeable {
   /** Looks up the lab's students when this run's submissions are already recorded. */
   LabStudents known(CoursePeople people, @Nullable RosterFile given, List<Student> handedIn)
       throws IOException {
-    return new LabStudents(people, name(), given, handedIn, memory.roster());
+    return new LabStudents(people, name(), given, handedIn, saved.roster());
   }
 
   /**
@@ -184,18 +185,18 @@ final class LabGrading implements Closeable {
    */
   boolean grade(List<Submission> submissions, Set<String> again)
       throws IOException, InterruptedException {
-    replaced = new Repricing(job(), rubric(memory.rubric()), false).in(results);
+    replaced = new Repricing(job(), rubric(saved.rubric()), false).in(results);
     replaced.ifPresent(
         folder -> settings.print("the rubric changes only points, so no test is run again"));
-    keepChoices();
+    saveChoices();
     return round(results, submissions, again);
   }
 
-  private void keepChoices() throws IOException {
-    memory.keepRubric(options.rubricFile());
-    memory.keepStage(options.stage());
+  private void saveChoices() throws IOException {
+    saved.saveRubric(options.rubricFile());
+    saved.saveStage(options.stage());
     if (GradedBase.isNeeded(options.assignment())) {
-      memory.keepBase(options.base(), options.coursesBase(rubric));
+      saved.saveBase(options.base(), options.coursesBase(rubric));
     }
   }
 
@@ -232,7 +233,7 @@ final class LabGrading implements Closeable {
       if (done > 0) {
         settings.print(done + " of " + submissions.size() + " are already graded");
       }
-      report(settings.forms(), List.of()).tellWhyAgain(into, open, job());
+      report(settings.formats(), List.of()).printRegradeReasons(into, open, job());
       try (Interruption ctrlC = new Interruption(round::stop, PATIENCE_SECONDS)) {
         boolean all = round.grade(open, Math.min(settings.jobs(), Math.max(1, open.size())));
         if (into.equals(results)) {
@@ -251,7 +252,7 @@ final class LabGrading implements Closeable {
   }
 
   /** Warns that merged results keep their old points, because they couldn't be repriced. */
-  private void tellOtherPoints(long others) {
+  private void warnAboutOldPoints(long others) {
     if (others > 0) {
       settings
           .surroundings()
@@ -275,12 +276,12 @@ final class LabGrading implements Closeable {
     }
   }
 
-  private GradeReport report(Set<ExportFormat> forms, List<Worksheet> worksheets) {
+  private GradeReport report(Set<ExportFormat> formats, List<Worksheet> worksheets) {
     return new GradeReport(
         settings.surroundings(),
         results,
         rubric,
-        forms,
+        formats,
         Instant.now(),
         settings.publish(),
         worksheets,
@@ -296,18 +297,18 @@ final class LabGrading implements Closeable {
   GradeReport.Written write(
       List<String> submissions, Roster students, CoursePeople people, List<Worksheet> worksheets)
       throws IOException {
-    memory.keep(students);
-    Set<ExportFormat> forms = EnumSet.copyOf(settings.forms());
-    forms.addAll(Gradebook.written(results));
+    saved.keep(students);
+    Set<ExportFormat> formats = EnumSet.copyOf(settings.formats());
+    formats.addAll(Gradebook.written(results));
     Roster numbered = students;
     for (Worksheet sheet : worksheets) {
-      forms.add(ExportFormat.of(sheet.platform()));
+      formats.add(ExportFormat.of(sheet.platform()));
       numbered =
           sheet.isMoodles() || worksheets.size() == 1 ? students.numbered(sheet, people) : numbered;
     }
     var changes = PointChange.in(results, numbered, people, name());
     GradeReport.Written written =
-        report(forms, worksheets).write(submissions, numbered, changes, compared, replaced);
+        report(formats, worksheets).write(submissions, numbered, changes, compared, replaced);
     settings.lowered().add(name(), results, replaced.orElse(null), written.changed());
     return written;
   }
@@ -316,13 +317,13 @@ final class LabGrading implements Closeable {
   List<String> merge(List<ResultFolder> parts) throws IOException {
     lock = results.lock();
     ResultMerge all = ResultMerge.into(results, parts, ids(options.known()));
-    CourseRubric before = rubric(memory.rubric(parts));
+    CourseRubric before = rubric(saved.rubric(parts));
     Repricing points = new Repricing(job(), before, true);
     replaced =
         ResultMerge.isUndo(results, parts) ? all.replaced() : points.in(results).or(all::replaced);
-    tellOtherPoints(points.behind(results));
-    keepChoices();
-    memory.adopt(parts);
+    warnAboutOldPoints(points.countOutdated(results));
+    saveChoices();
+    saved.adopt(parts);
     return all.names();
   }
 

@@ -22,7 +22,7 @@ final class PeopleReport {
   static int print(
       Surroundings surroundings, ResultFolder results, CoursePeople people, int status) {
     List<String> open = people.open();
-    List<String> twice = people.twice();
+    List<String> duplicates = people.duplicates();
     print(
         surroundings.out(),
         ("The grader can't tell some students apart, so they have no grade yet. Write yes or no"
@@ -34,7 +34,7 @@ final class PeopleReport {
         "Some students have several submissions, so they have no grade yet. Run this command again"
             + System.lineSeparator()
             + "with --regrade and the name of the one that counts:",
-        twice);
+        duplicates);
     List<String> mixedUp = people.mixedUp();
     print(
         surroundings.out(),
@@ -42,7 +42,7 @@ final class PeopleReport {
             + System.lineSeparator()
             + "They have no grade until you grade their submissions again:",
         mixedUp);
-    return open.isEmpty() && twice.isEmpty() && mixedUp.isEmpty()
+    return open.isEmpty() && duplicates.isEmpty() && mixedUp.isEmpty()
         ? status
         : Math.max(status, ExitStatus.FAILED);
   }

@@ -49,7 +49,7 @@ record ResultMerge(List<String> names, Optional<ResultFolder> replaced) {
       target.requireOnly(graded);
     }
     if (!isUndo(target, parts)) {
-      requireOneWay(results);
+      requireSameInputs(results);
       target.requireNoFewer(results.get(0).basis().lessonIds(), known);
     }
     try (Replacement place = new Replacement(target, from.keySet())) {
@@ -74,7 +74,7 @@ record ResultMerge(List<String> names, Optional<ResultFolder> replaced) {
     return true;
   }
 
-  private static void requireOneWay(List<GradeResult> results) {
+  private static void requireSameInputs(List<GradeResult> results) {
     ResultInputs first = results.get(0).basis();
     for (GradeResult result : results) {
       if (!result.basis().differencesTo(first).isEmpty()) {

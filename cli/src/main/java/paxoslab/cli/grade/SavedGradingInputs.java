@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.people.CoursePeople;
-import paxoslab.course.people.KeptWorksheets;
 import paxoslab.course.people.Roster;
+import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.ResultFolder;
@@ -44,7 +44,7 @@ final class SavedGradingInputs {
   private final ResultFolder results;
   private final Path rubric;
   private final Path roster;
-  final KeptWorksheets worksheets;
+  final SavedWorksheets worksheets;
 
   /**
    * Opens the inputs saved in a results folder.
@@ -55,15 +55,15 @@ final class SavedGradingInputs {
     this.results = results;
     rubric = results.root().resolve(".rubric-" + graded + ".json");
     roster = results.root().resolve(".roster.csv");
-    worksheets = new KeptWorksheets(results);
+    worksheets = new SavedWorksheets(results);
   }
 
   /** Uses the rubric of the last run, or of the merged folders, if the user named none. */
   void chooseRubric(CourseOptions options, List<ResultFolder> parts, PrintWriter out) {
-    if (rubric().filter(options::takeRubric).isPresent()) {
+    if (rubric().filter(options::defaultRubricTo).isPresent()) {
       out.println(LAST_RUBRIC);
     }
-    rubric(parts).ifPresent(options::takeRubric);
+    rubric(parts).ifPresent(options::defaultRubricTo);
   }
 
   /**
@@ -76,7 +76,7 @@ final class SavedGradingInputs {
       return false;
     }
     Path rubric = results.root().resolve(Files.readString(named).strip());
-    boolean isTaken = Files.isRegularFile(rubric) && options.takeRubric(rubric);
+    boolean isTaken = Files.isRegularFile(rubric) && options.defaultRubricTo(rubric);
     if (isTaken) {
       out.println(LAST_RUBRIC);
     }
@@ -99,7 +99,7 @@ final class SavedGradingInputs {
   }
 
   /** Saves the stage's name; null keeps the old one. */
-  void keepStage(@Nullable String name) throws IOException {
+  void saveStage(@Nullable String name) throws IOException {
     if (name != null) {
       WholeFile.writeSafely(results.root().resolve(STAGE), name.getBytes(StandardCharsets.UTF_8));
     }
@@ -126,13 +126,13 @@ final class SavedGradingInputs {
         .findFirst();
   }
 
-  void keepBase(@Nullable String chosen, String courses) throws IOException {
+  void saveBase(@Nullable String chosen, String courses) throws IOException {
     String lines = (chosen == null ? courses : chosen) + "\n" + courses + "\n";
     WholeFile.writeSafely(results.root().resolve(BASE), lines.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Saves the rubric's text; null keeps the old one. */
-  void keepRubric(byte @Nullable [] text) throws IOException {
+  void saveRubric(byte @Nullable [] text) throws IOException {
     if (text != null) {
       WholeFile.writeSafely(rubric, text);
     }
@@ -206,7 +206,7 @@ final class SavedGradingInputs {
         all = all.and(Roster.written(theirs));
       }
       if (worksheets.all().isEmpty()) {
-        List<Worksheet> sheets = new KeptWorksheets(part).all();
+        List<Worksheet> sheets = new SavedWorksheets(part).all();
         for (int i = sheets.size() - 1; i >= 0; i--) {
           worksheets.keep(sheets.get(i));
         }

@@ -45,7 +45,7 @@ record UploadReport(
           note(menu);
           lines.forEach(this::note);
         });
-    given.stream().map(Worksheet::platform).distinct().forEach(this::tellMissing);
+    given.stream().map(Worksheet::platform).distinct().forEach(this::warnAboutMissing);
     if (!given.isEmpty()
         && given.get(0).isMoodles()
         && uses.stream()
@@ -54,7 +54,7 @@ record UploadReport(
     }
   }
 
-  private void tellMissing(Platform platform) {
+  private void warnAboutMissing(Platform platform) {
     List<Use> its = uses.stream().filter(use -> use.sheet().platform() == platform).toList();
     List<String> missing =
         new ArrayList<>(

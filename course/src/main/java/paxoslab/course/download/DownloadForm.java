@@ -204,8 +204,8 @@ public enum DownloadForm {
    */
   static DownloadForm of(List<String> names) {
     return Stream.of(values())
-        .filter(form -> form.isFor(names))
-        .max(Comparator.comparingLong(form -> form.count(names)))
+        .filter(format -> format.isFor(names))
+        .max(Comparator.comparingLong(format -> format.count(names)))
         .orElse(PLAIN);
   }
 
@@ -219,7 +219,8 @@ public enum DownloadForm {
 
   /** True if the download lists this submission's members, who may change while its name stays. */
   public static boolean listsMembers(String submission) {
-    return Stream.of(GRADESCOPE, SAKAI_GROUPS).anyMatch(form -> form.read(submission).isPresent());
+    return Stream.of(GRADESCOPE, SAKAI_GROUPS)
+        .anyMatch(format -> format.read(submission).isPresent());
   }
 
   /** True if the platform marks a file as late. Canvas does, without giving the time. */

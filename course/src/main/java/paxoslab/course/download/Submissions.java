@@ -101,7 +101,7 @@ public final class Submissions {
     List<String> notes = new ArrayList<>(List.of(delivery.inWords()));
     notes.addAll(aside(delivery.aside));
     List<Path> unpacked = delivery.unpack(results.root().resolve(HANDED_IN));
-    notes.addAll(delivery.handedInAnew);
+    notes.addAll(delivery.resubmissionNotes);
     Stream.of(delivery.zoneNotice(), delivery.lateMarks())
         .filter(note -> !note.isEmpty())
         .forEach(notes::add);

@@ -40,7 +40,7 @@ final class UnpackedDownload {
   private static final String UNPACKING = ".unpacking";
 
   private final Path path;
-  private final DownloadForm form;
+  private final DownloadForm format;
   private final CourseZone zone;
   private final String root;
 
@@ -56,7 +56,7 @@ final class UnpackedDownload {
   /** Entries that belong to no submission or aren't submitted files. */
   final List<String> aside = new ArrayList<>();
 
-  final List<String> handedInAnew = new ArrayList<>();
+  final List<String> resubmissionNotes = new ArrayList<>();
 
   /** The names of online texts that hold code. */
   private final Set<String> pasted = new HashSet<>();
@@ -68,9 +68,9 @@ final class UnpackedDownload {
   /** Students whose last attempt is marked late but has no time. */
   private final Set<String> markedLate = new TreeSet<>();
 
-  private UnpackedDownload(Path path, DownloadForm form, String root, CourseZone zone) {
+  private UnpackedDownload(Path path, DownloadForm format, String root, CourseZone zone) {
     this.path = path;
-    this.form = form;
+    this.format = format;
     this.zone = zone;
     this.root = root;
   }
@@ -85,22 +85,22 @@ final class UnpackedDownload {
   static Optional<UnpackedDownload> of(Path path, CourseZone zone) throws IOException {
     try (Download download = Download.open(path, false)) {
       List<String> names = download.names();
-      DownloadForm form = DownloadForm.of(names);
+      DownloadForm format = DownloadForm.of(names);
       String root = "";
-      if (form == DownloadForm.PLAIN && names.size() == 1 && download.isDirectory(names.get(0))) {
-        DownloadForm inner = formOfOnlyFolder(path, download, names.get(0));
+      if (format == DownloadForm.PLAIN && names.size() == 1 && download.isDirectory(names.get(0))) {
+        DownloadForm inner = formatOfOnlyFolder(path, download, names.get(0));
         boolean folderOfAll = inner != DownloadForm.PLAIN || !Files.isDirectory(path);
-        if (folderOfAll && (inner != form || isCourse(path, download, names.get(0)))) {
-          form = inner;
+        if (folderOfAll && (inner != format || isCourse(path, download, names.get(0)))) {
+          format = inner;
           root = names.get(0);
         }
       }
-      if (form == DownloadForm.PLAIN && !isCourse(path, download, root)) {
+      if (format == DownloadForm.PLAIN && !isCourse(path, download, root)) {
         throw new SubmissionFolderDetector(download.in(root)).refusal(path.toString());
-      } else if (form == DownloadForm.PLAIN && Files.isDirectory(path)) {
+      } else if (format == DownloadForm.PLAIN && Files.isDirectory(path)) {
         return Optional.empty();
       }
-      UnpackedDownload delivery = new UnpackedDownload(path, form, root, zone);
+      UnpackedDownload delivery = new UnpackedDownload(path, format, root, zone);
       delivery.sort(download.in(root));
       return Optional.of(delivery);
     }
@@ -111,17 +111,17 @@ final class UnpackedDownload {
    * project. A name in a project can match a platform's pattern by chance, but then the code is in
    * other entries.
    */
-  private static DownloadForm formOfOnlyFolder(Path path, Download download, String folder)
+  private static DownloadForm formatOfOnlyFolder(Path path, Download download, String folder)
       throws IOException {
     List<String> names = download.in(folder).names();
-    DownloadForm form = DownloadForm.of(names);
-    if (form == DownloadForm.PLAIN || names.contains("pom.xml")) {
+    DownloadForm format = DownloadForm.of(names);
+    if (format == DownloadForm.PLAIN || names.contains("pom.xml")) {
       return DownloadForm.PLAIN;
     }
     try (Download whole = Download.open(path, true)) {
       Download inside = whole.in(folder);
       List<String> code = names.stream().filter(name -> holdsCode(name, inside)).toList();
-      return code.isEmpty() || form.count(code) > 0 ? form : DownloadForm.PLAIN;
+      return code.isEmpty() || format.count(code) > 0 ? format : DownloadForm.PLAIN;
     }
   }
 
@@ -142,7 +142,7 @@ final class UnpackedDownload {
   }
 
   private void sort(Download download) throws IOException {
-    if (form == DownloadForm.BLACKBOARD) {
+    if (format == DownloadForm.BLACKBOARD) {
       blackboard = BlackboardNames.in(download);
     }
     Map<String, String> attempts = new TreeMap<>();
@@ -158,7 +158,7 @@ final class UnpackedDownload {
       String submission = part.student().submission();
       all.putIfAbsent(submission, part.student());
       if (!part.isFile() && !isPasted(name, download)) {
-        if (form != DownloadForm.BLACKBOARD) {
+        if (format != DownloadForm.BLACKBOARD) {
           aside.add(name);
         }
         continue;
@@ -179,16 +179,16 @@ final class UnpackedDownload {
       attempts.put(submission, part.attempt());
       parts.computeIfAbsent(submission, s -> new ArrayList<>()).add(name);
       students.putIfAbsent(submission, List.of(handedIn(part, name)));
-      if (form.isMarkedLate(name)) {
+      if (format.isMarkedLate(name)) {
         markedLate.add(part.student().name());
       }
     }
     parts.values().forEach(this::dropTextBesideFiles);
     earlierAttempts = seen.size() - attempts.size();
     all.keySet().stream().filter(s -> !parts.containsKey(s)).forEach(withoutFile::add);
-    if (form == DownloadForm.GRADESCOPE) {
+    if (format == DownloadForm.GRADESCOPE) {
       metadata(download);
-    } else if (form == DownloadForm.SAKAI || form == DownloadForm.SAKAI_GROUPS) {
+    } else if (format == DownloadForm.SAKAI || format == DownloadForm.SAKAI_GROUPS) {
       readSakaisFiles();
     }
   }
@@ -209,7 +209,7 @@ final class UnpackedDownload {
       SakaiFiles sakai = SakaiFiles.in(download, zone);
       for (Map.Entry<String, List<String>> submission : parts.entrySet()) {
         Student named = Objects.requireNonNull(all.get(submission.getKey()));
-        if (form.read(submission.getValue().get(0)).isPresent()) {
+        if (format.read(submission.getValue().get(0)).isPresent()) {
           students.put(
               submission.getKey(), sakai.students(named, files(submission.getValue(), download)));
         }
@@ -221,7 +221,7 @@ final class UnpackedDownload {
     List<String> texts = names.stream().filter(pasted::contains).toList();
     if (texts.size() < names.size()) {
       names.removeAll(texts);
-      aside.addAll(form == DownloadForm.BLACKBOARD ? List.of() : texts);
+      aside.addAll(format == DownloadForm.BLACKBOARD ? List.of() : texts);
     }
   }
 
@@ -230,12 +230,12 @@ final class UnpackedDownload {
    * could be a submission, because the staff may have added one that arrived by email.
    */
   private Optional<Part> read(String name, Download download) {
-    Optional<Part> known = form.read(name);
-    if (known.isPresent() && form != DownloadForm.PLAIN) {
+    Optional<Part> known = format.read(name);
+    if (known.isPresent() && format != DownloadForm.PLAIN) {
       return known.map(part -> blackboard == null ? part : blackboard.named(part));
     }
     boolean counts =
-        (form == DownloadForm.PLAIN && download.isDirectory(name)) || holdsCode(name, download);
+        (format == DownloadForm.PLAIN && download.isDirectory(name)) || holdsCode(name, download);
     return counts ? DownloadForm.PLAIN.read(name) : Optional.empty();
   }
 
@@ -263,7 +263,7 @@ final class UnpackedDownload {
 
   /** A note on the zone of the times in the file names; empty if they have no times. */
   String zoneNotice() {
-    boolean hasTimes = form == DownloadForm.BLACKBOARD || form == DownloadForm.BRIGHTSPACE;
+    boolean hasTimes = format == DownloadForm.BLACKBOARD || format == DownloadForm.BRIGHTSPACE;
     return hasTimes ? zone.notice() : "";
   }
 
@@ -286,7 +286,7 @@ final class UnpackedDownload {
         earlierAttempts == 0
             ? ""
             : "; " + PricedMistake.counted(earlierAttempts, "earlier attempt") + " left out";
-    return form.title + ": " + all + (withoutFile.isEmpty() ? "" : without) + earlier;
+    return format.title + ": " + all + (withoutFile.isEmpty() ? "" : without) + earlier;
   }
 
   /**
@@ -326,18 +326,18 @@ final class UnpackedDownload {
   /** Moves a submission into place. Returns the staff's repaired copy if it is of this version. */
   private Path settle(String name, Path fresh, Path folder) throws IOException {
     Path place = folder.resolve(String.valueOf(fresh.getFileName()));
-    Path mended = folder.resolve(name);
-    if (Files.isDirectory(mended)) {
+    Path repaired = folder.resolve(name);
+    if (Files.isDirectory(repaired)) {
       if (!Files.exists(place) || Files.mismatch(place, fresh) < 0) {
         Files.move(fresh, place, StandardCopyOption.REPLACE_EXISTING);
-        return mended;
+        return repaired;
       }
       Path aside = Files.createDirectories(folder.resolve(".mended")).resolve(name);
       for (int i = 2; Files.exists(aside); i++) {
         aside = aside.resolveSibling(name + "-" + i);
       }
-      Files.move(mended, aside);
-      handedInAnew.add(
+      Files.move(repaired, aside);
+      resubmissionNotes.add(
           "%s has handed in a new version; the repaired version is in %s".formatted(name, aside));
     }
     for (String suffix : Submissions.SUFFIXES) {

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.results.GradeResult.Failing;
+import paxoslab.course.results.GradeResult.FailureReport;
 import paxoslab.course.results.GradeResult.PartResult;
-import paxoslab.course.results.GradeResult.Told;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.rubric.SeedKind;
 import paxoslab.diagnose.Hints;
@@ -71,7 +71,7 @@ final class FailureFiles {
   private final Map<List<String>, String> found = new HashMap<>();
 
   /** The same, keyed by the reported violation. Full runs may differ yet shrink to the same one. */
-  private final Map<List<String>, String> told = new HashMap<>();
+  private final Map<List<String>, String> reported = new HashMap<>();
 
   /**
    * Creates the writer for one submission.
@@ -84,7 +84,7 @@ final class FailureFiles {
     this.sources = sources;
   }
 
-  PartResult tell(LessonResult result, SeedKind part) {
+  PartResult describe(LessonResult result, SeedKind part) {
     LessonMethod lesson = result.lesson();
     Stream<SeedRun> failed = result.runs().stream().filter(run -> !run.passed());
     Stream<Finding> advice = result.runs().stream().flatMap(run -> run.advice().stream());
@@ -106,9 +106,9 @@ final class FailureFiles {
 
   private Failing failing(LessonResult result, String label) {
     SeedRun run = result.firstFailure().orElseThrow();
-    Trace told = result.told().orElseThrow();
+    Trace reported = result.told().orElseThrow();
     Finding raw = run.failure().orElseThrow();
-    Finding finding = told.failure().orElse(raw);
+    Finding finding = reported.failure().orElse(raw);
     String first = firstAlike(raw, finding, label);
     try {
       return new Failing(
@@ -118,7 +118,7 @@ final class FailureFiles {
           finding.line(),
           run.seed(),
           first,
-          first == null ? told(result, run, told) : null,
+          first == null ? writeReport(result, run, reported) : null,
           ATTESTED.contains(finding.rule()),
           finding.cause(),
           finding.law() == null ? null : finding.law().sentence());
@@ -129,39 +129,40 @@ final class FailureFiles {
 
   /** The earlier test part that failed because of the same bug; null if this is the first. */
   private @Nullable String firstAlike(Finding raw, Finding shown, String label) {
-    List<String> mistake = BugKey.of(raw);
-    if (!found.containsKey(mistake)) {
+    List<String> violation = BugKey.of(raw);
+    if (!found.containsKey(violation)) {
       // Saved results lack a violation's facts, so violations of a lab's invariant are grouped
       // here.
       boolean ofLaw = shown.law() != null && shown.kind() != Finding.Kind.EXPECTATION;
       List<String> bug = ofLaw ? List.of(shown.facts().key()) : BugKey.of(shown);
-      found.put(mistake, told.computeIfAbsent(bug, k -> label));
+      found.put(violation, reported.computeIfAbsent(bug, k -> label));
     }
-    String first = found.get(mistake);
+    String first = found.get(violation);
     return label.equals(first) ? null : first;
   }
 
-  private Told told(LessonResult result, SeedRun run, Trace trace) throws IOException {
+  private FailureReport writeReport(LessonResult result, SeedRun run, Trace trace)
+      throws IOException {
     String name = result.lesson().id() + "-" + run.seed();
     if (trace.events().isEmpty()) {
-      return new Told(blocks(result, null), null, null, null);
+      return new FailureReport(blocks(result, null), null, null, null);
     }
     String file = name + ".jsonl.gz";
     if (!TraceWriter.writeWithin(folder.resolve(file), trace, LONGEST_TRACE)) {
       Map<String, String> blocks = blocks(result, null);
       blocks.replaceAll((level, block) -> block + NO_TRACE);
-      return new Told(blocks, null, null, null);
+      return new FailureReport(blocks, null, null, null);
     }
     if (diagrams.isEmpty() || trace.events().size() > MOST_DRAWN_EVENTS) {
-      return new Told(blocks(result, file), file, null, null);
+      return new FailureReport(blocks(result, file), file, null, null);
     }
     // A diagram shows the trace's first finding, so drop any warnings before the violation.
-    List<Finding> mistake = trace.failure().stream().toList();
-    Trace shown = new Trace(trace.header(), trace.choices(), trace.events(), mistake);
+    List<Finding> violation = trace.failure().stream().toList();
+    Trace shown = new Trace(trace.header(), trace.choices(), trace.events(), violation);
     // Draw only shrunk runs, because a diagram of thousands of messages is unreadable.
     String svg = result.shortest() == null ? null : diagrams.get().svg(shown);
     String story = diagrams.get().story(shown, sources).orElse(null);
-    return new Told(
+    return new FailureReport(
         blocks(result, file), file, textFile(name + ".svg", svg), textFile(name + ".html", story));
   }
 

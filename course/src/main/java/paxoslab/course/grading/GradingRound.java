@@ -149,7 +149,7 @@ public final class GradingRound {
       throws IOException, InterruptedException {
     long began = System.nanoTime();
     Path file = ResultFolder.fileIn(place.begin(submission.name()));
-    tell(() -> listener.begins(submission));
+    notifyListener(() -> listener.begins(submission));
     Worker worker = start(submission, file, slot);
     if (worker == null) {
       return;
@@ -170,9 +170,9 @@ public final class GradingRound {
       ResultFolder.write(file, result);
     }
     place.put(submission.name());
-    GradeResult told = result;
+    GradeResult finished = result;
     Duration took = Duration.ofNanos(System.nanoTime() - began);
-    tell(() -> listener.ended(told, took));
+    notifyListener(() -> listener.ended(finished, took));
   }
 
   /** Starts a worker; returns null if the round was stopped. */
@@ -185,7 +185,7 @@ public final class GradingRound {
           new Worker(
               launcher.start(submission, file, slot),
               job.secret() == null ? "" : job.secret(),
-              (done, of) -> tell(() -> listener.plays(submission, done, of)));
+              (done, of) -> notifyListener(() -> listener.progresses(submission, done, of)));
       workers.add(worker);
       return worker;
     }
@@ -195,20 +195,20 @@ public final class GradingRound {
     if (!inTime) {
       String reason = "one test did not end within %d s; the worker was killed";
       int seconds = job.limitSeconds() + GRACE_SECONDS;
-      return job.unplayed(submission, Status.OUT_OF_TIME, reason.formatted(seconds));
+      return job.notRun(submission, Status.OUT_OF_TIME, reason.formatted(seconds));
     }
-    String words = worker.lastWords();
-    if (worker.exitStatus() == WorkerLauncher.CANNOT_PLAY) {
-      throw new CourseException(words.lines().reduce("the grader can't run peers", (a, b) -> b));
+    String errors = worker.errorTail();
+    if (worker.exitStatus() == WorkerLauncher.CANNOT_RUN_PEERS) {
+      throw new CourseException(errors.lines().reduce("the grader can't run peers", (a, b) -> b));
     }
     String reason = "the worker ended with status " + worker.exitStatus();
-    return job.unplayed(
-        submission, Status.CRASHED, words.isEmpty() ? reason : reason + ": " + words);
+    return job.notRun(
+        submission, Status.CRASHED, errors.isEmpty() ? reason : reason + ": " + errors);
   }
 
-  private void tell(Runnable news) {
+  private void notifyListener(Runnable notification) {
     synchronized (listener) {
-      news.run();
+      notification.run();
     }
   }
 }

@@ -102,12 +102,12 @@ public record GradingSettings(
   }
 
   /** A result for a submission on which no test was run. */
-  public GradeResult unplayed(Submission submission, GradeResult.Status status, String reason) {
-    return unplayed(submission, status, reason, null, List.of());
+  public GradeResult notRun(Submission submission, GradeResult.Status status, String reason) {
+    return notRun(submission, status, reason, null, List.of());
   }
 
   /** The same when the sources were read, with their digest and notes on the files. */
-  GradeResult unplayed(
+  GradeResult notRun(
       Submission submission,
       GradeResult.Status status,
       String reason,
@@ -123,11 +123,11 @@ public record GradingSettings(
         leftOut.stream().map(LeftOut::toString).toList(),
         null,
         0,
-        parts().stream().map(GradingSettings::unplayed).toList(),
+        parts().stream().map(GradingSettings::notRun).toList(),
         List.of());
   }
 
-  static GradeResult.PartResult unplayed(PartPlan plan) {
+  static GradeResult.PartResult notRun(PartPlan plan) {
     LessonMethod lesson = plan.lesson();
     return new GradeResult.PartResult(
         lesson.id(),

@@ -33,7 +33,7 @@ public record Repricing(GradingSettings job, CourseRubric before, boolean isForA
   public Optional<ResultFolder> in(ResultFolder results) throws IOException {
     List<GradeResult> changed = new ArrayList<>();
     if (!before.digest(job.lessons()).equals(job.rubric().digest(job.lessons()))
-        && before.playDigest(job.lessons()).equals(job.rubric().playDigest(job.lessons()))) {
+        && before.verdictDigest(job.lessons()).equals(job.rubric().verdictDigest(job.lessons()))) {
       for (GradeResult old : results.all()) {
         of(old).ifPresent(changed::add);
       }
@@ -77,7 +77,7 @@ public record Repricing(GradingSettings job, CourseRubric before, boolean isForA
   }
 
   /** Counts the results in a folder that still have another rubric's points. */
-  public long behind(ResultFolder results) throws IOException {
+  public long countOutdated(ResultFolder results) throws IOException {
     ResultInputs now = job.basis("");
     return results.all().stream()
         .filter(

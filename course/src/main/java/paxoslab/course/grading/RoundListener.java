@@ -9,7 +9,7 @@ public interface RoundListener {
   default void begins(Submission submission) {}
 
   /** A worker has finished {@code done} of its {@code of} test parts. */
-  default void plays(Submission submission, int done, int of) {}
+  default void progresses(Submission submission, int done, int of) {}
 
   /** A submission is graded and its result is saved. */
   default void ended(GradeResult result, Duration took) {}

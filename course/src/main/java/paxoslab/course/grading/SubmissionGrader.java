@@ -80,27 +80,27 @@ public record SubmissionGrader(
                     ? lab.sources(path, submission.path())
                     : lab.withoutPeers(path, submission.path());
       } catch (SolutionException e) {
-        return job.unplayed(submission, Status.NEEDS_A_LOOK, reason(e, submission));
+        return job.notRun(submission, Status.NEEDS_A_LOOK, reason(e, submission));
       }
       Solution solution;
       try {
         solution = compiled(submission, sources);
       } catch (SolutionException e) {
-        return job.unplayed(
+        return job.notRun(
             submission, Status.REFUSED, reason(e, submission), null, sources.leftOut());
       }
       if (!solution.refusals().isEmpty()) {
-        return job.unplayed(
+        return job.notRun(
             submission,
             Status.REFUSED,
-            refused(solution.refusals()),
+            rejectionReason(solution.refusals()),
             solution.sha256(),
             solution.leftOut());
       }
       try (ChildHosts hosts = compiler.hosts(solution);
           ChildHosts elsewhere = new ChildHosts(solution, compiler.jail(), limits)) {
         FailureFiles files = new FailureFiles(folder, job.graded(), sources.quoted());
-        return new Play(solution, files, progress, hosts, elsewhere).result(submission);
+        return new TestRunner(solution, files, progress, hosts, elsewhere).result(submission);
       }
     }
   }
@@ -109,7 +109,7 @@ public record SubmissionGrader(
    * Lists the reasons for rejecting a submission, one per line. The first line is a summary,
    * because a table row shows only that line.
    */
-  private static String refused(List<Refusal> refusals) {
+  private static String rejectionReason(List<Refusal> refusals) {
     if (refusals.size() == 1) {
       return refusals.get(0).toString();
     }
@@ -131,7 +131,7 @@ public record SubmissionGrader(
     return (text.startsWith(name) ? text.substring(name.length()) : text).strip();
   }
 
-  private final class Play implements GradingListener {
+  private final class TestRunner implements GradingListener {
     private final Solution solution;
     private final FailureFiles files;
     private final Progress progress;
@@ -142,7 +142,7 @@ public record SubmissionGrader(
     private final GradedHosts graded;
     private SeedKind part = SeedKind.VISIBLE;
 
-    Play(
+    TestRunner(
         Solution solution,
         FailureFiles files,
         Progress progress,
@@ -160,24 +160,24 @@ public record SubmissionGrader(
     }
 
     GradeResult result(Submission submission) throws IOException {
-      String notPlayed = run();
+      String timeoutReason = run();
       List<PartResult> parts = new ArrayList<>();
       for (PartPlan plan : plans) {
-        PartResult unplayed = GradingSettings.unplayed(plan);
-        parts.add(played.getOrDefault(unplayed.label(), unplayed));
+        PartResult notRun = GradingSettings.notRun(plan);
+        parts.add(played.getOrDefault(notRun.label(), notRun));
       }
       return new GradeResult(
           submission.name(),
           job.basis(submission),
           job.graded(),
-          notPlayed == null ? Status.GRADED : Status.OUT_OF_TIME,
-          notPlayed,
+          timeoutReason == null ? Status.GRADED : Status.OUT_OF_TIME,
+          timeoutReason,
           solution.sha256(),
           solution.leftOut().stream().map(LeftOut::toString).toList(),
           compiler.jail().describe(),
           graded.played(),
           parts,
-          notPlayed == null && Leaderboard.isFor(parts)
+          timeoutReason == null && Leaderboard.isFor(parts)
               ? Leaderboard.of(solution, hosts)
               : List.of());
     }
@@ -232,8 +232,8 @@ public record SubmissionGrader(
 
     @Override
     public void ended(LessonResult result) {
-      PartResult told = files.tell(result, part);
-      played.put(told.label(), told);
+      PartResult described = files.describe(result, part);
+      played.put(described.label(), described);
     }
   }
 }

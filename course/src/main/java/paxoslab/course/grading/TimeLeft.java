@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  */
 public final class TimeLeft {
   /** A running submission counts towards the estimate once this fraction of it is done. */
-  private static final double TELLING = 0.3;
+  private static final double MIN_PROGRESS = 0.3;
 
   private TimeLeft() {}
 
@@ -32,13 +32,14 @@ public final class TimeLeft {
    */
   public static Optional<Duration> of(
       Collection<Duration> took, Collection<Running> running, int waiting, int jobs) {
-    Collection<Running> telling = running.stream().filter(each -> each.done() >= TELLING).toList();
-    double known = took.size() + telling.stream().mapToDouble(Running::done).sum();
+    Collection<Running> farEnough =
+        running.stream().filter(each -> each.done() >= MIN_PROGRESS).toList();
+    double known = took.size() + farEnough.stream().mapToDouble(Running::done).sum();
     if (known == 0) {
       return Optional.empty();
     }
     long millis =
-        Stream.concat(took.stream(), telling.stream().map(Running::elapsed))
+        Stream.concat(took.stream(), farEnough.stream().map(Running::elapsed))
             .mapToLong(Duration::toMillis)
             .sum();
     double mean = millis / 1000.0 / known;

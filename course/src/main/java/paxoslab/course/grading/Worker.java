@@ -12,12 +12,12 @@ import java.util.function.BiConsumer;
 /** Supervises the process that grades one submission, reading its progress and error output. */
 final class Worker {
   private static final int LONGEST_LINE = 200;
-  private static final int MOST_WORDS = 4_000;
+  private static final int MOST_ERROR_CHARS = 4_000;
   private static final int MOST_MILLIS_TO_READ = 5_000;
 
   private final Process process;
-  private final StringBuilder lastWords = new StringBuilder();
-  private final Thread errors = new Thread(this::keepLastWords, "lab-grade-errors");
+  private final StringBuilder errorTail = new StringBuilder();
+  private final Thread errors = new Thread(this::readErrors, "lab-grade-errors");
 
   /**
    * Takes over a started process.
@@ -46,9 +46,9 @@ final class Worker {
     try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
       String line = lines.readLine();
       while (line != null) {
-        String[] words = line.substring(0, Math.min(line.length(), LONGEST_LINE)).split(" ", 4);
-        if (words.length == 4 && words[0].equals("lesson")) {
-          progress.accept(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
+        String[] fields = line.substring(0, Math.min(line.length(), LONGEST_LINE)).split(" ", 4);
+        if (fields.length == 4 && fields[0].equals("lesson")) {
+          progress.accept(Integer.parseInt(fields[1]), Integer.parseInt(fields[2]));
         }
         line = lines.readLine();
       }
@@ -57,20 +57,20 @@ final class Worker {
     }
   }
 
-  private void keepLastWords() {
+  private void readErrors() {
     try (Reader text = process.errorReader(StandardCharsets.UTF_8)) {
       char[] some = new char[1024];
       int read = text.read(some);
       while (read >= 0) {
-        synchronized (lastWords) {
-          lastWords.append(some, 0, read);
-          lastWords.delete(0, Math.max(0, lastWords.length() - MOST_WORDS));
+        synchronized (errorTail) {
+          errorTail.append(some, 0, read);
+          errorTail.delete(0, Math.max(0, errorTail.length() - MOST_ERROR_CHARS));
         }
         read = text.read(some);
       }
     } catch (IOException e) {
-      synchronized (lastWords) {
-        lastWords.append("(its errors could not be read)");
+      synchronized (errorTail) {
+        errorTail.append("(its errors could not be read)");
       }
     }
   }
@@ -95,9 +95,9 @@ final class Worker {
     return process.exitValue();
   }
 
-  String lastWords() {
-    synchronized (lastWords) {
-      return lastWords.toString().strip();
+  String errorTail() {
+    synchronized (errorTail) {
+      return errorTail.toString().strip();
     }
   }
 }

@@ -47,7 +47,7 @@ public final class CoursePeople {
    * @param mixedUp null in a file from an earlier version
    * @param pending null in a file from an earlier version
    */
-  private record Kept(
+  private record Saved(
       String format,
       int version,
       List<PersonLine> lines,
@@ -84,28 +84,28 @@ public final class CoursePeople {
   }
 
   private static CoursePeople read(Path file) throws IOException {
-    Kept kept;
+    Saved saved;
     try {
-      kept = new Gson().fromJson(Files.readString(file), Kept.class);
+      saved = new Gson().fromJson(Files.readString(file), Saved.class);
     } catch (JsonParseException e) {
-      kept = null;
+      saved = null;
     }
-    if (kept == null || !FORMAT.equals(kept.format)) {
+    if (saved == null || !FORMAT.equals(saved.format)) {
       throw new CourseException(file + " is damaged; take it from a backup, or delete it");
-    } else if (kept.version > VERSION) {
+    } else if (saved.version > VERSION) {
       throw new CourseException(file + " was written by a newer version; update Paxos Lab");
     }
     CoursePeople people = new CoursePeople();
-    kept.lines.forEach(people.known::add);
-    people.known.tables.putAll(kept.tables);
-    people.known.answers.addAll(kept.answers);
-    people.last = Objects.requireNonNullElse(kept.listed, List.of());
-    kept.works.forEach(people.works::put);
-    people.pending.entries.addAll(Objects.requireNonNullElse(kept.pending, List.of()));
-    if (kept.mixedUp == null) {
+    saved.lines.forEach(people.known::add);
+    people.known.tables.putAll(saved.tables);
+    people.known.answers.addAll(saved.answers);
+    people.last = Objects.requireNonNullElse(saved.listed, List.of());
+    saved.works.forEach(people.works::put);
+    people.pending.entries.addAll(Objects.requireNonNullElse(saved.pending, List.of()));
+    if (saved.mixedUp == null) {
       people.mixedUp.findIgnored();
     } else {
-      people.mixedUp.entries.addAll(kept.mixedUp);
+      people.mixedUp.entries.addAll(saved.mixedUp);
     }
     return people;
   }
@@ -118,8 +118,8 @@ public final class CoursePeople {
     Path file = results.root().resolve(FILE);
     List<Work> all = new ArrayList<>(works.all());
     all.sort(Comparator.comparing(Work::lab).thenComparing(Work::folder));
-    Kept kept =
-        new Kept(
+    Saved saved =
+        new Saved(
             FORMAT,
             VERSION,
             known.lines,
@@ -129,7 +129,7 @@ public final class CoursePeople {
             known.answers,
             List.copyOf(mixedUp.entries),
             List.copyOf(pending.entries));
-    WholeFile.writeSafely(file, (new Gson().toJson(kept) + "\n").getBytes(StandardCharsets.UTF_8));
+    WholeFile.writeSafely(file, (new Gson().toJson(saved) + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
   /** Adds this run's roster, which defines the course's students and their order. */
@@ -175,7 +175,8 @@ public final class CoursePeople {
    *
    * @param labs the students of each lab in this run, and the roster that was written for them
    */
-  public void keepDates(ResultFolder results, Map<LabStudents, Roster> labs) throws IOException {
+  public void savePendingDates(ResultFolder results, Map<LabStudents, Roster> labs)
+      throws IOException {
     labs.keySet().stream()
         .flatMap(lab -> Stream.ofNullable(lab.table))
         .findFirst()
@@ -268,7 +269,7 @@ public final class CoursePeople {
   }
 
   /** Describes the two people in a question. If they were merged, it uses their earlier names. */
-  List<String> inWords(Question two) {
+  List<String> describe(Question two) {
     boolean areOne = known.same().of(two.one()) == known.same().of(two.other());
     return Stream.of(two.one(), two.other())
         .map(
@@ -292,14 +293,14 @@ public final class CoursePeople {
   /** The unanswered questions, formatted for the staff. */
   public List<String> open() {
     return questions().stream()
-        .map(two -> String.join(": the same person as ", inWords(two)) + "?")
+        .map(two -> String.join(": the same person as ", describe(two)) + "?")
         .toList();
   }
 
   /**
    * Lists the students with several submissions for one lab in one download, and the submissions.
    */
-  public List<String> twice() {
+  public List<String> duplicates() {
     Set<String> lines = new TreeSet<>();
     for (String lab : works.all().stream().map(Work::lab).distinct().toList()) {
       works

@@ -52,11 +52,11 @@ final class KnownPeople {
   /** Adds a table; returns its name. */
   String table(RosterFile file) {
     boolean isLasting = file.source() == RosterFile.Source.LASTING;
-    boolean hasStaffsIds = file.told().contains(RosterColumn.ID);
+    boolean hasStaffsIds = file.givenColumns().contains(RosterColumn.ID);
     return table(
         file.rows().stream()
             .map(row -> PersonLine.row(row, isLasting))
-            .map(line -> add(hasStaffsIds ? line.ofTheStaff() : line))
+            .map(line -> add(hasStaffsIds ? line.fromStaffTable() : line))
             .toList());
   }
 
@@ -182,9 +182,9 @@ final class KnownPeople {
       PersonLine line = lines.get(at);
       // An old roster that is given again must not bring back an old name.
       boolean isNew = seen.add(List.of(line.name(), line.email())) && !line.name().isEmpty();
-      boolean tells = is.name().isEmpty() || (isNew && (line.isRow() || !isListed));
+      boolean takesName = is.name().isEmpty() || (isNew && (line.isRow() || !isListed));
       isListed |= line.isRow();
-      is = line.completing(is, tells);
+      is = line.completing(is, takesName);
     }
     return is.name().isEmpty() ? is.as(is.submission(), is.submission()) : is;
   }

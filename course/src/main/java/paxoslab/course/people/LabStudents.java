@@ -29,7 +29,7 @@ public final class LabStudents {
   final @Nullable RosterFile table;
 
   /** The columns in this run's roster. */
-  private final Set<RosterColumn> told;
+  private final Set<RosterColumn> givenColumns;
 
   /** True if that roster is a Moodle worksheet, which has all of its students' dates. */
   private final boolean isMoodles;
@@ -60,7 +60,7 @@ public final class LabStudents {
       Roster earlier) {
     this.people = people;
     this.lab = lab;
-    told = given == null ? Set.of() : given.told();
+    givenColumns = given == null ? Set.of() : given.givenColumns();
     isMoodles = given != null && given.source() == RosterFile.Source.MOODLE;
     table = given != null && people.works().isOf(lab, handedIn, given) ? given : null;
     if (table != null) {
@@ -105,7 +105,7 @@ public final class LabStudents {
       return is.dated(old, Set.of());
     }
     boolean isListed = rows.containsKey(person);
-    Set<RosterColumn> meant = isListed ? told : Set.of();
+    Set<RosterColumn> meant = isListed ? givenColumns : Set.of();
     if (isListed && isMoodles) {
       old = old.withDates(old.submitted(), old.due(), old.dateNotes().withoutUnread());
     }

@@ -86,7 +86,7 @@ final class PendingDates {
       for (Entry old : earlier) {
         boolean isSameWork = earlier.size() == 1 || old.submission.equals(row.submission());
         if (isSameWork && (old.moodleNumber.isEmpty() || old.moodleNumber.equals(number))) {
-          row = row.dated(old.dates(), table.told());
+          row = row.dated(old.dates(), table.givenColumns());
           entries.remove(old);
         }
       }

@@ -77,7 +77,7 @@ final class PeopleFile {
       if (one.isSame() != null || open.contains(one)) {
         String number = String.valueOf(i + 1);
         rows.add(number);
-        List<String> both = people.inWords(one);
+        List<String> both = people.describe(one);
         table.row(List.of(both.get(0), both.get(1), answer(one.isSame()), number));
       }
     }

@@ -73,7 +73,7 @@ record PersonLine(
   }
 
   /** This line, marked as coming from a table that the staff wrote. */
-  PersonLine ofTheStaff() {
+  PersonLine fromStaffTable() {
     return new PersonLine(
         isRow,
         name,

@@ -35,10 +35,10 @@ import paxoslab.intake.DecodedText;
  * Gradescope's metadata for one submission. Several students may share a submission.
  *
  * @param unused the names of unrecognized columns
- * @param told the recognized columns, in which an empty cell is deliberate
+ * @param givenColumns the recognized columns, in which an empty cell is deliberate
  */
 public record RosterFile(
-    List<RosterEntry> rows, List<String> unused, Set<RosterColumn> told, Source source) {
+    List<RosterEntry> rows, List<String> unused, Set<RosterColumn> givenColumns, Source source) {
   /** The origin of a table, which determines how long its ids stay valid. */
   enum Source {
     /** The staff, who may have copied numbers from anywhere. */

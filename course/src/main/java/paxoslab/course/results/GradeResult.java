@@ -49,8 +49,8 @@ public record GradeResult(
   }
 
   /** This result with different inputs and repriced parts. */
-  public GradeResult with(ResultInputs its, List<PartResult> priced) {
-    return with(its, status, reason, priced, leaderboard);
+  public GradeResult with(ResultInputs its, List<PartResult> repriced) {
+    return with(its, status, reason, repriced, leaderboard);
   }
 
   private GradeResult with(
@@ -116,8 +116,8 @@ public record GradeResult(
     return part.with(part.points(), part.earned(), failure.withSameAs(first));
   }
 
-  public List<GradedMistake> mistakes() {
-    return GradedMistake.in(parts);
+  public List<GradedBug> bugs() {
+    return GradedBug.in(parts);
   }
 
   /**
@@ -125,17 +125,17 @@ public record GradeResult(
    * gives the number of tests that passed.
    */
   public String headline() {
-    List<GradedMistake> mistakes = mistakes();
-    return mistakes.isEmpty()
-        ? "%d of %d tests passed.".formatted(lessonsPassed(), lessons())
-        : PricedMistake.headline(mistakes, points());
+    List<GradedBug> bugs = bugs();
+    return bugs.isEmpty()
+        ? "%d of %d tests passed.".formatted(testsPassed(), lessons())
+        : PricedMistake.headline(bugs, points());
   }
 
   public int lessons() {
     return (int) parts.stream().map(PartResult::lesson).distinct().count();
   }
 
-  public int lessonsPassed() {
+  public int testsPassed() {
     long failed =
         parts.stream().filter(part -> !part.passed()).map(PartResult::lesson).distinct().count();
     return lessons() - (int) failed;
@@ -263,7 +263,7 @@ public record GradeResult(
       @Nullable String where,
       long seed,
       @Nullable String sameAs,
-      @Nullable Told told,
+      @Nullable FailureReport told,
       boolean attested,
       @Nullable String cause,
       @Nullable String law) {
@@ -285,7 +285,7 @@ public record GradeResult(
    * @param diagram the file with the run as SVG, or null
    * @param story the file with a step-by-step explanation as an HTML fragment, or null
    */
-  public record Told(
+  public record FailureReport(
       Map<String, String> blocks,
       @Nullable String trace,
       @Nullable String diagram,

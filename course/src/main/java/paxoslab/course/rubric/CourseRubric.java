@@ -257,8 +257,8 @@ public record CourseRubric(
     return lessons.getOrDefault(lesson, LessonTerms.USUAL);
   }
 
-  static <T> T or(@Nullable T said, T usual) {
-    return said == null ? usual : said;
+  static <T> T or(@Nullable T given, T usual) {
+    return given == null ? usual : given;
   }
 
   /**
@@ -269,7 +269,7 @@ public record CourseRubric(
   }
 
   /** The digest without the points, which change no verdict. */
-  public String playDigest(List<LessonMethod> chosen) {
+  public String verdictDigest(List<LessonMethod> chosen) {
     return digest(chosen, lesson -> 0);
   }
 

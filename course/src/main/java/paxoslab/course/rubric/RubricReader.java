@@ -194,7 +194,7 @@ public final class RubricReader {
         or(solo.whole("peers", 0), 6),
         Bounds.USUAL.with(Bounds.Changes.in(bounds)),
         top.has("laws") ? top.laws(rules()) : null,
-        words(top, "leaveOut"),
+        prefixes(top, "leaveOut"),
         stages,
         lessons,
         top.value("base", "use own, reference or better", Base::named));
@@ -252,22 +252,22 @@ public final class RubricReader {
   }
 
   /** Reads a list of test ids or id prefixes. */
-  private Set<String> words(Fields fields, String name) {
-    Set<String> words = new HashSet<>(List.of(or(fields.text(name), "").split("[\\s,]+")));
-    words.remove("");
-    for (String word : words) {
-      if (known.stream().noneMatch(id -> id.startsWith(word))) {
-        fields.wrong(name, "no test begins with %s; write ids, as in \"F24 G\"".formatted(word));
+  private Set<String> prefixes(Fields fields, String name) {
+    Set<String> prefixes = new HashSet<>(List.of(or(fields.text(name), "").split("[\\s,]+")));
+    prefixes.remove("");
+    for (String prefix : prefixes) {
+      if (known.stream().noneMatch(id -> id.startsWith(prefix))) {
+        fields.wrong(name, "no test begins with %s; write ids, as in \"F24 G\"".formatted(prefix));
       }
     }
-    return words;
+    return prefixes;
   }
 
   private List<Stage> stages(List<Fields> all) {
     List<Stage> stages = new ArrayList<>();
     for (Fields stage : all) {
       stage.only(Set.of("stage", "lessons", "due")).with("stage", "lessons");
-      stages.add(new Stage(or(stage.text("stage"), ""), words(stage, "lessons"), due(stage)));
+      stages.add(new Stage(or(stage.text("stage"), ""), prefixes(stage, "lessons"), due(stage)));
     }
     return stages;
   }
@@ -306,7 +306,7 @@ public final class RubricReader {
         name, "use visible, after_due_date, after_published or hidden", Visibility::named);
   }
 
-  private void checkShare(int share, Map<String, LessonTerms> lessons, Fields said) {
+  private void checkShare(int share, Map<String, LessonTerms> lessons, Fields source) {
     long all = 0;
     long rest = 0;
     List<String> ids = new ArrayList<>();
@@ -320,13 +320,13 @@ public final class RubricReader {
       }
     }
     if (rest * 100 > share * all) {
-      String mend =
+      String remedy =
           "make it no more than %d %%, or say \"attested\": {\"share\": %d}"
               .formatted(share, (rest * 100 + all - 1) / all);
-      said.wrong(
-          said.has("share") ? "share" : "lessons",
+      source.wrong(
+          source.has("share") ? "share" : "lessons",
           "%s have %d of %d points, and only the submission's own process can check them; %s"
-              .formatted(String.join(", ", ids), rest, all, mend));
+              .formatted(String.join(", ", ids), rest, all, remedy));
     }
   }
 

@@ -120,7 +120,8 @@ public record CourseTables(
             i ->
                 rules.stream()
                     .skip(i + 1L)
-                    .noneMatch(later -> HandIns.isNearer(later.due(), rules.get(i).due(), median)))
+                    .noneMatch(
+                        later -> IntendedLabs.isNearer(later.due(), rules.get(i).due(), median)))
         .mapToObj(some::get)
         .toList();
   }

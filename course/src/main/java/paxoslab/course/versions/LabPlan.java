@@ -44,8 +44,8 @@ public final class LabPlan {
   /** The names of results that a new version replaces because there is no due date. */
   public final List<String> renewed = new ArrayList<>();
 
-  private final HandIns.Lab lab;
-  private final HandIns handIns;
+  private final IntendedLabs.Lab lab;
+  private final IntendedLabs intendedLabs;
   public final LabStudents students;
   private final List<SubmittedVersion> versions = new ArrayList<>();
 
@@ -61,14 +61,17 @@ public final class LabPlan {
    * @param again the names of submissions to grade regardless of dates; null for all
    */
   public LabPlan(
-      HandIns.Lab lab, HandIns handIns, LabStudents students, @Nullable Set<String> again)
+      IntendedLabs.Lab lab,
+      IntendedLabs intendedLabs,
+      LabStudents students,
+      @Nullable Set<String> again)
       throws IOException {
     this.lab = lab;
-    this.handIns = handIns;
+    this.intendedLabs = intendedLabs;
     this.students = students;
     Map<Integer, Set<String>> earlier = students.people.works().before(lab.name());
     for (Submission submission : lab.held()) {
-      versions.add(new SubmittedVersion(lab, submission, handIns, students, earlier, again));
+      versions.add(new SubmittedVersion(lab, submission, intendedLabs, students, earlier, again));
     }
   }
 
@@ -128,7 +131,7 @@ public final class LabPlan {
     boolean isFree =
         place.equals(version.own)
             || (version.places.size() == 1
-                && (version.isSameFile || !handIns.isShared(lab, place, version.who))
+                && (version.isSameFile || !intendedLabs.isShared(lab, place, version.who))
                 && taken.add(place));
     return isFree ? place : version.submission.name();
   }

@@ -51,8 +51,8 @@ final class SubmittedVersion {
   final boolean isSameFile;
   final Decision decision;
 
-  private final HandIns.Lab lab;
-  private final HandIns handIns;
+  private final IntendedLabs.Lab lab;
+  private final IntendedLabs intendedLabs;
   private final LabStudents students;
   private final boolean isMoodles;
 
@@ -71,16 +71,16 @@ final class SubmittedVersion {
    * @param again the names given with {@code --regrade}; null if the staff named the lab
    */
   SubmittedVersion(
-      HandIns.Lab lab,
+      IntendedLabs.Lab lab,
       Submission submission,
-      HandIns handIns,
+      IntendedLabs intendedLabs,
       LabStudents students,
       Map<Integer, Set<String>> earlier,
       @Nullable Set<String> again)
       throws IOException {
     this.lab = lab;
     this.submission = submission;
-    this.handIns = handIns;
+    this.intendedLabs = intendedLabs;
     this.students = students;
     who = students.people.works().by(lab.name(), submission.name());
     own = students.people.works().place(lab.name(), submission.name());
@@ -108,7 +108,7 @@ final class SubmittedVersion {
     boolean isAnothers =
         due != null
             && !isNamed
-            && handIns.extendsAnother(lab, submission, due, old != null && !isSameFile);
+            && intendedLabs.extendsAnother(lab, submission, due, old != null && !isSameFile);
     if (!isAnothers) {
       return now;
     }
@@ -125,7 +125,7 @@ final class SubmittedVersion {
     } else if (old == null) {
       return isDraft() ? Decision.IF_BETTER : Decision.COUNTS;
     }
-    boolean isOnlyFor = handIns.isOnlyFor(lab, submission, who, time());
+    boolean isOnlyFor = intendedLabs.isOnlyFor(lab, submission, who, time());
     if (old.status() != Status.GRADED) {
       // A grade on hold must not be settled with the late days of a submission for a later lab.
       return isOnlyFor || lateDaysMore() <= 0
@@ -140,7 +140,7 @@ final class SubmittedVersion {
     } else if (isLate()) {
       // A graded draft must not block the submission that is meant for this lab.
       Instant then = who.stream().findFirst().map(one -> before(one).submitted()).orElse(null);
-      return mayBeForThisLab() && handIns.cameWithEarlierLab(lab, old, who, then)
+      return mayBeForThisLab() && intendedLabs.cameWithEarlierLab(lab, old, who, then)
           ? Decision.IF_BETTER
           : Decision.TOO_LATE;
     }
@@ -148,14 +148,14 @@ final class SubmittedVersion {
   }
 
   boolean mayBeForThisLab() {
-    return handIns.mayBeFor(lab, submission, time());
+    return intendedLabs.mayBeFor(lab, submission, time());
   }
 
   /**
    * True for a draft. It stays one if its download is given again without the roster with its time.
    */
   private boolean isDraft() throws IOException {
-    return handIns.isDraft(lab, submission, time())
+    return intendedLabs.isDraft(lab, submission, time())
         || lab.results().trials().read(submission.name()).filter(this::isOfThisFile).isPresent();
   }
 
@@ -223,7 +223,10 @@ final class SubmittedVersion {
   /** The students who get this version's dates if it counts, each with those dates. */
   Map<Integer, Student> newDates() {
     boolean isItsUpload = isMoodles && place.equals(submission.name());
-    if (!isSameFile || isNamed || isItsUpload || (isAsked && handIns.isLast(lab, submission))) {
+    if (!isSameFile
+        || isNamed
+        || isItsUpload
+        || (isAsked && intendedLabs.isLast(lab, submission))) {
       return dated;
     }
     // The same file may be downloaded again, or also be submitted for a later lab.
@@ -262,7 +265,7 @@ final class SubmittedVersion {
   boolean isBetter(GradeResult result) throws IOException {
     boolean raises = false;
     for (int person : who) {
-      List<GradeResult> had = handIns.results(lab, Set.of(person));
+      List<GradeResult> had = intendedLabs.results(lab, Set.of(person));
       BigDecimal best = BigDecimal.ZERO;
       for (GradeResult one : had) {
         best = best.max(share(one, students.dated(person, one.submission(), false)));

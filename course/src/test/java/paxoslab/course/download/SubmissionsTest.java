@@ -166,7 +166,7 @@ class SubmissionsTest {
         .hasMessageContaining("keep them apart");
 
     Submission ada = Submissions.of(List.of(file("ada.zip"))).get(0);
-    GradeResult result = HandedIn.job(null).unplayed(ada, GradeResult.Status.REFUSED, "empty");
+    GradeResult result = HandedIn.job(null).notRun(ada, GradeResult.Status.REFUSED, "empty");
     ResultFolder.write(in.resolve("submissions/ada/result.json"), result);
     ResultFolder out = new ResultFolder(folder.resolve("out"));
     assertThat(Submissions.in(in, out, CourseZone.HERE).paths())

@@ -513,7 +513,10 @@ class UnpackedDownloadTest {
     UnpackedDownload later = delivery();
     assertThat(later.unpack(dir.resolve("handed-in")))
         .containsExactly(dir.resolve("handed-in/Jane Doe_102.zip"));
-    assertThat(later.handedInAnew).singleElement().asString().contains("new version", ".mended");
+    assertThat(later.resubmissionNotes)
+        .singleElement()
+        .asString()
+        .contains("new version", ".mended");
     assertThat(dir.resolve("handed-in/.mended/Jane Doe_102/PaxosPeer.java")).hasContent(PEER);
   }
 

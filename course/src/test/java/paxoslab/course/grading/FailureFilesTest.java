@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.course.results.GradeResult.FailureReport;
 import paxoslab.course.results.GradeResult.PartResult;
-import paxoslab.course.results.GradeResult.Told;
-import paxoslab.course.results.GradedMistake;
+import paxoslab.course.results.GradedBug;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.rubric.SeedKind;
 import paxoslab.explore.ShrinkResult;
@@ -78,7 +78,7 @@ class FailureFilesTest {
         .toList();
   }
 
-  private Told told(List<Choice> choices, List<String> written) {
+  private FailureReport told(List<Choice> choices, List<String> written) {
     LessonResult small = failed("B01", finding("agreement", "2", null), null);
     Trace empty = small.told().orElseThrow();
     List<TraceEvent> events =
@@ -98,14 +98,14 @@ class FailureFilesTest {
     Header header = empty.header().with(List.of(new Header.Node("p0", "peer")));
     SeedRun run = new SeedRun(new Trace(header, choices, events, empty.findings()), 30, 0);
     return new FailureFiles(folder, GradedPart.A, Map.of())
-        .tell(new LessonResult(small.lesson(), List.of(run)), SeedKind.VISIBLE)
+        .describe(new LessonResult(small.lesson(), List.of(run)), SeedKind.VISIBLE)
         .failure()
         .told();
   }
 
   @Test
   void largeTraceIsAbbreviatedWithANotice() throws IOException {
-    Told told = told(List.of(), noise());
+    FailureReport told = told(List.of(), noise());
 
     assertThat(told.trace()).isEqualTo("B01-1.jsonl.gz");
     Path file = folder.resolve(told.trace());
@@ -121,7 +121,8 @@ class FailureFilesTest {
 
   @Test
   void feedbackSaysIfNoTraceFits() {
-    Told told = told(noise().stream().map(key -> new Choice(key, 1)).toList(), List.of("x"));
+    FailureReport told =
+        told(noise().stream().map(key -> new Choice(key, 1)).toList(), List.of("x"));
 
     assertThat(told.trace()).isNull();
     assertThat(folder).isEmptyDirectory();
@@ -147,11 +148,11 @@ class FailureFilesTest {
             failed("B05", finding("max-law", "5", null), null));
     FailureFiles files = new FailureFiles(folder, GradedPart.A, Map.of());
     List<PartResult> parts =
-        results.stream().map(result -> files.tell(result, SeedKind.VISIBLE)).toList();
-    List<GradedMistake> mistakes = GradedMistake.in(parts);
+        results.stream().map(result -> files.describe(result, SeedKind.VISIBLE)).toList();
+    List<GradedBug> bugs = GradedBug.in(parts);
 
-    assertThat(mistakes)
-        .extracting(mistake -> String.join(" ", mistake.lessonIds()))
+    assertThat(bugs)
+        .extracting(bug -> String.join(" ", bug.lessonIds()))
         .containsExactly("A01 A02 A03", "B01 B02 B03 B04", "B05");
     Path here = Path.of("").toAbsolutePath();
     String report =
@@ -160,8 +161,8 @@ class FailureFilesTest {
     assertThat(report.replaceAll("\\s+", " "))
         .containsSubsequence(
             Stream.concat(
-                    Stream.of(PricedMistake.headline(mistakes, 40)),
-                    mistakes.stream().flatMap(m -> Stream.of(m.failure().text(), m.cost())))
+                    Stream.of(PricedMistake.headline(bugs, 40)),
+                    bugs.stream().flatMap(m -> Stream.of(m.failure().text(), m.cost())))
                 .toList());
   }
 }

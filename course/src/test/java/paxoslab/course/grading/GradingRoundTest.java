@@ -70,7 +70,7 @@ class GradingRoundTest {
   /** A worker that writes a result and ends well. */
   private WorkerLauncher diligent(GradingSettings what) {
     return (submission, out, slot) -> {
-      ResultFolder.write(out, what.unplayed(submission, Status.REFUSED, "empty"));
+      ResultFolder.write(out, what.notRun(submission, Status.REFUSED, "empty"));
       return new EndedProcess(0, "");
     };
   }
@@ -179,7 +179,7 @@ class GradingRoundTest {
   void machineOnWhichNoPeerCanRunEndsTheGradingWithoutAResult() {
     WorkerLauncher launcher =
         (submission, out, slot) ->
-            new EndedProcess(WorkerLauncher.CANNOT_PLAY, "warning\nthere is no java");
+            new EndedProcess(WorkerLauncher.CANNOT_RUN_PEERS, "warning\nthere is no java");
 
     assertThatThrownBy(() -> grade(job, launcher))
         .isInstanceOf(CourseException.class)

@@ -143,7 +143,7 @@ class SubmissionGraderTest {
     GradeResult other = gradeOnly("L01", path, SolutionFinder.find("reference", root));
 
     assertThat(other.graded()).isEqualTo(new GradedPart("B", "reference"));
-    GradeResult.Told told = part(other, "L01").failure().told();
+    GradeResult.FailureReport told = part(other, "L01").failure().told();
     assertThat(told.blocks().get("full"))
         .contains("Debug it        ./lab test --only L01 --seed 2\n")
         .contains("this run used")

@@ -10,9 +10,9 @@ import java.util.stream.LongStream;
 import paxoslab.course.Submission;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Failing;
+import paxoslab.course.results.GradeResult.FailureReport;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
-import paxoslab.course.results.GradeResult.Told;
 import paxoslab.course.rubric.CourseRubric.PartPlan;
 import paxoslab.intake.Digest;
 import paxoslab.lab.InstalledLab;
@@ -35,7 +35,7 @@ public final class Verdicts {
       sources = sources(job, submission);
     } catch (SolutionException e) {
       String reason = String.valueOf(e.getMessage()).replace(path + ": ", "");
-      return job.unplayed(submission, Status.NEEDS_A_LOOK, reason);
+      return job.notRun(submission, Status.NEEDS_A_LOOK, reason);
     }
     String code = String.join("\n", sources.files().values());
     String refusal =
@@ -45,7 +45,7 @@ public final class Verdicts {
                 ? "PaxosPeer.java:69: new Thread is forbidden; use env.spawn (and 1 more)"
                 : "";
     if (!refusal.isEmpty()) {
-      return job.unplayed(submission, Status.REFUSED, refusal);
+      return job.notRun(submission, Status.REFUSED, refusal);
     }
     boolean keepsPromises =
         !code.contains("class PaxosPeer") || code.contains("args.n() >= memory.np");
@@ -119,7 +119,9 @@ public final class Verdicts {
             "PaxosPeer.java:88",
             1,
             earlier == null ? null : earlier.label(),
-            earlier == null ? new Told(Map.of("full", "What broke"), null, null, null) : null,
+            earlier == null
+                ? new FailureReport(Map.of("full", "What broke"), null, null, null)
+                : null,
             false,
             null,
             null);

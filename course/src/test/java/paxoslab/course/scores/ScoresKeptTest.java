@@ -35,7 +35,7 @@ class ScoresKeptTest {
     Path file = Files.createTempFile("ada", ".zip");
     Files.writeString(file, version);
     GradeResult result =
-        HandedIn.job(null).unplayed(new Submission("ada", file), Status.REFUSED, "empty");
+        HandedIn.job(null).notRun(new Submission("ada", file), Status.REFUSED, "empty");
     Files.delete(file);
     return Grade.of(result, student, CourseRubric.SUITE, List.of(changes));
   }

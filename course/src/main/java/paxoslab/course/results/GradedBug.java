@@ -19,8 +19,8 @@ import paxoslab.trace.TraceEvent;
  *
  * @param parts the parts that failed because of it, in order; the first one has the report
  */
-public record GradedMistake(List<PartResult> parts) implements PricedMistake {
-  public static List<GradedMistake> in(List<PartResult> parts) {
+public record GradedBug(List<PartResult> parts) implements PricedMistake {
+  public static List<GradedBug> in(List<PartResult> parts) {
     Map<String, List<PartResult>> alike = new LinkedHashMap<>();
     for (PartResult part : parts) {
       Failing failure = part.failure();
@@ -32,10 +32,10 @@ public record GradedMistake(List<PartResult> parts) implements PricedMistake {
     Map<String, String> topics = new LinkedHashMap<>();
     parts.forEach(part -> topics.put(part.lesson(), part.topic()));
     return PricedMistake.toMend(
-        alike.values().stream().map(GradedMistake::new).toList(),
+        alike.values().stream().map(GradedBug::new).toList(),
         PricedMistake.steps(topics),
         (a, b) ->
-            new GradedMistake(
+            new GradedBug(
                 parts.stream().filter(p -> a.parts.contains(p) || b.parts.contains(p)).toList()));
   }
 

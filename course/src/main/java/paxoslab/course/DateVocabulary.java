@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param halves the AM marker, then the PM marker
  */
-record DateWords(Map<String, Month> months, Map<DayOfWeek, String> days, List<String> halves) {
+record DateVocabulary(Map<String, Month> months, Map<DayOfWeek, String> days, List<String> halves) {
   /** The supported languages, likeliest first, because loading all of them takes seconds. */
   private static final List<String> LANGUAGES =
       List.of(
@@ -35,7 +35,7 @@ record DateWords(Map<String, Month> months, Map<DayOfWeek, String> days, List<St
   /** Languages that write the AM/PM marker before the time. */
   private static final List<String> HALF_FIRST = List.of("ja", "zh", "ko");
 
-  private static final Map<String, DateWords> READ = new HashMap<>();
+  private static final Map<String, DateVocabulary> READ = new HashMap<>();
 
   /** A month number with a word for "month", as in Japanese, Chinese, Korean and Vietnamese. */
   private static final Pattern NUMBERED_MONTH =
@@ -44,11 +44,11 @@ record DateWords(Map<String, Month> months, Map<DayOfWeek, String> days, List<St
   private static final Pattern YEAR = Pattern.compile("(?<!\\d)20\\d\\d(?!\\d)");
   private static final Pattern DAY = Pattern.compile("(?<!\\d)\\d{1,2}(?!\\d)");
 
-  private static synchronized DateWords of(String language) {
+  private static synchronized DateVocabulary of(String language) {
     return READ.computeIfAbsent(language, tag -> in(Locale.forLanguageTag(tag)));
   }
 
-  private static DateWords in(Locale language) {
+  private static DateVocabulary in(Locale language) {
     Map<String, Month> months = new LinkedHashMap<>();
     for (Month month : Month.values()) {
       Stream.of(TextStyle.FULL, TextStyle.FULL_STANDALONE, TextStyle.SHORT)
@@ -59,7 +59,7 @@ record DateWords(Map<String, Month> months, Map<DayOfWeek, String> days, List<St
       days.put(day, plain(day.getDisplayName(TextStyle.FULL, language)));
     }
     String[] halves = new DateFormatSymbols(language).getAmPmStrings();
-    return new DateWords(months, days, Stream.of(halves).map(DateWords::plain).toList());
+    return new DateVocabulary(months, days, Stream.of(halves).map(DateVocabulary::plain).toList());
   }
 
   /** Converts text to lower case and removes the dots of abbreviations. */
@@ -89,7 +89,7 @@ record DateWords(Map<String, Month> months, Map<DayOfWeek, String> days, List<St
     }
     Set<LocalDate> found = new TreeSet<>();
     for (String language : LANGUAGES) {
-      DateWords words = of(language);
+      DateVocabulary words = of(language);
       for (String word : rest.split("[^\\p{L}\\p{M}]+")) {
         Month month = words.months.get(word);
         LocalDate date =

@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import paxoslab.course.results.GradeResult.Failing;
-import paxoslab.course.results.GradeResult.Told;
-import paxoslab.course.results.GradedMistake;
+import paxoslab.course.results.GradeResult.FailureReport;
+import paxoslab.course.results.GradedBug;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
@@ -25,17 +25,17 @@ import paxoslab.rules.Rules;
  *     another solution
  * @param results the folder with the traces and diagrams
  */
-record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
+record BugHtml(Hints hints, boolean staff, ResultFolder results) {
   /** A link to a bug's report, which browsers expand when following it. */
-  static String link(int number, String words) {
-    return "<a href=\"#mistake-%d\">%s</a>".formatted(number, Html.text(words));
+  static String link(int number, String text) {
+    return "<a href=\"#mistake-%d\">%s</a>".formatted(number, Html.text(text));
   }
 
   /** Renders the bug with this number on the page. */
-  String of(Grade grade, int number, GradedMistake mistake) throws IOException {
-    Failing failure = mistake.failure();
+  String of(Grade grade, int number, GradedBug bug) throws IOException {
+    Failing failure = bug.failure();
     StringBuilder out = new StringBuilder("<details><summary>");
-    out.append("Bug ").append(number).append(": ").append(mistake.cost());
+    out.append("Bug ").append(number).append(": ").append(bug.cost());
     out.append("</summary>\n<div class=\"mistake\" id=\"mistake-").append(number).append("\">\n");
     out.append("<p><strong>")
         .append(Html.text(hints.permitted(failure.rule(), failure.text())))
@@ -48,19 +48,19 @@ record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
               ? "<p class=\"rule\">" + Html.text(law) + "</p>\n"
               : Rules.find(failure.rule(), graded != null && graded.paxos() != null)
                   .map(rule -> graded != null && graded.isOther() ? rule.inAnotherLab() : rule)
-                  .map(MistakeHtml::rule)
+                  .map(BugHtml::rule)
                   .orElse(""));
     }
     if (failure.attested()) {
       out.append(Html.note(GradeText.ATTESTED));
     }
-    Told told = failure.told();
-    if (told != null) {
-      out.append(told(grade, failure, told));
+    FailureReport report = failure.told();
+    if (report != null) {
+      out.append(report(grade, failure, report));
     }
-    String run = told == null || told.trace() == null ? "" : trace(grade, told.trace());
-    out.append(run.isEmpty() ? again(mistake.first().lesson(), failure.seed()) : run);
-    out.append(Html.note("It failed " + String.join(", ", mistake.lessonIds()) + "."));
+    String run = report == null || report.trace() == null ? "" : trace(grade, report.trace());
+    out.append(run.isEmpty() ? again(bug.first().lesson(), failure.seed()) : run);
+    out.append(Html.note("It failed " + String.join(", ", bug.lessonIds()) + "."));
     return out.append("</div></details>\n").toString();
   }
 
@@ -68,16 +68,16 @@ record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
    * The step-by-step explanation with the diagram and text collapsed below it, or only those two if
    * there is no explanation.
    */
-  private String told(Grade grade, Failing failure, Told told) throws IOException {
+  private String report(Grade grade, Failing failure, FailureReport report) throws IOException {
     boolean full = hints == Hints.FULL;
-    String run = full && told.diagram() != null ? diagram(grade, told.diagram()) : "";
-    String block = told.blocks().get(hints.toString());
+    String run = full && report.diagram() != null ? diagram(grade, report.diagram()) : "";
+    String block = report.blocks().get(hints.toString());
     if (block != null && !block.strip().equals(failure.text().strip())) {
       run += "<pre>" + Html.text(block) + "</pre>\n";
     }
     // This is safe HTML: the grader generated it and escaped all student content.
     String story =
-        full && told.story() != null ? new String(bytes(grade, told.story()), UTF_8) : "";
+        full && report.story() != null ? new String(bytes(grade, report.story()), UTF_8) : "";
     return story.isEmpty()
         ? run
         : story + "<details><summary>The whole run</summary>\n" + run + "</details>\n";

@@ -16,7 +16,7 @@ import paxoslab.trace.WholeFile;
  * Stores the platform worksheets given for a results folder, so that every run can fill them in
  * again.
  */
-public record KeptWorksheets(ResultFolder results) {
+public record SavedWorksheets(ResultFolder results) {
   /** The worksheets, newest first. */
   public List<Worksheet> all() throws IOException {
     List<Worksheet> all = new ArrayList<>();
@@ -29,7 +29,7 @@ public record KeptWorksheets(ResultFolder results) {
   /** Stores a worksheet, replacing earlier exports of the same assignments. */
   public void keep(Worksheet sheet) throws IOException {
     List<Worksheet> earlier = all();
-    int number = files().stream().mapToInt(KeptWorksheets::number).max().orElse(0) + 1;
+    int number = files().stream().mapToInt(SavedWorksheets::number).max().orElse(0) + 1;
     String name = ".%s-%d.csv".formatted(sheet.platform().name().toLowerCase(Locale.ROOT), number);
     WholeFile.writeSafely(results.root().resolve(name), Files.readAllBytes(file(sheet)));
     for (Worksheet old : earlier) {
@@ -54,7 +54,7 @@ public record KeptWorksheets(ResultFolder results) {
         all.forEach(files::add);
       }
     }
-    files.sort(Comparator.comparingInt(KeptWorksheets::number).reversed());
+    files.sort(Comparator.comparingInt(SavedWorksheets::number).reversed());
     return files;
   }
 

@@ -15,7 +15,7 @@ import paxoslab.trace.Folders;
 import paxoslab.trace.WholeFile;
 
 /** Writes exported files and folders into a results folder, never leaving one half-written. */
-record FormFiles(ResultFolder results) {
+record ExportFiles(ResultFolder results) {
   /** Prefixes the hidden copy of a table as the grader wrote it, which reveals manual edits. */
   private static final String WRITTEN = ".written-";
 

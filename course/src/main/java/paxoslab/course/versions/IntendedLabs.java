@@ -21,7 +21,7 @@ import paxoslab.course.rubric.CourseRubric;
  * Infers which lab a submission was meant for. A download doesn't name its lab, and a submission
  * often also contains earlier labs that it builds on and drafts of later ones.
  */
-public final class HandIns {
+public final class IntendedLabs {
   /**
    * One lab of the course.
    *
@@ -43,7 +43,7 @@ public final class HandIns {
   private final Map<String, Map<Integer, Set<String>>> results = new HashMap<>();
 
   /** Takes the course's labs in order, and records their results from before this run. */
-  public HandIns(List<Lab> labs, CoursePeople people) {
+  public IntendedLabs(List<Lab> labs, CoursePeople people) {
     this.labs = labs;
     for (Lab lab : labs) {
       held.put(lab.name(), Set.copyOf(lab.held));
