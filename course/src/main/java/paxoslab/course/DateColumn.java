@@ -146,13 +146,12 @@ public record DateColumn(List<@Nullable Instant> moments, Set<Integer> unread) {
     // Dates with dots always have the day first.
     boolean isMonth = monthFirst && !numbers.group(2).equals(".");
     try {
+      if (numbers.group(1).length() == 4) {
+        return Optional.of(LocalDate.of(first, second, last));
+      }
+      int year = last < 100 ? 2000 + last : last;
       return Optional.of(
-          numbers.group(1).length() == 4
-              ? LocalDate.of(first, second, last)
-              : LocalDate.of(
-                  last < 100 ? 2000 + last : last,
-                  isMonth ? first : second,
-                  isMonth ? second : first));
+          isMonth ? LocalDate.of(year, first, second) : LocalDate.of(year, second, first));
     } catch (DateTimeException e) {
       return Optional.empty();
     }

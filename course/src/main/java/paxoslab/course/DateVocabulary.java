@@ -122,14 +122,16 @@ record DateVocabulary(Map<String, Month> months, Map<DayOfWeek, String> days, Li
    */
   static Optional<Integer> half(String before, String after) {
     if (after.isEmpty()) {
-      return Optional.of(
-          HALF_FIRST.stream()
-              .map(language -> of(language).halves)
-              .mapToInt(
-                  halves ->
-                      before.contains(halves.get(0)) ? 0 : before.contains(halves.get(1)) ? 1 : -1)
-              .max()
-              .orElse(-1));
+      int half = -1;
+      for (String language : HALF_FIRST) {
+        List<String> markers = of(language).halves;
+        if (before.contains(markers.get(0))) {
+          half = Math.max(half, 0);
+        } else if (before.contains(markers.get(1))) {
+          half = 1;
+        }
+      }
+      return Optional.of(half);
     }
     return LANGUAGES.stream()
         .map(language -> of(language).halves.indexOf(after))

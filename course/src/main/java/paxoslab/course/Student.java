@@ -156,13 +156,16 @@ public record Student(
         submitted != null
             || !dateNotes.unreadTime().isEmpty()
             || (givenColumns.contains(RosterColumn.SUBMITTED) && others.unreadTime().isEmpty());
-    boolean hasDue =
-        due != null
-            ? others.isExtension() || other.due == null || due.equals(dueOr(other.due))
-            : !dateNotes.unreadDue().isEmpty()
-                || (givenColumns.contains(RosterColumn.DUE)
-                    && !others.isExtension()
-                    && others.unreadDue().isEmpty());
+    boolean hasDue;
+    if (due != null) {
+      hasDue = others.isExtension() || other.due == null || due.equals(dueOr(other.due));
+    } else {
+      boolean clearsDue =
+          givenColumns.contains(RosterColumn.DUE)
+              && !others.isExtension()
+              && others.unreadDue().isEmpty();
+      hasDue = clearsDue || !dateNotes.unreadDue().isEmpty();
+    }
     Student withTime = hasTime ? this : other;
     Student withDue = hasDue ? this : other;
     return new Student(

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 import paxoslab.course.results.GradeResult.Failing;
 import paxoslab.course.results.GradeResult.FailureReport;
 import paxoslab.course.results.GradedBug;
@@ -41,15 +42,7 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
         .append(Html.text(hints.permitted(failure.rule(), failure.text())))
         .append("</strong></p>\n");
     if (hints != Hints.NONE) {
-      GradedPart graded = grade.result().graded();
-      String law = failure.law();
-      out.append(
-          law != null
-              ? "<p class=\"rule\">" + Html.text(law) + "</p>\n"
-              : Rules.find(failure.rule(), graded != null && graded.paxos() != null)
-                  .map(rule -> graded != null && graded.isOther() ? rule.inAnotherLab() : rule)
-                  .map(BugHtml::rule)
-                  .orElse(""));
+      out.append(violatedRule(failure, grade.result().graded()));
     }
     if (failure.attested()) {
       out.append(Html.note(GradeText.ATTESTED));
@@ -62,6 +55,19 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
     out.append(run.isEmpty() ? again(bug.first().lesson(), failure.seed()) : run);
     out.append(Html.note("It failed " + String.join(", ", bug.lessonIds()) + "."));
     return out.append("</div></details>\n").toString();
+  }
+
+  private static String violatedRule(Failing failure, @Nullable GradedPart graded) {
+    String law = failure.law();
+    if (law != null) {
+      return "<p class=\"rule\">" + Html.text(law) + "</p>\n";
+    }
+    boolean hasBase = graded != null && graded.paxos() != null;
+    RuleEntry entry = Rules.find(failure.rule(), hasBase).orElse(null);
+    if (entry == null) {
+      return "";
+    }
+    return rule(graded != null && graded.isOther() ? entry.inAnotherLab() : entry);
   }
 
   /**

@@ -167,7 +167,10 @@ public record CourseBook(
   private String cell(Row row, int lab) {
     Grade grade = row.grades().get(lab);
     boolean isOpen = !total.counts(row, lab) || isLater(grade);
-    String points = isOpen ? "–" : grade == null ? "0" : total.cells(row).get(lab);
+    String points = "–";
+    if (!isOpen) {
+      points = grade == null ? "0" : total.cells(row).get(lab);
+    }
     return points + " of " + total.labs().get(lab).weight().toPlainString();
   }
 

@@ -130,7 +130,11 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
       boolean isOpen = grade != null && !grade.isFinal();
       cells.add(isOpen ? OPEN : counted(row, lab).map(CourseTotal::plain).orElse(""));
     }
-    cells.add(!row.isFinal() ? OPEN : row.isEmpty() ? "" : plain(total(row)));
+    if (!row.isFinal()) {
+      cells.add(OPEN);
+    } else {
+      cells.add(row.isEmpty() ? "" : plain(total(row)));
+    }
     return cells;
   }
 

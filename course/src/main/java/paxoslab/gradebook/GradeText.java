@@ -35,8 +35,8 @@ final class GradeText {
     String lab =
         graded.isOther() ? "Lab " + graded.part() : "Part %s (the store)".formatted(graded.part());
     // Results from earlier versions don't record the protocol that a lab other than B builds on.
-    String protocol =
-        graded.on() != null ? graded.on() : graded.isOther() ? "consensus protocol" : "Paxos";
+    String fallback = graded.isOther() ? "consensus protocol" : "Paxos";
+    String protocol = graded.on() != null ? graded.on() : fallback;
     String base =
         graded.isOnOtherPeers()
             ? "the reference %s, so bugs in that layer of the submission cost nothing here"

@@ -128,7 +128,8 @@ record PlatformResults(CourseRubric rubric) {
     boolean all = shown.stream().allMatch(PartResult::passed);
     JsonObject result = new JsonObject();
     result.addProperty("version", 1);
-    result.addProperty("status", graded ? (all ? "pass" : "fail") : "error");
+    String verdict = all ? "pass" : "fail";
+    result.addProperty("status", graded ? verdict : "error");
     result.addProperty("max_score", grade.result().points());
     JsonArray tests = new JsonArray();
     shown.forEach(part -> tests.add(classroomTest(grade, part, graded)));
@@ -145,7 +146,8 @@ record PlatformResults(CourseRubric rubric) {
   private JsonObject classroomTest(Grade grade, PartResult part, boolean graded) {
     JsonObject test = new JsonObject();
     test.addProperty("name", part.label() + " " + title(part));
-    test.addProperty("status", part.passed() ? "pass" : graded || part.played() ? "fail" : "error");
+    String failure = graded || part.played() ? "fail" : "error";
+    test.addProperty("status", part.passed() ? "pass" : failure);
     test.addProperty("score", part.earned());
     test.addProperty("max_score", part.points());
     String message = part.played() ? GradeText.inFull(part, rubric.hints()) : notes(grade);

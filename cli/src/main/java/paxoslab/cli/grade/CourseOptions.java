@@ -204,19 +204,19 @@ public final class CourseOptions {
     if (rubric != null && known == CourseFile.SUITE) {
       known = CourseFile.read(surroundings().file(rubric), surroundings().root(), assignment());
     }
-    CourseRubric whole =
-        known
-            .rubric()
-            .orElseGet(
-                () -> {
-                  Assignment graded = assignment();
-                  return graded.lab() != null
-                      ? CourseRubric.suiteOf(graded.lab().title())
-                      : graded.part() == Part.A
-                          ? CourseRubric.SUITE
-                          : CourseRubric.suiteOf("Paxos, part " + graded.part());
-                });
+    CourseRubric whole = known.rubric().orElseGet(this::defaultRubric);
     return stage == null ? whole : whole.at(stage);
+  }
+
+  private CourseRubric defaultRubric() {
+    Assignment graded = assignment();
+    if (graded.lab() != null) {
+      return CourseRubric.suiteOf(graded.lab().title());
+    }
+    if (graded.part() == Part.A) {
+      return CourseRubric.SUITE;
+    }
+    return CourseRubric.suiteOf("Paxos, part " + graded.part());
   }
 
   /**
@@ -317,10 +317,18 @@ public final class CourseOptions {
     // Without --lab, a course with several labs would be graded as a whole.
     String name = lab == null ? "A" : lab;
     boolean isUsual = name.equalsIgnoreCase("A") && known.named().size() < 2;
-    arguments.addAll(isUsual ? List.of() : List.of("--lab", name));
-    arguments.addAll(stage == null ? List.of() : List.of("--stage", stage));
-    arguments.addAll(paxos == null ? List.of() : List.of("--base", paxos));
-    arguments.addAll(only.isEmpty() ? List.of() : List.of("--only", String.join(",", only)));
+    if (!isUsual) {
+      arguments.addAll(List.of("--lab", name));
+    }
+    if (stage != null) {
+      arguments.addAll(List.of("--stage", stage));
+    }
+    if (paxos != null) {
+      arguments.addAll(List.of("--base", paxos));
+    }
+    if (!only.isEmpty()) {
+      arguments.addAll(List.of("--only", String.join(",", only)));
+    }
     return arguments;
   }
 }

@@ -63,23 +63,24 @@ final class CourseSubmissions {
   boolean report(Surroundings surroundings, Set<Path> counted) {
     List<String> stubs = new ArrayList<>();
     List<String> unclear = new ArrayList<>();
-    contents.forEach(
-        (submission, its) -> {
-          if (counted.contains(submission.path())) {
-            return;
-          }
-          its.keySet().stream()
-              .filter(lab -> its.get(lab) == Content.UNCLEAR)
-              .map(lab -> sources(lab).whyUnclear(submission))
-              .reduce((earlier, later) -> later)
-              .ifPresentOrElse(
-                  why -> unclear.add("look at %s: %s".formatted(submission.name(), why)),
-                  () -> {
-                    if (!its.containsValue(Content.SOLUTION)) {
-                      stubs.add(submission.name());
-                    }
-                  });
-        });
+    for (Map.Entry<Submission, Map<Assignment, Content>> entry : contents.entrySet()) {
+      Submission submission = entry.getKey();
+      Map<Assignment, Content> byLab = entry.getValue();
+      if (counted.contains(submission.path())) {
+        continue;
+      }
+      String whyUnclear = null;
+      for (Assignment lab : byLab.keySet()) {
+        if (byLab.get(lab) == Content.UNCLEAR) {
+          whyUnclear = sources(lab).whyUnclear(submission);
+        }
+      }
+      if (whyUnclear != null) {
+        unclear.add("look at %s: %s".formatted(submission.name(), whyUnclear));
+      } else if (!byLab.containsValue(Content.SOLUTION)) {
+        stubs.add(submission.name());
+      }
+    }
     if (!stubs.isEmpty()) {
       surroundings
           .out()

@@ -109,9 +109,10 @@ record GradescopeMetadata(Iterator<Event> events) {
   }
 
   private static int depth(Event event) {
-    return event.is(Event.ID.MappingStart) || event.is(Event.ID.SequenceStart)
-        ? 1
-        : event.is(Event.ID.MappingEnd) || event.is(Event.ID.SequenceEnd) ? -1 : 0;
+    if (event.is(Event.ID.MappingStart) || event.is(Event.ID.SequenceStart)) {
+      return 1;
+    }
+    return event.is(Event.ID.MappingEnd) || event.is(Event.ID.SequenceEnd) ? -1 : 0;
   }
 
   /** Parses a time. In YAML, a time without an offset is UTC. */

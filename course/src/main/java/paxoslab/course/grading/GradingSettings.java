@@ -98,7 +98,14 @@ public record GradingSettings(
         secret == null ? "" : new SecretSeeds(secret).fingerprint(),
         lessons.stream().map(LessonMethod::id).collect(Collectors.joining(" ")),
         submission,
-        orOwn ? Base.BETTER.toString() : peers == null ? null : peers.name());
+        baseName());
+  }
+
+  private @Nullable String baseName() {
+    if (orOwn) {
+      return Base.BETTER.toString();
+    }
+    return peers == null ? null : peers.name();
   }
 
   /** A result for a submission on which no test was run. */

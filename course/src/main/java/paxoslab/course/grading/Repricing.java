@@ -115,8 +115,9 @@ public record Repricing(GradingSettings job, CourseRubric before, boolean isForA
       return Optional.of(0);
     }
     int share = part.points() * passed / part.seeds().size();
-    return share == 0
-        ? Optional.empty()
-        : Optional.of(part.earned() == 0 ? 0 : points * passed / part.seeds().size());
+    if (share == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(part.earned() == 0 ? 0 : points * passed / part.seeds().size());
   }
 }

@@ -71,14 +71,7 @@ public record SubmissionGrader(
     try (compiler) {
       Sources sources;
       try {
-        InstalledLab lab = job.other();
-        String path = submission.path().toString();
-        sources =
-            lab == null
-                ? SolutionFinder.sources(path, submission.path())
-                : job.peers() == null
-                    ? lab.sources(path, submission.path())
-                    : lab.withoutPeers(path, submission.path());
+        sources = sources(submission);
       } catch (SolutionException e) {
         return job.notRun(submission, Status.NEEDS_A_LOOK, reason(e, submission));
       }
@@ -103,6 +96,18 @@ public record SubmissionGrader(
         return new TestRunner(solution, files, progress, hosts, elsewhere).result(submission);
       }
     }
+  }
+
+  private Sources sources(Submission submission) {
+    InstalledLab lab = job.other();
+    Path path = submission.path();
+    if (lab == null) {
+      return SolutionFinder.sources(path.toString(), path);
+    }
+    if (job.peers() == null) {
+      return lab.sources(path.toString(), path);
+    }
+    return lab.withoutPeers(path.toString(), path);
   }
 
   /**

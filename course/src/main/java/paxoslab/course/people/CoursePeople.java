@@ -243,7 +243,10 @@ public final class CoursePeople {
       works.by(lab, one.name()).forEach(who -> its.addAll(earlier.getOrDefault(who, Set.of())));
       String own = works.place(lab, one.name());
       boolean isFree = its.size() == 1 && taken.add(its.iterator().next());
-      String result = !own.isEmpty() ? own : isFree ? its.iterator().next() : one.name();
+      String result = own;
+      if (own.isEmpty()) {
+        result = isFree ? its.iterator().next() : one.name();
+      }
       works.place(lab, one.name(), result);
       placed.add(new Submission(result, one.path()));
     }

@@ -102,7 +102,13 @@ final class MoodleLayout {
     for (int i = 0; names.containsAll(ANCHORS) && i < ranks.length; i++) {
       boolean isInTheWay = i == 0 || ANCHORS.contains(names.get(i - 1));
       int known = COLUMNS.indexOf(names.get(i));
-      ranks[i] = known >= 0 ? known : isInTheWay ? COLUMNS.size() : ranks[i - 1];
+      if (known >= 0) {
+        ranks[i] = known;
+      } else if (isInTheWay) {
+        ranks[i] = COLUMNS.size();
+      } else {
+        ranks[i] = ranks[i - 1];
+      }
     }
     return IntStream.range(0, ranks.length)
         .boxed()

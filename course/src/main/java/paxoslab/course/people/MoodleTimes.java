@@ -163,16 +163,18 @@ record MoodleTimes(RosterTable table, int grade) {
   /** The column with the status; -1 if it has no English name and nobody has an extension. */
   private int status() {
     int named = called("Status");
-    int column =
-        named >= 0
-            ? named
-            : next(
-                1,
-                i ->
-                    cells(i).stream()
-                        .map(cell -> BESIDE.split(cell, 2))
-                        .anyMatch(parts -> parts.length > 1 && hasExtension(parts[1])));
+    int column = named >= 0 ? named : next(1, this::mentionsExtension);
     return column < grade ? column : -1;
+  }
+
+  private boolean mentionsExtension(int column) {
+    for (String cell : cells(column)) {
+      String[] parts = BESIDE.split(cell, 2);
+      if (parts.length > 1 && hasExtension(parts[1])) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -87,6 +87,9 @@ final class PeopleFile {
   }
 
   private static String answer(@Nullable Boolean isSame) {
-    return isSame == null ? "" : isSame ? "yes" : "no";
+    if (isSame == null) {
+      return "";
+    }
+    return isSame ? "yes" : "no";
   }
 }

@@ -52,19 +52,7 @@ final class PersonFacts {
   PersonFacts(PersonLine line, Set<Key> shared) {
     String lettered = line.letteredId();
     for (Key key : line.keys().stream().filter(key -> !shared.contains(key)).toList()) {
-      put(
-          switch (key.kind()) {
-            case ID ->
-                key.text().equals(lettered)
-                    ? Field.LETTERED_ID
-                    : !lettered.isEmpty() && key.text().equals(line.digitsOfId())
-                        ? Field.DIGITS_OF_LETTERED_ID
-                        : Field.NUMBER;
-            case SIS_ID -> Field.SIS_ID;
-            case LOGIN -> Field.LOGIN;
-            case EMAIL -> Field.EMAIL;
-          },
-          key.text());
+      put(field(key, line), key.text());
     }
     if (line.isLasting()) {
       Stream.of(Field.NUMBER, Field.LETTERED_ID)
@@ -83,6 +71,26 @@ final class PersonFacts {
         }
       }
     }
+  }
+
+  private static Field field(Key key, PersonLine line) {
+    return switch (key.kind()) {
+      case ID -> idField(key.text(), line);
+      case SIS_ID -> Field.SIS_ID;
+      case LOGIN -> Field.LOGIN;
+      case EMAIL -> Field.EMAIL;
+    };
+  }
+
+  private static Field idField(String id, PersonLine line) {
+    String lettered = line.letteredId();
+    if (id.equals(lettered)) {
+      return Field.LETTERED_ID;
+    }
+    if (!lettered.isEmpty() && id.equals(line.digitsOfId())) {
+      return Field.DIGITS_OF_LETTERED_ID;
+    }
+    return Field.NUMBER;
   }
 
   private void put(Field field, String text) {
@@ -132,9 +140,11 @@ final class PersonFacts {
                 isRenamed && differ(Field.WORD_OF_NAME, other))
             .filter(differs -> differs)
             .count();
-    return differences == 0
-        ? Fit.SAME
-        : differences <= keys + (idCounts ? 1 : 0) ? Fit.CHANGED : Fit.CONTRADICTED;
+    if (differences == 0) {
+      return Fit.SAME;
+    }
+    long agreements = idCounts ? keys + 1 : keys;
+    return differences <= agreements ? Fit.CHANGED : Fit.CONTRADICTED;
   }
 
   /** True if both have the same kind of id, login or email, which outweighs a matching name. */

@@ -95,12 +95,18 @@ record PersonLine(
     Matcher numbered = NUMBERED.matcher(is.submission());
     // Brightspace's id appears in no table, but it is in the file names of every lab.
     boolean isInNames = is.isUnknown() && !is.isNameless() && numbered.matches();
+    String number = "";
+    if (isMoodles) {
+      number = is.number();
+    } else if (isInNames) {
+      number = numbered.group(2);
+    }
     return new PersonLine(
         false,
         is.isNameless() ? "" : is.name(),
         is.email(),
         isMoodles ? "" : is.id(),
-        isMoodles ? is.number() : isInNames ? numbered.group(2) : "",
+        number,
         !isMoodles,
         is.sisId(),
         is.login(),

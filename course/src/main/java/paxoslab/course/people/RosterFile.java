@@ -202,14 +202,15 @@ public record RosterFile(
   }
 
   static @Nullable Instant instant(String text, String place, CourseZone zone) {
-    return text.isEmpty()
-        ? null
-        : DateColumn.in(text, zone)
-            .orElseThrow(
-                () ->
-                    new CourseException(
-                        "%s is '%s'; write it with its offset, as in 2026-10-01T23:59:00+02:00"
-                            .formatted(place, text)));
+    if (text.isEmpty()) {
+      return null;
+    }
+    return DateColumn.in(text, zone)
+        .orElseThrow(
+            () ->
+                new CourseException(
+                    "%s is '%s'; write it with its offset, as in 2026-10-01T23:59:00+02:00"
+                        .formatted(place, text)));
   }
 
   private static RosterFile metadata(Path file, Set<String> submissions) throws IOException {

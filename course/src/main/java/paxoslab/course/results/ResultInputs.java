@@ -50,10 +50,13 @@ public record ResultInputs(
       differences.add(OTHER_RUBRIC);
     }
     if (!secret.equals(other.secret)) {
-      differences.add(
-          other.secret.isEmpty()
-              ? "no secret seed"
-              : secret.isEmpty() ? "a secret seed" : "another secret seed");
+      if (other.secret.isEmpty()) {
+        differences.add("no secret seed");
+      } else if (secret.isEmpty()) {
+        differences.add("a secret seed");
+      } else {
+        differences.add("another secret seed");
+      }
     }
     if (!lessons.equals(other.lessons)) {
       differences.add("other tests");

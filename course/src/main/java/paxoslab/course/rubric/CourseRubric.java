@@ -216,7 +216,8 @@ public record CourseRubric(
     boolean pointsStayWithOrigin = terms(origin(lesson)).points() != null;
     int all = or(terms.points(), pointsStayWithOrigin ? 0 : lesson.points());
     int hidden = or(terms.secretPoints(), all - all * (100 - secret.share()) / 100);
-    int points = isSecret ? hidden : withSecret ? all - hidden : all;
+    int visible = withSecret ? all - hidden : all;
+    int points = isSecret ? hidden : visible;
     int seeds = or(terms.seeds(), lesson.seeds());
     LessonMethod played =
         lesson.with(

@@ -69,10 +69,13 @@ public record LatePolicy(
    * the end of the free days.
    */
   Instant closes(Instant due, int free) {
-    int earning =
-        percentPerDay > 0
-            ? free + (99 + percentPerDay) / percentPerDay - 1
-            : mostDays == NONE.mostDays ? free : mostDays;
+    int earning;
+    if (percentPerDay > 0) {
+      int daysToZero = (99 + percentPerDay) / percentPerDay;
+      earning = free + daysToZero - 1;
+    } else {
+      earning = mostDays == NONE.mostDays ? free : mostDays;
+    }
     long days = Math.min(mostDays, earning);
     return due.plusSeconds(Math.max(days * DAY_SECONDS, graceMinutes * 60L));
   }

@@ -86,11 +86,15 @@ public record ScoreComparison(
     }
     List<String> lessons = changed(had, grade.result());
     WrittenScore written = before.of(grade).orElse(null);
-    String first =
-        written == null
-            ? String.valueOf(had.earned())
-            : written.score().isEmpty() ? OPEN : written.score();
-    String last = written == null ? String.valueOf(grade.result().earned()) : score(grade);
+    String first;
+    String last;
+    if (written == null) {
+      first = String.valueOf(had.earned());
+      last = String.valueOf(grade.result().earned());
+    } else {
+      first = written.score().isEmpty() ? OPEN : written.score();
+      last = score(grade);
+    }
     if (lessons.isEmpty() && first.equals(last)) {
       return Optional.empty();
     }

@@ -170,15 +170,16 @@ public record ScoreHistory(
             .findFirst();
     List<WrittenScore> free =
         scores.stream().filter(score -> members.stream().noneMatch(score::isOf)).toList();
-    return own.filter(score -> !score.isGone())
-        .or(() -> moved)
-        .or(() -> own)
-        .or(
-            () ->
-                free.size() == 1
-                        && (scores.size() == 1 || !free.get(0).isOfAnother(grade.student()))
-                    ? Optional.of(free.get(0))
-                    : Optional.empty());
+    if (own.isPresent() && !own.get().isGone()) {
+      return own;
+    } else if (moved.isPresent()) {
+      return moved;
+    } else if (own.isPresent()) {
+      return own;
+    }
+    boolean isOnlyCandidate =
+        free.size() == 1 && (scores.size() == 1 || !free.get(0).isOfAnother(grade.student()));
+    return isOnlyCandidate ? Optional.of(free.get(0)) : Optional.empty();
   }
 
   private static boolean isOf(WrittenScore score, Grade grade) {

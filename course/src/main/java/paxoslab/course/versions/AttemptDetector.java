@@ -94,17 +94,17 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
       return refused.isMissing() ? Content.NOTHING : Content.UNCLEAR;
     }
     Map<String, String> sources = sources(intake);
-    boolean begun =
-        lab != null
-            ? isBegun(lab, sources)
-            : switch (name) {
-              case "B" -> STORE.stream().anyMatch(file -> isWritten(file, sources));
-              case "D" ->
-                  sources.values().stream()
-                      .anyMatch(text -> DISK.matcher(Intake.tokens(text)).find());
-              default -> isWritten("PaxosPeer.java", sources);
-            };
+    boolean begun = lab == null ? isPartBegun(sources) : isBegun(lab, sources);
     return begun ? Content.SOLUTION : Content.STUBS;
+  }
+
+  private boolean isPartBegun(Map<String, String> sources) {
+    return switch (name) {
+      case "B" -> STORE.stream().anyMatch(file -> isWritten(file, sources));
+      case "D" ->
+          sources.values().stream().anyMatch(text -> DISK.matcher(Intake.tokens(text)).find());
+      default -> isWritten("PaxosPeer.java", sources);
+    };
   }
 
   private static boolean isBegun(InstalledLab lab, Map<String, String> sources) {

@@ -52,9 +52,10 @@ public record CourseTables(
     /** The filled worksheet's path, relative to the course's folder and without an extension. */
     public String file() {
       String platform = sheet.platform().name().toLowerCase(Locale.ROOT);
-      return labs.size() == 1
-          ? "labs/" + purpose() + "/" + platform
-          : isTotal() ? platform : platform + "-" + purpose();
+      if (labs.size() == 1) {
+        return "labs/" + purpose() + "/" + platform;
+      }
+      return isTotal() ? platform : platform + "-" + purpose();
     }
   }
 
@@ -138,14 +139,18 @@ public record CourseTables(
   /** Matches Canvas columns by name, taking care not to overwrite others, such as a quiz's. */
   private List<Use> inCanvas(Worksheet sheet) {
     List<Use> uses = new ArrayList<>();
-    labs.forEach(
-        (lab, rubric) ->
-            Optional.of(rubric.assignment())
-                .filter(own -> !own.equals(course))
-                .flatMap(sheet::called)
-                .or(() -> sheet.only(column -> isNamedAfter(column, lab)))
-                .ifPresent(
-                    column -> uses.add(new Use(sheet.at(column).withShares(), List.of(lab)))));
+    for (Map.Entry<String, CourseRubric> entry : labs.entrySet()) {
+      String lab = entry.getKey();
+      String assignment = entry.getValue().assignment();
+      Optional<String> column =
+          assignment.equals(course) ? Optional.empty() : sheet.called(assignment);
+      if (column.isEmpty()) {
+        column = sheet.only(name -> isNamedAfter(name, lab));
+      }
+      if (column.isPresent()) {
+        uses.add(new Use(sheet.at(column.get()).withShares(), List.of(lab)));
+      }
+    }
     sheet
         .called(course)
         .or(() -> sheet.only(column -> isNamedAfter(column, "total")))

@@ -133,12 +133,17 @@ public final class IntendedLabs {
       return false;
     }
     boolean isShorter = own.isBefore(due);
-    return (isShorter ? heldBefore(lab, submission) : heldAfter(lab, submission))
-            .stream()
-                .map(Lab::due)
-                .filter(Objects::nonNull)
-                .anyMatch(other -> !other.equals(due) && other.isBefore(own))
-        && (isShorter || isReplacing);
+    if (!isShorter && !isReplacing) {
+      return false;
+    }
+    List<Lab> others = isShorter ? heldBefore(lab, submission) : heldAfter(lab, submission);
+    for (Lab other : others) {
+      Instant otherDue = other.due();
+      if (otherDue != null && !otherDue.equals(due) && otherDue.isBefore(own)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The results that some people have in a lab. */

@@ -128,9 +128,10 @@ final class SubmittedVersion {
     boolean isOnlyFor = intendedLabs.isOnlyFor(lab, submission, who, time());
     if (old.status() != Status.GRADED) {
       // A grade on hold must not be settled with the late days of a submission for a later lab.
-      return isOnlyFor || lateDaysMore() <= 0
-          ? Decision.COUNTS
-          : old.status().needsStaff() ? Decision.TOO_LATE : Decision.IF_BETTER;
+      if (isOnlyFor || lateDaysMore() <= 0) {
+        return Decision.COUNTS;
+      }
+      return old.status().needsStaff() ? Decision.TOO_LATE : Decision.IF_BETTER;
     } else if (isAsked && isOnlyFor) {
       return Decision.COUNTS;
     } else if (lab.sources().wasGraded(submission, old)) {
