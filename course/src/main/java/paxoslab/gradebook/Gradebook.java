@@ -25,12 +25,12 @@ import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.scores.Grade;
 
 /**
- * Writes the grades of a course beside its results.
+ * Exports one lab's grades into its results folder, in the requested formats.
  *
- * @param results the folder of the results, with their traces and diagrams
- * @param now the time, which decides what students may see
- * @param closes the time after which nobody can submit; null if that isn't known
- * @param worksheets the platforms' own tables, to be filled in
+ * @param results the results folder, with the traces and diagrams
+ * @param now the current time, which decides what students may see
+ * @param closes the time after which nobody can submit, or null if unknown
+ * @param worksheets the platforms' worksheets to fill in
  */
 public record Gradebook(
     ResultFolder results,
@@ -39,7 +39,7 @@ public record Gradebook(
     boolean published,
     @Nullable Instant closes,
     List<Worksheet> worksheets) {
-  /** The end of the name of a table that somebody had changed by hand. */
+  /** The file name suffix for the kept copy of a manually edited table. */
   public static final String CHANGED = "-changed.csv";
 
   private Audience students() {
@@ -52,15 +52,15 @@ public record Gradebook(
   }
 
   /**
-   * Makes sure that forms replace only files that a grading wrote: in a folder without results, a
-   * file of such a name belongs to somebody else.
+   * Checks that the export would overwrite only the grader's own files. In a folder without
+   * results, a file with the same name belongs to someone else.
    */
-  public static void requireNoOthers(ResultFolder results, Set<ExportFormat> forms) {
+  public static void requireNoOthers(ResultFolder results, Set<ExportFormat> formats) {
     if (results.exists()) {
       return;
     }
-    for (ExportFormat form : forms) {
-      Path target = results.root().resolve(form.target());
+    for (ExportFormat format : formats) {
+      Path target = results.root().resolve(format.target());
       if (Files.exists(target)) {
         throw new CourseException(
             target + " would be replaced, and no grading wrote it; give another --out");
@@ -68,38 +68,41 @@ public record Gradebook(
     }
   }
 
-  /** The forms that a folder of results has: what isn't written again with them goes stale. */
+  /**
+   * The formats already exported to a folder. They would go stale unless they are exported again.
+   */
   public static Set<ExportFormat> written(ResultFolder results) {
     return ExportFormat.all().stream()
-        .filter(form -> results.exists() && Files.exists(results.root().resolve(form.target())))
+        .filter(format -> results.exists() && Files.exists(results.root().resolve(format.target())))
         .collect(Collectors.toSet());
   }
 
   /**
-   * Writes grades in some forms.
+   * Exports the grades.
    *
-   * @param grades one for each student; those who share a submission follow one another
-   * @return the paths written, below the results' directory: a file or a folder for each form
-   * @throws IOException if one can't be written; it is then as it was before
+   * @param grades one per student, with those who share a submission adjacent
+   * @return the paths written in the results folder: a file or folder for each format
+   * @throws IOException if a file can't be written; the old one is then unchanged
    */
-  public List<Path> write(Set<ExportFormat> forms, List<Grade> grades) throws IOException {
+  public List<Path> write(Set<ExportFormat> formats, List<Grade> grades) throws IOException {
     List<Path> written = new ArrayList<>();
-    for (ExportFormat form : forms) {
-      switch (form) {
+    for (ExportFormat format : formats) {
+      switch (format) {
         case CSV ->
-            written.addAll(files().table(form.target(), new GradesCsv(rubric).all(grades).bytes()));
+            written.addAll(
+                files().table(format.target(), new GradesCsv(rubric).all(grades).bytes()));
         case EXCEL ->
             written.addAll(
-                files().table(form.target(), new GradesCsv(rubric).all(grades).forExcel()));
-        case CANVAS -> written.addAll(upload(form, Platform.CANVAS, grades));
-        case MOODLE -> written.addAll(upload(form, Platform.MOODLE, grades));
-        default -> written.add(files().folder(form.target(), texts(form, grades)));
+                files().table(format.target(), new GradesCsv(rubric).all(grades).forExcel()));
+        case CANVAS -> written.addAll(upload(format, Platform.CANVAS, grades));
+        case MOODLE -> written.addAll(upload(format, Platform.MOODLE, grades));
+        default -> written.add(files().folder(format.target(), texts(format, grades)));
       }
     }
     return written;
   }
 
-  private List<Path> upload(ExportFormat form, Platform platform, List<Grade> grades)
+  private List<Path> upload(ExportFormat format, Platform platform, List<Grade> grades)
       throws IOException {
     Function<Grade, String> comment = grade -> students().view(grade, rubric).comment();
     GradesCsv csv = new GradesCsv(rubric);
@@ -113,7 +116,7 @@ public record Gradebook(
                     platform == Platform.MOODLE
                         ? csv.moodle(grades, students())
                         : csv.canvas(grades));
-    List<Path> written = new ArrayList<>(files().table(form.target(), table));
+    List<Path> written = new ArrayList<>(files().table(format.target(), table));
     SortedMap<String, byte[]> feedback = new TreeMap<>();
     for (Grade grade : grades) {
       String name = feedbackName(platform, grade.student());
@@ -122,41 +125,41 @@ public record Gradebook(
       }
     }
     if (!feedback.isEmpty()) {
-      written.add(files().file(form + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
+      written.add(files().file(format + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
     }
     return written;
   }
 
   /**
-   * The name by which a platform hands a page to its reader; empty if it isn't known. Canvas finds
-   * the student by a file that he or she handed in.
+   * The file name by which a platform routes feedback to a student; empty if unknown. Canvas
+   * identifies the student by a file that they submitted.
    */
   private static String feedbackName(Platform platform, Student student) {
     if (platform == Platform.CANVAS) {
       return student.replyTo().isEmpty() ? "" : student.replyTo() + "_feedback.html";
     }
-    return student.number().isEmpty() ? "" : FormFiles.forMoodle(student, "feedback.html");
+    return student.number().isEmpty() ? "" : ExportFiles.forMoodle(student, "feedback.html");
   }
 
-  private FormFiles files() {
-    return new FormFiles(results);
+  private ExportFiles files() {
+    return new ExportFiles(results);
   }
 
-  private Map<String, byte[]> texts(ExportFormat form, List<Grade> grades) throws IOException {
-    PlatformResults forms = new PlatformResults(rubric);
+  private Map<String, byte[]> texts(ExportFormat format, List<Grade> grades) throws IOException {
+    PlatformResults formats = new PlatformResults(rubric);
     Map<String, String> texts = new LinkedHashMap<>();
     for (Grade grade : Grade.bySubmission(grades)) {
       String name = grade.name();
-      switch (form) {
-        case GRADESCOPE -> texts.put(name + ".json", forms.gradescope(grade));
-        case AUTOLAB -> texts.put(name + ".txt", forms.autolab(grade));
+      switch (format) {
+        case GRADESCOPE -> texts.put(name + ".json", formats.gradescope(grade));
+        case AUTOLAB -> texts.put(name + ".txt", formats.autolab(grade));
         case JUNIT ->
             texts.put(
                 name + ".xml",
                 new JUnitXml(students().view(grade, rubric), rubric.hints()).document());
         case CLASSROOM -> {
-          texts.put(name + ".json", forms.classroom(grade));
-          texts.put(name + ".txt", forms.classroomOutput(grade));
+          texts.put(name + ".json", formats.classroom(grade));
+          texts.put(name + ".txt", formats.classroomOutput(grade));
         }
         default -> {
           Audience staff = new Audience(true, now, true, null);
@@ -166,7 +169,7 @@ public record Gradebook(
         }
       }
     }
-    if (form == ExportFormat.HTML) {
+    if (format == ExportFormat.HTML) {
       texts.put("index.html", new StaffIndex(rubric, grades).page());
     }
     Map<String, byte[]> contents = new LinkedHashMap<>();

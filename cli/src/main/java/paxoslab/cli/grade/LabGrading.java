@@ -39,15 +39,15 @@ import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
 import paxoslab.runner.LessonMethod;
 
-/** Grades submissions of one lab into a folder of results, and writes all forms of that folder. */
+/** Grades one lab's submissions into a results folder and exports the folder's grades. */
 final class LabGrading implements Closeable {
   private static final int PATIENCE_SECONDS = 5;
 
   /**
-   * The choices that all gradings of one command share.
+   * The settings that all labs in one command share.
    *
-   * @param forms the forms that the user asked for
-   * @param secret null if there are only visible parts
+   * @param formats the export formats that the user asked for
+   * @param secret the secret seed, or null to use only the visible seeds
    * @param lowered collects the grades that the command lowers
    */
   record Settings(
@@ -55,7 +55,7 @@ final class LabGrading implements Closeable {
       WorkerCommands.Maker workers,
       int jobs,
       @Nullable String secret,
-      Set<ExportFormat> forms,
+      Set<ExportFormat> formats,
       boolean publish,
       LoweredGrades lowered) {
     void print(String line) {
@@ -66,21 +66,21 @@ final class LabGrading implements Closeable {
   private final Settings settings;
   private final CourseOptions options;
   final ResultFolder results;
-  final SavedGradingInputs memory;
+  final SavedGradingInputs saved;
   final CourseRubric rubric;
   private final ScoreComparison.@Nullable Before compared;
   private final boolean inCourse;
   private @Nullable GradingSettings job;
   private @Nullable Closeable lock;
 
-  /** The folder with results that new ones replaced. */
+  /** The folder with the results that this run replaced. */
   private Optional<ResultFolder> replaced = Optional.empty();
 
   /**
-   * Prepares a grading by the rubric of the last run, unless the options name another one.
+   * Prepares to grade with the last run's rubric, unless the options name another.
    *
-   * @param compared the scores to compare with; null for none
-   * @param parts folders that are to be merged, whose rubric counts too
+   * @param compared the scores to compare with, or null
+   * @param parts the folders to merge, whose saved settings also apply
    * @param inCourse true for one lab of a course
    */
   LabGrading(
@@ -96,18 +96,19 @@ final class LabGrading implements Closeable {
     this.options = options;
     this.results = results;
     this.compared = compared;
-    Gradebook.requireNoOthers(results, settings.forms());
-    memory = new SavedGradingInputs(results, options.assignment().name());
-    memory.chooseRubric(options, parts, settings.surroundings().out());
-    List<SavedGradingInputs> memories = new ArrayList<>(List.of(memory));
-    parts.forEach(part -> memories.add(new SavedGradingInputs(part, options.assignment().name())));
-    for (SavedGradingInputs one : memories) {
-      one.stage().ifPresent(options::takeStage);
+    Gradebook.requireNoOthers(results, settings.formats());
+    saved = new SavedGradingInputs(results, options.assignment().name());
+    saved.chooseRubric(options, parts, settings.surroundings().out());
+    List<SavedGradingInputs> allSaved = new ArrayList<>(List.of(saved));
+    parts.forEach(part -> allSaved.add(new SavedGradingInputs(part, options.assignment().name())));
+    for (SavedGradingInputs one : allSaved) {
+      one.stage().ifPresent(options::defaultStageTo);
     }
     rubric = options.rubric();
     if (GradedBase.isNeeded(options.assignment())) {
-      for (SavedGradingInputs one : memories) {
-        one.base(options.coursesBase(rubric), rubric.base() != null).ifPresent(options::takeBase);
+      for (SavedGradingInputs one : allSaved) {
+        one.base(options.coursesBase(rubric), rubric.base() != null)
+            .ifPresent(options::defaultBaseTo);
       }
     }
   }
@@ -128,15 +129,14 @@ final class LabGrading implements Closeable {
   }
 
   /**
-   * Takes the folder, and makes sure that nothing in it keeps these students' submissions from
-   * being graded and written.
+   * Opens the folder and validates its manual point changes, so that errors show before grading.
    */
   void check(Roster students, CoursePeople people) throws IOException {
     open();
     var unused = PointChange.in(results, students, people, name());
   }
 
-  /** Takes the folder, and makes sure that its results are of the same kind of grading. */
+  /** Locks the folder and checks that this run can replace its results without losing any tests. */
   void open() throws IOException {
     if (lock != null) {
       return;
@@ -149,17 +149,17 @@ final class LabGrading implements Closeable {
     }
   }
 
-  /** The lab's name in the list of people; none in a folder that has no other. */
+  /** The lab's name in the list of people; empty in a single-lab results folder. */
   String name() {
     return inCourse ? options.assignment().name() : "";
   }
 
   /**
-   * Looks up the students of this lab.
+   * Records this run's submissions and looks up the lab's students.
    *
-   * @param given the table that the user named now; null for none
-   * @param handedIn the students of this run's submissions
-   * @param chosen submissions that count, should their students have handed in several
+   * @param given the roster named in this run, or null
+   * @param handedIn the students who made this run's submissions
+   * @param chosen the submissions to prefer if their students submitted several
    */
   LabStudents students(
       CoursePeople people,
@@ -171,45 +171,45 @@ final class LabGrading implements Closeable {
     return known(people, given, handedIn);
   }
 
-  /** The same once the list of people has this run's submissions. */
+  /** Looks up the lab's students when this run's submissions are already recorded. */
   LabStudents known(CoursePeople people, @Nullable RosterFile given, List<Student> handedIn)
       throws IOException {
-    return new LabStudents(people, name(), given, handedIn, memory.roster());
+    return new LabStudents(people, name(), given, handedIn, saved.roster());
   }
 
   /**
-   * Grades the submissions without a result.
+   * Grades the submissions that have no valid result.
    *
-   * @param again names of submissions to grade even if they have one
-   * @return false if the grading was stopped
+   * @param again names of submissions to regrade even if they have one
+   * @return false if grading was interrupted
    */
   boolean grade(List<Submission> submissions, Set<String> again)
       throws IOException, InterruptedException {
-    replaced = new Repricing(job(), rubric(memory.rubric()), false).in(results);
+    replaced = new Repricing(job(), rubric(saved.rubric()), false).in(results);
     replaced.ifPresent(
         folder -> settings.print("the rubric changes only points, so no test is run again"));
-    keepChoices();
+    saveChoices();
     return round(results, submissions, again);
   }
 
-  private void keepChoices() throws IOException {
-    memory.keepRubric(options.rubricFile());
-    memory.keepStage(options.stage());
+  private void saveChoices() throws IOException {
+    saved.saveRubric(options.rubricFile());
+    saved.saveStage(options.stage());
     if (GradedBase.isNeeded(options.assignment())) {
-      memory.keepBase(options.base(), options.coursesBase(rubric));
+      saved.saveBase(options.base(), options.coursesBase(rubric));
     }
   }
 
   /**
-   * Grades versions that count only if they raise a grade; returns false if the grading was
-   * stopped.
+   * Grades trials, the versions that count only if they raise a grade; returns false if
+   * interrupted.
    */
   boolean gradeTrials(List<Submission> submissions, Set<String> again)
       throws IOException, InterruptedException {
     return round(results.trials(), submissions, again);
   }
 
-  /** Lets the results of some trials count, under the names that are the keys. */
+  /** Makes trial results count, each under the result name that is its key. */
   void adopt(Map<String, GradeResult> tried) throws IOException {
     try (Replacement place = new Replacement(results, tried.keySet())) {
       for (Map.Entry<String, GradeResult> one : tried.entrySet()) {
@@ -233,7 +233,7 @@ final class LabGrading implements Closeable {
       if (done > 0) {
         settings.print(done + " of " + submissions.size() + " are already graded");
       }
-      report(settings.forms(), List.of()).tellWhyAgain(into, open, job());
+      report(settings.formats(), List.of()).printRegradeReasons(into, open, job());
       try (Interruption ctrlC = new Interruption(round::stop, PATIENCE_SECONDS)) {
         boolean all = round.grade(open, Math.min(settings.jobs(), Math.max(1, open.size())));
         if (into.equals(results)) {
@@ -251,10 +251,8 @@ final class LabGrading implements Closeable {
     }
   }
 
-  /**
-   * Merged results keep their verdicts, and so their points if the rubric changes more than these.
-   */
-  private void tellOtherPoints(long others) {
+  /** Warns that merged results keep their old points, because they couldn't be repriced. */
+  private void warnAboutOldPoints(long others) {
     if (others > 0) {
       settings
           .surroundings()
@@ -266,22 +264,24 @@ final class LabGrading implements Closeable {
     }
   }
 
-  /** A rubric with which results were graded; the lab's own if there is no file. */
+  /**
+   * Reads the rubric that earlier results were graded with; the default one if there is no file.
+   */
   private CourseRubric rubric(Optional<Path> file) throws IOException {
     try {
       return file.isPresent() ? options.rubric(file.get()) : CourseRubric.SUITE;
     } catch (CourseException e) {
-      // It names what this lab no longer has, so all has to be graded again anyway.
+      // The old rubric names something that no longer exists, so everything is regraded anyway.
       return rubric;
     }
   }
 
-  private GradeReport report(Set<ExportFormat> forms, List<Worksheet> worksheets) {
+  private GradeReport report(Set<ExportFormat> formats, List<Worksheet> worksheets) {
     return new GradeReport(
         settings.surroundings(),
         results,
         rubric,
-        forms,
+        formats,
         Instant.now(),
         settings.publish(),
         worksheets,
@@ -289,41 +289,41 @@ final class LabGrading implements Closeable {
   }
 
   /**
-   * Writes all forms, and prints a summary.
+   * Exports the grades in every format and prints a summary.
    *
-   * @param submissions the names of those that this run was about
-   * @param worksheets the platforms' tables for this lab, one of each at most
+   * @param submissions the names of this run's submissions
+   * @param worksheets this lab's worksheets, at most one per platform
    */
   GradeReport.Written write(
       List<String> submissions, Roster students, CoursePeople people, List<Worksheet> worksheets)
       throws IOException {
-    memory.keep(students);
-    Set<ExportFormat> forms = EnumSet.copyOf(settings.forms());
-    forms.addAll(Gradebook.written(results));
+    saved.keep(students);
+    Set<ExportFormat> formats = EnumSet.copyOf(settings.formats());
+    formats.addAll(Gradebook.written(results));
     Roster numbered = students;
     for (Worksheet sheet : worksheets) {
-      forms.add(ExportFormat.of(sheet.platform()));
+      formats.add(ExportFormat.of(sheet.platform()));
       numbered =
           sheet.isMoodles() || worksheets.size() == 1 ? students.numbered(sheet, people) : numbered;
     }
     var changes = PointChange.in(results, numbered, people, name());
     GradeReport.Written written =
-        report(forms, worksheets).write(submissions, numbered, changes, compared, replaced);
+        report(formats, worksheets).write(submissions, numbered, changes, compared, replaced);
     settings.lowered().add(name(), results, replaced.orElse(null), written.changed());
     return written;
   }
 
-  /** Combines results of several folders in this one; returns their names. */
+  /** Merges the results of several folders into this one; returns the submissions' names. */
   List<String> merge(List<ResultFolder> parts) throws IOException {
     lock = results.lock();
     ResultMerge all = ResultMerge.into(results, parts, ids(options.known()));
-    CourseRubric before = rubric(memory.rubric(parts));
+    CourseRubric before = rubric(saved.rubric(parts));
     Repricing points = new Repricing(job(), before, true);
     replaced =
         ResultMerge.isUndo(results, parts) ? all.replaced() : points.in(results).or(all::replaced);
-    tellOtherPoints(points.behind(results));
-    keepChoices();
-    memory.adopt(parts);
+    warnAboutOldPoints(points.countOutdated(results));
+    saveChoices();
+    saved.adopt(parts);
     return all.names();
   }
 

@@ -31,16 +31,16 @@ import paxoslab.report.PricedMistake;
 import paxoslab.trace.Folders;
 
 /**
- * A learning platform's download of submissions, taken apart into one for each student or group.
- * Names and contents come from students; contents are only passed on to {@code intake}, as zips of
- * their own.
+ * Splits a learning platform's download into one submission per student or group. Names and
+ * contents come from students, so the contents are only repacked as separate zips for {@code
+ * intake} to check.
  */
 final class UnpackedDownload {
-  /** Below the folder of submissions, while one is being written. */
+  /** A scratch subfolder in which submissions are written before they are moved into place. */
   private static final String UNPACKING = ".unpacking";
 
   private final Path path;
-  private final DownloadForm form;
+  private final DownloadForm format;
   private final CourseZone zone;
   private final String root;
 
@@ -50,13 +50,13 @@ final class UnpackedDownload {
   private final Map<String, List<Student>> students = new LinkedHashMap<>();
   private final List<String> withoutFile = new ArrayList<>();
 
-  /** Everybody who is named in it, by submission. */
+  /** Every student named in the download, by submission. */
   private final Map<String, Student> all = new TreeMap<>();
 
-  /** Names in it that belong to no submission, or aren't files that somebody handed in. */
+  /** Entries that belong to no submission or aren't submitted files. */
   final List<String> aside = new ArrayList<>();
 
-  final List<String> handedInAnew = new ArrayList<>();
+  final List<String> resubmissionNotes = new ArrayList<>();
 
   /** The names of online texts that hold code. */
   private final Set<String> pasted = new HashSet<>();
@@ -65,12 +65,12 @@ final class UnpackedDownload {
 
   private int earlierAttempts;
 
-  /** Students whose last attempt has a mark for lateness, and no time. */
+  /** Students whose last attempt is marked late but has no time. */
   private final Set<String> markedLate = new TreeSet<>();
 
-  private UnpackedDownload(Path path, DownloadForm form, String root, CourseZone zone) {
+  private UnpackedDownload(Path path, DownloadForm format, String root, CourseZone zone) {
     this.path = path;
-    this.form = form;
+    this.format = format;
     this.zone = zone;
     this.root = root;
   }
@@ -78,49 +78,50 @@ final class UnpackedDownload {
   /**
    * Recognizes a download, which is a directory or a zip.
    *
-   * @param zone the zone of the times in its names
-   * @return empty for a directory in which each entry is a submission as it is
-   * @throws IOException if it can't be read, or is no zip
+   * @param zone the zone of the times in its file names
+   * @return empty for a plain directory whose entries are already submissions
+   * @throws IOException if it is unreadable or not a zip
    */
   static Optional<UnpackedDownload> of(Path path, CourseZone zone) throws IOException {
     try (Download download = Download.open(path, false)) {
       List<String> names = download.names();
-      DownloadForm form = DownloadForm.of(names);
+      DownloadForm format = DownloadForm.of(names);
       String root = "";
-      if (form == DownloadForm.PLAIN && names.size() == 1 && download.isDirectory(names.get(0))) {
-        DownloadForm inner = formOfOnlyFolder(path, download, names.get(0));
+      if (format == DownloadForm.PLAIN && names.size() == 1 && download.isDirectory(names.get(0))) {
+        DownloadForm inner = formatOfOnlyFolder(path, download, names.get(0));
         boolean folderOfAll = inner != DownloadForm.PLAIN || !Files.isDirectory(path);
-        if (folderOfAll && (inner != form || isCourse(path, download, names.get(0)))) {
-          form = inner;
+        if (folderOfAll && (inner != format || isCourse(path, download, names.get(0)))) {
+          format = inner;
           root = names.get(0);
         }
       }
-      if (form == DownloadForm.PLAIN && !isCourse(path, download, root)) {
+      if (format == DownloadForm.PLAIN && !isCourse(path, download, root)) {
         throw new SubmissionFolderDetector(download.in(root)).refusal(path.toString());
-      } else if (form == DownloadForm.PLAIN && Files.isDirectory(path)) {
+      } else if (format == DownloadForm.PLAIN && Files.isDirectory(path)) {
         return Optional.empty();
       }
-      UnpackedDownload delivery = new UnpackedDownload(path, form, root, zone);
+      UnpackedDownload delivery = new UnpackedDownload(path, format, root, zone);
       delivery.sort(download.in(root));
       return Optional.of(delivery);
     }
   }
 
   /**
-   * The only folder may be a download, or one student's project. A name in a project can look like
-   * a platform's by chance, but then the code is elsewhere.
+   * Detects the platform when the only entry is a folder, which may be a download or one student's
+   * project. A name in a project can match a platform's pattern by chance, but then the code is in
+   * other entries.
    */
-  private static DownloadForm formOfOnlyFolder(Path path, Download download, String folder)
+  private static DownloadForm formatOfOnlyFolder(Path path, Download download, String folder)
       throws IOException {
     List<String> names = download.in(folder).names();
-    DownloadForm form = DownloadForm.of(names);
-    if (form == DownloadForm.PLAIN || names.contains("pom.xml")) {
+    DownloadForm format = DownloadForm.of(names);
+    if (format == DownloadForm.PLAIN || names.contains("pom.xml")) {
       return DownloadForm.PLAIN;
     }
     try (Download whole = Download.open(path, true)) {
       Download inside = whole.in(folder);
       List<String> code = names.stream().filter(name -> holdsCode(name, inside)).toList();
-      return code.isEmpty() || form.count(code) > 0 ? form : DownloadForm.PLAIN;
+      return code.isEmpty() || format.count(code) > 0 ? format : DownloadForm.PLAIN;
     }
   }
 
@@ -130,7 +131,7 @@ final class UnpackedDownload {
         .anyMatch(path -> Intake.isSource(path) || Intake.isArchive(path));
   }
 
-  /** True unless a folder is a single submission, with its sources on the first level. */
+  /** True unless the folder is a single submission with top-level source files. */
   private static boolean isCourse(Path path, Download download, String folder) throws IOException {
     if (new SubmissionFolderDetector(download.in(folder)).sources().isEmpty()) {
       return true;
@@ -141,7 +142,7 @@ final class UnpackedDownload {
   }
 
   private void sort(Download download) throws IOException {
-    if (form == DownloadForm.BLACKBOARD) {
+    if (format == DownloadForm.BLACKBOARD) {
       blackboard = BlackboardNames.in(download);
     }
     Map<String, String> attempts = new TreeMap<>();
@@ -157,7 +158,7 @@ final class UnpackedDownload {
       String submission = part.student().submission();
       all.putIfAbsent(submission, part.student());
       if (!part.isFile() && !isPasted(name, download)) {
-        if (form != DownloadForm.BLACKBOARD) {
+        if (format != DownloadForm.BLACKBOARD) {
           aside.add(name);
         }
         continue;
@@ -178,21 +179,21 @@ final class UnpackedDownload {
       attempts.put(submission, part.attempt());
       parts.computeIfAbsent(submission, s -> new ArrayList<>()).add(name);
       students.putIfAbsent(submission, List.of(handedIn(part, name)));
-      if (form.isMarkedLate(name)) {
+      if (format.isMarkedLate(name)) {
         markedLate.add(part.student().name());
       }
     }
     parts.values().forEach(this::dropTextBesideFiles);
     earlierAttempts = seen.size() - attempts.size();
     all.keySet().stream().filter(s -> !parts.containsKey(s)).forEach(withoutFile::add);
-    if (form == DownloadForm.GRADESCOPE) {
+    if (format == DownloadForm.GRADESCOPE) {
       metadata(download);
-    } else if (form == DownloadForm.SAKAI || form == DownloadForm.SAKAI_GROUPS) {
+    } else if (format == DownloadForm.SAKAI || format == DownloadForm.SAKAI_GROUPS) {
       readSakaisFiles();
     }
   }
 
-  /** The student, with the time of this attempt if the platform tells it. */
+  /** The student, with this attempt's time if the platform gives it. */
   private Student handedIn(Part part, String name) {
     if (part.attempt().isEmpty()) {
       return part.student();
@@ -208,7 +209,7 @@ final class UnpackedDownload {
       SakaiFiles sakai = SakaiFiles.in(download, zone);
       for (Map.Entry<String, List<String>> submission : parts.entrySet()) {
         Student named = Objects.requireNonNull(all.get(submission.getKey()));
-        if (form.read(submission.getValue().get(0)).isPresent()) {
+        if (format.read(submission.getValue().get(0)).isPresent()) {
           students.put(
               submission.getKey(), sakai.students(named, files(submission.getValue(), download)));
         }
@@ -220,25 +221,25 @@ final class UnpackedDownload {
     List<String> texts = names.stream().filter(pasted::contains).toList();
     if (texts.size() < names.size()) {
       names.removeAll(texts);
-      aside.addAll(form == DownloadForm.BLACKBOARD ? List.of() : texts);
+      aside.addAll(format == DownloadForm.BLACKBOARD ? List.of() : texts);
     }
   }
 
   /**
-   * Reads the name of an entry. One that isn't of the platform's form counts as a submission if it
-   * can be one: somebody has put there what a student sent by mail.
+   * Parses an entry's name. An entry that doesn't match the platform's pattern still counts if it
+   * could be a submission, because the staff may have added one that arrived by email.
    */
   private Optional<Part> read(String name, Download download) {
-    Optional<Part> known = form.read(name);
-    if (known.isPresent() && form != DownloadForm.PLAIN) {
+    Optional<Part> known = format.read(name);
+    if (known.isPresent() && format != DownloadForm.PLAIN) {
       return known.map(part -> blackboard == null ? part : blackboard.named(part));
     }
     boolean counts =
-        (form == DownloadForm.PLAIN && download.isDirectory(name)) || holdsCode(name, download);
+        (format == DownloadForm.PLAIN && download.isDirectory(name)) || holdsCode(name, download);
     return counts ? DownloadForm.PLAIN.read(name) : Optional.empty();
   }
 
-  /** True for an online text with code in it, which the staff must look at. */
+  /** True for an online text that contains code, which the staff must review. */
   private boolean isPasted(String name, Download download) throws IOException {
     for (Download.Content text : download.files(name).values()) {
       if (PastedCode.isIn(text)) {
@@ -260,13 +261,13 @@ final class UnpackedDownload {
     return students.values().stream().flatMap(List::stream).toList();
   }
 
-  /** A sentence on the zone of the times in the names; empty if there are none. */
+  /** A note on the zone of the times in the file names; empty if they have no times. */
   String zoneNotice() {
-    boolean hasTimes = form == DownloadForm.BLACKBOARD || form == DownloadForm.BRIGHTSPACE;
+    boolean hasTimes = format == DownloadForm.BLACKBOARD || format == DownloadForm.BRIGHTSPACE;
     return hasTimes ? zone.notice() : "";
   }
 
-  /** A sentence on submissions that are late by nobody knows how much; empty if there are none. */
+  /** A note on submissions that are marked late without a time; empty if there are none. */
   String lateMarks() {
     return markedLate.isEmpty()
         ? ""
@@ -274,7 +275,7 @@ final class UnpackedDownload {
             + String.join(", ", markedLate);
   }
 
-  /** Such as {@code Moodle download: 118 submissions, 3 without a file}. */
+  /** A summary, such as {@code Moodle download: 118 submissions, 3 without a file}. */
   String inWords() {
     String all = PricedMistake.counted(parts.size() + withoutFile.size(), "submission");
     String some = String.join(", ", withoutFile.stream().limit(3).toList());
@@ -285,19 +286,19 @@ final class UnpackedDownload {
         earlierAttempts == 0
             ? ""
             : "; " + PricedMistake.counted(earlierAttempts, "earlier attempt") + " left out";
-    return form.title + ": " + all + (withoutFile.isEmpty() ? "" : without) + earlier;
+    return format.title + ": " + all + (withoutFile.isEmpty() ? "" : without) + earlier;
   }
 
   /**
-   * Puts each submission into a folder, as a zip of its own, or as the archive that was handed in.
-   * The same download gives the same bytes. If there is a directory of that name, somebody has
-   * unpacked and fixed the submission there, and it stays until the student hands in again.
+   * Writes each submission into a folder, as a new zip or as the archive that was submitted. The
+   * same download always gives the same bytes. A directory with the submission's name is a version
+   * that the staff repaired, and it is used until the student resubmits.
    *
    * @return the paths of the submissions
    */
   List<Path> unpack(Path folder) throws IOException {
     Path unpacking = folder.resolve(UNPACKING);
-    // A run that was killed may have left something there.
+    // A killed run may have left files there.
     Folders.delete(unpacking);
     Files.createDirectories(unpacking);
     List<Path> unpacked = new ArrayList<>();
@@ -313,7 +314,7 @@ final class UnpackedDownload {
     }
     Files.delete(unpacking);
     for (String name : withoutFile) {
-      // The staff have put there what a student sent them.
+      // The staff have added a submission that the student sent them directly.
       if (Files.isDirectory(folder.resolve(name))) {
         unpacked.add(folder.resolve(name));
         students.putIfAbsent(name, List.of(all.getOrDefault(name, Student.of(name))));
@@ -322,21 +323,21 @@ final class UnpackedDownload {
     return unpacked;
   }
 
-  /** Puts a submission in its place, unless somebody has fixed this very version there. */
+  /** Moves a submission into place. Returns the staff's repaired copy if it is of this version. */
   private Path settle(String name, Path fresh, Path folder) throws IOException {
     Path place = folder.resolve(String.valueOf(fresh.getFileName()));
-    Path mended = folder.resolve(name);
-    if (Files.isDirectory(mended)) {
+    Path repaired = folder.resolve(name);
+    if (Files.isDirectory(repaired)) {
       if (!Files.exists(place) || Files.mismatch(place, fresh) < 0) {
         Files.move(fresh, place, StandardCopyOption.REPLACE_EXISTING);
-        return mended;
+        return repaired;
       }
       Path aside = Files.createDirectories(folder.resolve(".mended")).resolve(name);
       for (int i = 2; Files.exists(aside); i++) {
         aside = aside.resolveSibling(name + "-" + i);
       }
-      Files.move(mended, aside);
-      handedInAnew.add(
+      Files.move(repaired, aside);
+      resubmissionNotes.add(
           "%s has handed in a new version; the repaired version is in %s".formatted(name, aside));
     }
     for (String suffix : Submissions.SUFFIXES) {
@@ -357,7 +358,7 @@ final class UnpackedDownload {
                   return;
                 }
                 String whole = (own + "/" + path).replaceAll("^/|/$", "");
-                // A text that was typed online has no name of its own.
+                // An online text has no file name.
                 String plain = whole.isEmpty() ? name : whole;
                 String free = plain;
                 for (int i = 2; files.containsKey(free); i++) {
@@ -391,7 +392,7 @@ final class UnpackedDownload {
     return target;
   }
 
-  /** Of a file that can't count its name is enough. */
+  /** A file's bytes, or a placeholder if the grader would ignore the file anyway. */
   private static byte[] content(String name, boolean isText, Download.Content content)
       throws IOException {
     return isText || Intake.opens(name)

@@ -39,21 +39,21 @@ import paxoslab.solution.Sources;
 import paxoslab.solution.bytecode.Refusal;
 
 /**
- * Grades one submission, and writes the traces of its mistakes. World, checks and verdicts are in
- * this process; a child compiles and then runs the peers, and another one those that are played
- * again alone.
+ * Grades one submission and writes the traces of its bugs. The simulator and all checks run in this
+ * process. One child process compiles and runs the peers, and a second replays some of them in
+ * isolation.
  *
- * @param compiler in whose process the peers will run
- * @param nanos a clock as {@link System#nanoTime}, for the time limit alone
+ * @param compiler the child process that compiles and then runs the peers
+ * @param nanos a clock like {@link System#nanoTime}, used only for the time limit
  */
 public record SubmissionGrader(
     GradingSettings job, ChildCompiler compiler, ChildLimits limits, LongSupplier nanos) {
   public interface Progress {
-    /** A part of a lesson is about to be played; so many of all were played before it. */
+    /** A test part is about to run; {@code index} of {@code of} parts have finished. */
     void begins(String label, int index, int of);
   }
 
-  /** Thrown between two lessons when a submission has run out of time. */
+  /** Thrown between two tests when a submission has run out of time. */
   private static final class TimeUp extends RuntimeException {
     TimeUp(String next) {
       super(next, null, false, false);
@@ -71,45 +71,50 @@ public record SubmissionGrader(
     try (compiler) {
       Sources sources;
       try {
-        InstalledLab lab = job.other();
-        String path = submission.path().toString();
-        sources =
-            lab == null
-                ? SolutionFinder.sources(path, submission.path())
-                : job.peers() == null
-                    ? lab.sources(path, submission.path())
-                    : lab.withoutPeers(path, submission.path());
+        sources = sources(submission);
       } catch (SolutionException e) {
-        return job.unplayed(submission, Status.NEEDS_A_LOOK, reason(e, submission));
+        return job.notRun(submission, Status.NEEDS_A_LOOK, reason(e, submission));
       }
       Solution solution;
       try {
         solution = compiled(submission, sources);
       } catch (SolutionException e) {
-        return job.unplayed(
+        return job.notRun(
             submission, Status.REFUSED, reason(e, submission), null, sources.leftOut());
       }
       if (!solution.refusals().isEmpty()) {
-        return job.unplayed(
+        return job.notRun(
             submission,
             Status.REFUSED,
-            refused(solution.refusals()),
+            rejectionReason(solution.refusals()),
             solution.sha256(),
             solution.leftOut());
       }
       try (ChildHosts hosts = compiler.hosts(solution);
           ChildHosts elsewhere = new ChildHosts(solution, compiler.jail(), limits)) {
         FailureFiles files = new FailureFiles(folder, job.graded(), sources.quoted());
-        return new Play(solution, files, progress, hosts, elsewhere).result(submission);
+        return new TestRunner(solution, files, progress, hosts, elsewhere).result(submission);
       }
     }
   }
 
+  private Sources sources(Submission submission) {
+    InstalledLab lab = job.other();
+    Path path = submission.path();
+    if (lab == null) {
+      return SolutionFinder.sources(path.toString(), path);
+    }
+    if (job.peers() == null) {
+      return lab.sources(path.toString(), path);
+    }
+    return lab.withoutPeers(path.toString(), path);
+  }
+
   /**
-   * The first refusal in the first line, because a row has room for no more; then each in a line of
-   * its own.
+   * Lists the reasons for rejecting a submission, one per line. The first line is a summary,
+   * because a table row shows only that line.
    */
-  private static String refused(List<Refusal> refusals) {
+  private static String rejectionReason(List<Refusal> refusals) {
     if (refusals.size() == 1) {
       return refusals.get(0).toString();
     }
@@ -124,14 +129,14 @@ public record SubmissionGrader(
     return job.peers() == null ? own : own.onPeersOf(job.peers());
   }
 
-  /** The reason without the path, which would show where the staff keep submissions. */
+  /** The error message without the path, which would reveal where the staff keep submissions. */
   private static String reason(SolutionException e, Submission submission) {
     String text = String.valueOf(e.getMessage()).replace(submission.path() + ": ", "");
     String name = submission.name() + ": ";
     return (text.startsWith(name) ? text.substring(name.length()) : text).strip();
   }
 
-  private final class Play implements GradingListener {
+  private final class TestRunner implements GradingListener {
     private final Solution solution;
     private final FailureFiles files;
     private final Progress progress;
@@ -142,7 +147,7 @@ public record SubmissionGrader(
     private final GradedHosts graded;
     private SeedKind part = SeedKind.VISIBLE;
 
-    Play(
+    TestRunner(
         Solution solution,
         FailureFiles files,
         Progress progress,
@@ -152,37 +157,37 @@ public record SubmissionGrader(
       this.files = files;
       this.progress = progress;
       this.hosts = hosts;
-      // Without a secret the sources themselves decide: a changed text changes the peers drawn and
-      // the tokens.
+      // Without a secret, the sources' digest seeds the choice of peers and tokens, so any edit
+      // changes them.
       String drawnBy = Objects.requireNonNullElse(job.secret(), solution.sha256());
       Hmac values = new Hmac(drawnBy.getBytes(StandardCharsets.UTF_8));
       this.graded = new GradedHosts(hosts, values, soloChoice(drawnBy), elsewhere);
     }
 
     GradeResult result(Submission submission) throws IOException {
-      String notPlayed = run();
+      String timeoutReason = run();
       List<PartResult> parts = new ArrayList<>();
       for (PartPlan plan : plans) {
-        PartResult unplayed = GradingSettings.unplayed(plan);
-        parts.add(played.getOrDefault(unplayed.label(), unplayed));
+        PartResult notRun = GradingSettings.notRun(plan);
+        parts.add(played.getOrDefault(notRun.label(), notRun));
       }
       return new GradeResult(
           submission.name(),
           job.basis(submission),
           job.graded(),
-          notPlayed == null ? Status.GRADED : Status.OUT_OF_TIME,
-          notPlayed,
+          timeoutReason == null ? Status.GRADED : Status.OUT_OF_TIME,
+          timeoutReason,
           solution.sha256(),
           solution.leftOut().stream().map(LeftOut::toString).toList(),
           compiler.jail().describe(),
           graded.played(),
           parts,
-          notPlayed == null && Leaderboard.isFor(parts)
+          timeoutReason == null && Leaderboard.isFor(parts)
               ? Leaderboard.of(solution, hosts)
               : List.of());
     }
 
-    /** Plays all parts; returns the reason if there was no time for that. */
+    /** Runs all test parts; returns null, or the reason if time ran out. */
     private @Nullable String run() throws IOException {
       try {
         for (SeedKind each : SeedKind.values()) {
@@ -232,8 +237,8 @@ public record SubmissionGrader(
 
     @Override
     public void ended(LessonResult result) {
-      PartResult told = files.tell(result, part);
-      played.put(told.label(), told);
+      PartResult described = files.describe(result, part);
+      played.put(described.label(), described);
     }
   }
 }

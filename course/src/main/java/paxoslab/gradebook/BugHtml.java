@@ -6,9 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 import paxoslab.course.results.GradeResult.Failing;
-import paxoslab.course.results.GradeResult.Told;
-import paxoslab.course.results.GradedMistake;
+import paxoslab.course.results.GradeResult.FailureReport;
+import paxoslab.course.results.GradedBug;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
@@ -17,62 +18,72 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 
 /**
- * A mistake in full, folded: in words, step by step, and as a run to download.
+ * Renders one bug's full report as a collapsed section: a description, a step-by-step explanation
+ * and a trace to download.
  *
  * @param hints how much to reveal
- * @param staff true for readers who have the submission, and another solution in their tree
- * @param results the folder with runs and diagrams
+ * @param staff true for readers whose commands must name the submission, because their tree has
+ *     another solution
+ * @param results the folder with the traces and diagrams
  */
-record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
-  /** A link to a mistake in full; browsers unfold it. */
-  static String link(int number, String words) {
-    return "<a href=\"#mistake-%d\">%s</a>".formatted(number, Html.text(words));
+record BugHtml(Hints hints, boolean staff, ResultFolder results) {
+  /** A link to a bug's report, which browsers expand when following it. */
+  static String link(int number, String text) {
+    return "<a href=\"#mistake-%d\">%s</a>".formatted(number, Html.text(text));
   }
 
-  /** The mistake with this number on the page. */
-  String of(Grade grade, int number, GradedMistake mistake) throws IOException {
-    Failing failure = mistake.failure();
+  /** Renders the bug with this number on the page. */
+  String of(Grade grade, int number, GradedBug bug) throws IOException {
+    Failing failure = bug.failure();
     StringBuilder out = new StringBuilder("<details><summary>");
-    out.append("Bug ").append(number).append(": ").append(mistake.cost());
+    out.append("Bug ").append(number).append(": ").append(bug.cost());
     out.append("</summary>\n<div class=\"mistake\" id=\"mistake-").append(number).append("\">\n");
     out.append("<p><strong>")
         .append(Html.text(hints.permitted(failure.rule(), failure.text())))
         .append("</strong></p>\n");
     if (hints != Hints.NONE) {
-      GradedPart graded = grade.result().graded();
-      String law = failure.law();
-      out.append(
-          law != null
-              ? "<p class=\"rule\">" + Html.text(law) + "</p>\n"
-              : Rules.find(failure.rule(), graded != null && graded.paxos() != null)
-                  .map(rule -> graded != null && graded.isOther() ? rule.inAnotherLab() : rule)
-                  .map(MistakeHtml::rule)
-                  .orElse(""));
+      out.append(violatedRule(failure, grade.result().graded()));
     }
     if (failure.attested()) {
       out.append(Html.note(GradeText.ATTESTED));
     }
-    Told told = failure.told();
-    if (told != null) {
-      out.append(told(grade, failure, told));
+    FailureReport report = failure.told();
+    if (report != null) {
+      out.append(report(grade, failure, report));
     }
-    String run = told == null || told.trace() == null ? "" : trace(grade, told.trace());
-    out.append(run.isEmpty() ? again(mistake.first().lesson(), failure.seed()) : run);
-    out.append(Html.note("It failed " + String.join(", ", mistake.lessonIds()) + "."));
+    String run = report == null || report.trace() == null ? "" : trace(grade, report.trace());
+    out.append(run.isEmpty() ? again(bug.first().lesson(), failure.seed()) : run);
+    out.append(Html.note("It failed " + String.join(", ", bug.lessonIds()) + "."));
     return out.append("</div></details>\n").toString();
   }
 
-  /** The story of the run; the run as a diagram and as text is folded where there is a story. */
-  private String told(Grade grade, Failing failure, Told told) throws IOException {
+  private static String violatedRule(Failing failure, @Nullable GradedPart graded) {
+    String law = failure.law();
+    if (law != null) {
+      return "<p class=\"rule\">" + Html.text(law) + "</p>\n";
+    }
+    boolean hasBase = graded != null && graded.paxos() != null;
+    RuleEntry entry = Rules.find(failure.rule(), hasBase).orElse(null);
+    if (entry == null) {
+      return "";
+    }
+    return rule(graded != null && graded.isOther() ? entry.inAnotherLab() : entry);
+  }
+
+  /**
+   * The step-by-step explanation with the diagram and text collapsed below it, or only those two if
+   * there is no explanation.
+   */
+  private String report(Grade grade, Failing failure, FailureReport report) throws IOException {
     boolean full = hints == Hints.FULL;
-    String run = full && told.diagram() != null ? diagram(grade, told.diagram()) : "";
-    String block = told.blocks().get(hints.toString());
+    String run = full && report.diagram() != null ? diagram(grade, report.diagram()) : "";
+    String block = report.blocks().get(hints.toString());
     if (block != null && !block.strip().equals(failure.text().strip())) {
       run += "<pre>" + Html.text(block) + "</pre>\n";
     }
-    // The lab drew it, and escaped all that is the student's.
+    // This is safe HTML: the grader generated it and escaped all student content.
     String story =
-        full && told.story() != null ? new String(bytes(grade, told.story()), UTF_8) : "";
+        full && report.story() != null ? new String(bytes(grade, report.story()), UTF_8) : "";
     return story.isEmpty()
         ? run
         : story + "<details><summary>The whole run</summary>\n" + run + "</details>\n";
@@ -84,7 +95,7 @@ record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
             Html.text(rule.sentence()), Html.text(rule.source()), Html.text(rule.section(" · ")));
   }
 
-  /** As an image, so that it can contain nothing active. */
+  /** Embeds the diagram as an image, so that it can't contain active content. */
   private String diagram(Grade grade, String file) throws IOException {
     String svg = base64(grade, file);
     return svg.isEmpty()
@@ -104,12 +115,14 @@ record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
             .formatted(name, trace, name, staff ? replay(name) : "");
   }
 
-  /** The command that plays a failed lesson again, for a mistake without a run to download. */
+  /** The command that reruns a failed test, for a bug without a trace to download. */
   private String again(String lesson, long seed) {
     return "<p>To run it: <code>%s</code></p>\n".formatted(GradeText.again(staff, lesson, seed));
   }
 
-  /** The command for the staff: in their tree, the student's Maven command plays the reference. */
+  /**
+   * The replay command for the staff. In their tree, the student's command would run the reference.
+   */
   private static String replay(String name) {
     return "; to replay it in the staff's tree: <code>./lab replay %s --solution SUBMISSION</code>"
         .formatted(name);
@@ -119,7 +132,9 @@ record MistakeHtml(Hints hints, boolean staff, ResultFolder results) {
     return Base64.getEncoder().encodeToString(bytes(grade, file));
   }
 
-  /** A file beside the result, whatever folders its name contains; empty if it is gone. */
+  /**
+   * Reads a file in the result's folder, ignoring any directories in its name; empty if it is gone.
+   */
   private byte[] bytes(Grade grade, String file) throws IOException {
     Path path = results.of(grade.name()).resolve(Path.of(file).getFileName());
     return Files.isRegularFile(path) ? Files.readAllBytes(path) : new byte[0];
